@@ -16,6 +16,7 @@
         <module>selector</module>
         <module>broker</module>
         <module>server</module>
+        <module>client-engine</module>
         <module>client</module>
         <module>client-javax</module>
         <module>cli</module>

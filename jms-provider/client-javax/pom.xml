@@ -21,6 +21,10 @@
         </dependency>
         <dependency>
             <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-engine</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
             <artifactId>corduroy-protocol</artifactId>
         </dependency>
         <dependency>

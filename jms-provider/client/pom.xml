@@ -14,6 +14,10 @@
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-engine</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
             <artifactId>corduroy-protocol</artifactId>
         </dependency>
         <dependency>
@@ -41,6 +45,13 @@
         <dependency>
             <groupId>net.jqwik</groupId>
             <artifactId>jqwik</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-engine</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
             <scope>test</scope>
         </dependency>
     </dependencies>
