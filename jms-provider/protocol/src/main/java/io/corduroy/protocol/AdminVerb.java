@@ -49,7 +49,7 @@ public enum AdminVerb {
     /** One row: figures and settings. */
     QUEUE_STAT(
             "queue.stat",
-            "Show figures and settings of a queue.",
+            "Show metrics and settings of a queue.",
             Settings.RETURNED,
             List.of(NAME),
             List.of(),
@@ -78,7 +78,7 @@ public enum AdminVerb {
     /** One row: figures and settings. */
     TOPIC_STAT(
             "topic.stat",
-            "Show figures and settings of a topic.",
+            "Show metrics and settings of a topic.",
             Settings.RETURNED,
             List.of(NAME),
             List.of(),
@@ -117,7 +117,7 @@ public enum AdminVerb {
     /** One row. */
     SUBSCRIPTION_STAT(
             "subscription.stat",
-            "Show figures of a subscription.",
+            "Show metrics of a subscription.",
             Settings.NONE,
             List.of(TOPIC, SUBSCRIPTION),
             List.of(CLIENT_ID, SHARED),
@@ -134,7 +134,7 @@ public enum AdminVerb {
     /** Moves messages that are not in flight, oldest first, to a queue on the same partitions. One row. */
     MESSAGE_MOVE(
             "message.move",
-            "Move messages from a queue to another.",
+            "Move messages from one queue to another.",
             Settings.NONE,
             List.of(FROM, TO),
             List.of(SELECTOR, LIMIT),
@@ -146,7 +146,7 @@ public enum AdminVerb {
      */
     TRANSACTION_LIST(
             "transaction.list",
-            "List open, prepared and not everywhere known transactions.",
+            "List open, prepared and incompletely committed transactions.",
             Settings.NONE,
             List.of(),
             List.of(LIMIT),
@@ -164,7 +164,7 @@ public enum AdminVerb {
     /** An operator's decision, where the transaction manager will not come. A row from the partition that keeps the branch. */
     TRANSACTION_COMMIT(
             "transaction.commit",
-            "Commit by hand a prepared branch of a global transaction (XA).",
+            "Heuristically commit a prepared XA branch.",
             Settings.NONE,
             List.of(BRANCH),
             List.of(),
@@ -173,7 +173,7 @@ public enum AdminVerb {
     /** As {@link #TRANSACTION_COMMIT}. */
     TRANSACTION_ROLLBACK(
             "transaction.rollback",
-            "Roll back by hand a prepared branch of a global transaction (XA).",
+            "Heuristically roll back a prepared XA branch.",
             Settings.NONE,
             List.of(BRANCH),
             List.of(),
@@ -182,7 +182,7 @@ public enum AdminVerb {
     /** What the transaction manager does when it has heard of an operator's decision; by hand, if it never will. */
     TRANSACTION_FORGET(
             "transaction.forget",
-            "Forget what was decided by hand about a branch (XA).",
+            "Forget a heuristically completed XA branch.",
             Settings.NONE,
             List.of(BRANCH),
             List.of(),
@@ -191,7 +191,7 @@ public enum AdminVerb {
     /** A row per partition. */
     NODE_STAT(
             "node.stat",
-            "Show figures of the node's partitions.",
+            "Show metrics of the node's partitions.",
             Settings.NONE,
             List.of(),
             List.of(),
@@ -200,7 +200,7 @@ public enum AdminVerb {
     /** Written while the node works; done when it is complete. A row per partition. */
     NODE_BACKUP(
             "node.backup",
-            "Copy all that the server or its cluster has into a new directory.",
+            "Back up the running server or cluster into a new directory.",
             Settings.NONE,
             List.of(AdminArgument.LABEL),
             List.of(),
@@ -209,7 +209,7 @@ public enum AdminVerb {
     /** A row per node of the cluster. Answered by any of them, whoever leads what. */
     CLUSTER_STATUS(
             "cluster.status",
-            "Show the nodes of the cluster and what they lead.",
+            "Show the cluster's nodes and the partitions they lead.",
             Settings.NONE,
             List.of(),
             List.of(),
@@ -225,7 +225,7 @@ public enum AdminVerb {
     /** A row per partition. Answered as {@link #CLUSTER_STATUS}. */
     CLUSTER_PARTITIONS(
             "cluster.partitions",
-            "Show who leads which partition, and who has copies.",
+            "Show the leader and replicas of each partition.",
             Settings.NONE,
             List.of(),
             List.of(),
@@ -239,7 +239,7 @@ public enum AdminVerb {
     /** Returns when it is decided; leaders move in the seconds after. Returns nothing. */
     CLUSTER_DRAIN(
             "cluster.drain",
-            "Let a node lead nothing from now on: before work on its machine.",
+            "Move all leadership away from a node, for maintenance.",
             Settings.NONE,
             List.of(AdminArgument.NODE),
             List.of(AdminArgument.UNDO),
@@ -247,7 +247,7 @@ public enum AdminVerb {
     /** Returns when it is decided, as do those that follow; {@link #CLUSTER_MOVES} says when it is done. Returns nothing. */
     CLUSTER_MOVE(
             "cluster.move",
-            "Let other nodes have the copies of a partition.",
+            "Reassign the replicas of a partition.",
             Settings.NONE,
             List.of(AdminArgument.PARTITION),
             List.of(AdminArgument.NODES, AdminArgument.FEWER),
@@ -255,7 +255,7 @@ public enum AdminVerb {
     /** Returns nothing. */
     CLUSTER_REBALANCE(
             "cluster.rebalance",
-            "Spread copies and leaders evenly over the nodes that are there.",
+            "Balance replicas and leaders across the online nodes.",
             Settings.NONE,
             List.of(),
             List.of(),
@@ -263,7 +263,7 @@ public enum AdminVerb {
     /** Refused with what to do if the node has not come. Returns nothing. */
     CLUSTER_JOIN(
             "cluster.join",
-            "Give a node that has come its share of copies and leaders.",
+            "Assign replicas and leaders to a newly started node.",
             Settings.NONE,
             List.of(AdminArgument.NODE),
             List.of(),
@@ -271,7 +271,7 @@ public enum AdminVerb {
     /** Returns nothing. */
     CLUSTER_LEAVE(
             "cluster.leave",
-            "Let others take over what a node has, for good; it may be dead.",
+            "Decommission a node, online or offline: move its replicas to other nodes.",
             Settings.NONE,
             List.of(AdminArgument.NODE),
             List.of(AdminArgument.UNDO, AdminArgument.FEWER),
@@ -279,7 +279,7 @@ public enum AdminVerb {
     /** Refused as long as a node is away, or cannot read what others can. Returns the level that the cluster is at now. */
     CLUSTER_UPGRADE(
             "cluster.upgrade",
-            "Write what came with the nodes' new release; older ones cannot come back.",
+            "Raise the cluster level after an upgrade. Older releases cannot rejoin.",
             Settings.NONE,
             List.of(),
             List.of(),
@@ -287,7 +287,7 @@ public enum AdminVerb {
     /** A row for each thing that is under way; none if all is done. */
     CLUSTER_MOVES(
             "cluster.moves",
-            "Show what is moving, and how far it is.",
+            "Show the progress of replica reassignments.",
             Settings.NONE,
             List.of(),
             List.of(),

@@ -16,7 +16,7 @@ public enum DestinationSetting {
     MAX_DELIVERIES(
             "max-deliveries",
             "unlimited, or 1 to 1000000",
-            "A message delivered so often without being acknowledged goes to the dead-letter queue.",
+            "Number of deliveries after which an unacknowledged message is dead-lettered.",
             settings -> orUnlimited(settings.maxDeliveries(), String::valueOf),
             (text, draft) -> {
                 OptionalLong number = unlimitedOr(text, SettingText.parseNumber(text));
@@ -28,7 +28,7 @@ public enum DestinationSetting {
     REDELIVERY_DELAY(
             "redelivery-delay",
             "0 to 7d (units: ms, s, m, h, d)",
-            "How long a message that was rolled back rests before it is delivered again.",
+            "Delay before a rolled-back message is redelivered.",
             settings -> SettingText.formatDurationMs(settings.redeliveryDelayMs()),
             (text, draft) -> {
                 OptionalLong ms = SettingText.parseDurationMs(text);
@@ -40,7 +40,7 @@ public enum DestinationSetting {
     REDELIVERY_BACKOFF(
             "redelivery-backoff",
             "1.0 to 100.0",
-            "By how much the delay grows with each delivery.",
+            "Multiplier applied to the redelivery delay after each delivery.",
             settings -> String.valueOf(settings.redeliveryBackoff()),
             (text, draft) -> {
                 double factor = parseFactor(text);
@@ -52,7 +52,7 @@ public enum DestinationSetting {
     REDELIVERY_MAX_DELAY(
             "redelivery-max-delay",
             "0 to 30d (units: ms, s, m, h, d)",
-            "How long the delay can get.",
+            "Maximum redelivery delay.",
             settings -> SettingText.formatDurationMs(settings.redeliveryMaxDelayMs()),
             (text, draft) -> {
                 OptionalLong ms = SettingText.parseDurationMs(text);
@@ -64,8 +64,7 @@ public enum DestinationSetting {
     DEAD_LETTER_QUEUE(
             "dead-letter-queue",
             "the name of a queue, or empty",
-            "Where messages go that were delivered too often; empty: they are dropped. If that queue is on another partition: to the"
-                    + " first of NAME.1, NAME.2 … that is not.",
+            "Queue for messages that reach max-deliveries. Empty: they are discarded.",
             DestinationSettings::deadLetterQueue,
             (text, draft) -> {
                 draft.deadLetterQueue = text;
@@ -76,7 +75,7 @@ public enum DestinationSetting {
     EXPIRY_QUEUE(
             "expiry-queue",
             "the name of a queue, or empty",
-            "Where expired messages go; empty: they are dropped.",
+            "Queue for expired messages. Empty: they are discarded.",
             DestinationSettings::expiryQueue,
             (text, draft) -> {
                 draft.expiryQueue = text;
@@ -87,7 +86,7 @@ public enum DestinationSetting {
     EXCLUSIVE(
             "exclusive",
             "true or false",
-            "Only one consumer of a subscription is active, the others stand by.",
+            "Dispatch to a single consumer of the queue or subscription; the others stand by.",
             settings -> String.valueOf(settings.exclusive()),
             (text, draft) -> {
                 draft.exclusive = text.equals("true");
@@ -98,7 +97,7 @@ public enum DestinationSetting {
     DURABILITY(
             "durability",
             "node, fsync, replicated or os",
-            "What a confirmation waits for: the node's setting, the disk, a majority's memory, the operating system.",
+            "Overrides log.durability for this destination; node uses the node's setting.",
             settings -> settings.durability().name().toLowerCase(Locale.ROOT),
             (text, draft) -> {
                 Optional<DurabilityChoice> choice = Arrays.stream(DurabilityChoice.values())
@@ -112,7 +111,7 @@ public enum DestinationSetting {
     MAX_MESSAGES(
             "max-messages",
             "unlimited, or a number from 1",
-            "Sends are refused while so many messages wait to be consumed.",
+            "Maximum number of queued messages. Sends are rejected at the limit.",
             settings -> orUnlimited(settings.maxMessages(), String::valueOf),
             (text, draft) -> {
                 OptionalLong number = unlimitedOr(text, SettingText.parseNumber(text));
@@ -124,7 +123,7 @@ public enum DestinationSetting {
     MAX_BYTES(
             "max-bytes",
             "unlimited, or a size such as 10GiB",
-            "Sends are refused while about so many bytes wait: messages times their average size of late.",
+            "Maximum queued bytes, estimated from the recent average message size. Sends are rejected at the limit.",
             settings -> orUnlimited(settings.maxBytes(), SettingText::formatSizeBytes),
             (text, draft) -> {
                 OptionalLong bytes = unlimitedOr(text, SettingText.parseSizeBytes(text));
@@ -136,7 +135,7 @@ public enum DestinationSetting {
     RETENTION_TIME(
             "retention-time",
             "none, or 1s to 3650d (units: s, m, h, d)",
-            "How long persistent messages are kept for replay after they came, also when they have been consumed; none: size alone decides.",
+            "How long consumed persistent messages are retained, counted from their arrival. none: only retention-size applies.",
             settings -> orNone(settings.retentionMs(), SettingText::formatDurationMs),
             (text, draft) -> {
                 OptionalLong ms = noneOr(text, SettingText.parseDurationMs(text));
@@ -148,8 +147,8 @@ public enum DestinationSetting {
     RETENTION_SIZE(
             "retention-size",
             "none, or a size such as 10GiB",
-            "How many bytes of consumed messages are kept for replay at most, the oldest go first; none: time alone decides. Nothing is"
-                    + " kept if neither says so.",
+            "Maximum bytes of consumed messages to retain; the oldest are removed first. none: only retention-time applies."
+                    + " If both are none, nothing is retained.",
             settings -> orNone(settings.retentionBytes(), SettingText::formatSizeBytes),
             (text, draft) -> {
                 OptionalLong bytes = noneOr(text, SettingText.parseSizeBytes(text));
@@ -161,8 +160,8 @@ public enum DestinationSetting {
     DUPLICATE_IDS(
             "duplicate-ids",
             "none, or 1 to 1000000",
-            "How many values of the property JMS_CORDUROY_DuplicateId (or _AMQ_DUPL_ID) are remembered: a message whose value is among"
-                    + " them is dropped.",
+            "Size of the duplicate detection cache. A message whose JMS_CORDUROY_DuplicateId (or _AMQ_DUPL_ID) is in the cache"
+                    + " is discarded.",
             settings -> orNone(settings.duplicateIds(), String::valueOf),
             (text, draft) -> {
                 OptionalLong number = noneOr(text, SettingText.parseNumber(text));
@@ -174,8 +173,8 @@ public enum DestinationSetting {
     PARTITIONS(
             "partitions",
             "1 to " + Spread.MOST,
-            "Over how many partitions a queue is spread, if there are so many: each session sends to one of them, each message group"
-                    + " has one. It can be changed while the queue is empty and has no consumers.",
+            "Number of partitions of a partitioned queue, up to node.partitions. Each session and each message group uses one."
+                    + " Can be changed while the queue is empty and has no consumers.",
             settings -> String.valueOf(settings.partitions()),
             (text, draft) -> {
                 OptionalLong number = SettingText.parseNumber(text);

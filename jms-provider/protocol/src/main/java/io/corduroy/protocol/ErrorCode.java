@@ -5,15 +5,15 @@ package io.corduroy.protocol;
  * reader does not know is read as {@link #INTERNAL}. Only the client turns codes into JMS exceptions.
  */
 public enum ErrorCode {
-    /** An impossible state on the server: its log has the details. */
+    /** Internal server error; see the server log. */
     INTERNAL(1),
-    /** The frame was understood but makes no sense here, such as a command for a session that was never opened. */
+    /** Protocol violation, such as a request for a session that was never opened. */
     PROTOCOL(2),
-    /** No common protocol version. */
+    /** Client and server have no protocol version in common. */
     UNSUPPORTED_VERSION(3),
-    /** User or password wrong, or anonymous access not allowed. */
+    /** Wrong user name or password, or anonymous access is disabled. */
     AUTHENTICATION_FAILED(4),
-    /** Logged in, but not allowed to do this. */
+    /** The user is authenticated, but the operation is not permitted. */
     NOT_AUTHORIZED(5),
     /** The client identifier is in use by another connection (Jakarta Messaging 3.1, 6.1.2). */
     CLIENT_ID_IN_USE(6),
@@ -21,33 +21,33 @@ public enum ErrorCode {
     DESTINATION_UNKNOWN(7),
     /** A destination of that name exists with other properties, or the name is not allowed. */
     DESTINATION_CONFLICT(8),
-    /** Consumers, or subscriptions, still use what should be deleted. */
+    /** The destination or subscription is still in use. */
     IN_USE(9),
     /** The subscription does not exist. */
     SUBSCRIPTION_UNKNOWN(10),
     /** The name is used by a subscription of another kind, topic or selector with active consumers (4.2, 8.3). */
     SUBSCRIPTION_CONFLICT(11),
-    /** The selector does not parse; the text says where. */
+    /** The selector is invalid; the error message gives the position. */
     INVALID_SELECTOR(12),
     /** A limit of bytes, messages, connections or the disk is reached; retry later. */
     RESOURCE_EXHAUSTED(13),
     /** The message is larger than the configured maximum. */
     MESSAGE_TOO_LARGE(14),
-    /** The transaction was rolled back, by time-out, by loss of its state or by decision. */
+    /** The transaction was rolled back: it timed out, its state was lost, or its coordinator aborted it. */
     TRANSACTION_ROLLED_BACK(15),
     /** No such transaction. */
     TRANSACTION_UNKNOWN(16),
-    /** This node does not lead the partition (any more); look at the image. */
+    /** This node is not the partition's leader; the client retries at the current leader. */
     NOT_LEADER(17),
-    /** The partition is stopped on this node after a failure of its disk; nothing is lost by waiting for it. */
+    /** The partition is offline on this node after a storage failure; retry later. */
     PARTITION_FAILED(18),
-    /** The delivery is not held by this session (any more). */
+    /** The session does not hold this delivery. */
     DELIVERY_UNKNOWN(19),
-    /** An argument is out of its range; the text names it. */
+    /** An argument is invalid; the error message names it. */
     INVALID_ARGUMENT(20),
     /** The node is shutting down. */
     SHUTTING_DOWN(21),
-    /** The producer is not known to the partition (any more); open it again. */
+    /** The partition does not know this producer; the client must reopen it. */
     PRODUCER_UNKNOWN(22);
 
     private static final ErrorCode[] BY_NUMBER = byNumber();
@@ -67,7 +67,7 @@ public enum ErrorCode {
         return number;
     }
 
-    /** Whether the same may be done a little later, here or by another node. */
+    /** Whether the error is transient, so that a retry on this or another node can succeed. */
     public boolean passes() {
         return this == NOT_LEADER || this == PARTITION_FAILED || this == SHUTTING_DOWN;
     }

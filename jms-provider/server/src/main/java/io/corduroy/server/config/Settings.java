@@ -21,91 +21,96 @@ public final class Settings {
 
     /** Node number. */
     public static final Setting<Integer> NODE_ID =
-            Setting.of("node.id", ValueType.integer(1, 65_535), 1, "Number of this node; unique in a cluster.");
+            Setting.of("node.id", ValueType.integer(1, 65_535), 1, "ID of this node; unique within a cluster.");
 
     /** Data directory. */
     public static final Setting<Optional<Path>> NODE_DATA = Setting.of(
             "node.data",
             ValueType.path(),
             Optional.empty(),
-            "Directory for everything that must survive. Empty: memory only, everything is lost at the end.");
+            "Data directory. Empty: messages are kept in memory and lost when the node stops.");
 
     /** Backups. */
     public static final Setting<Optional<Path>> NODE_BACKUPS = Setting.of(
             "node.backups",
             ValueType.path(),
             Optional.empty(),
-            "Directory in which \"corduroy backup NAME\" makes a new one; better on another disk. Empty: backups in node.data.");
+            "Where \"corduroy backup NAME\" creates backups, preferably on another disk. Empty: backups under node.data.");
 
     /** Memory for a node without a directory. */
     public static final Setting<Long> NODE_MEMORY = Setting.of(
             "node.memory",
             ValueType.bytes(16 * MIB, 1_024 * GIB),
             256 * MIB,
-            "Without a data directory: memory for messages. When it is taken, sends are refused, as by a full disk.");
+            "Memory for messages when there is no data directory. When it is full, sends are rejected.");
 
     /** Whether an embedded node outlives its last connection. */
     public static final Setting<Boolean> NODE_KEEP_OPEN = Setting.of(
             "node.keep-open",
             ValueType.flag(),
             false,
-            "An embedded node (URL corduroy:embedded:DIR) stays open when its last connection closes, until the process ends.");
+            "Keep an embedded broker (corduroy:embedded:DIR) running after its last connection closes.");
 
     /** Partitions. */
     public static final Setting<Integer> NODE_PARTITIONS = Setting.of(
             "node.partitions",
             ValueType.integer(1, 256),
             1,
-            "Logs side by side. Fixed when the data directory is created: destinations are placed by it.");
+            "Number of partitions. Fixed when the data directory is created, because it determines destination placement.");
 
     /** Event loops. */
     public static final Setting<Integer> NODE_LOOPS = Setting.of(
             "node.loops",
             ValueType.integerOr("auto", 1, 256),
             0,
-            "Threads for links and partitions. auto: one with up to two processors, so that a partition and its links",
-            "share a thread and save two hand-overs per message; otherwise one per processor, up to 16.");
+            "Event loop threads for connections and partitions.",
+            "auto: one on a machine with up to two processors, otherwise one per processor, up to 16.");
 
     /** Longest clean shutdown. */
     public static final Setting<Long> NODE_SHUTDOWN_TIMEOUT = Setting.of(
             "node.shutdown-timeout",
             ValueType.durationMs("1s", "10m"),
             30_000L,
-            "How long a clean shutdown may take before the process ends as if killed (which loses nothing confirmed).");
+            "Time limit for a clean shutdown. After it the process exits immediately; confirmed messages are not lost.");
 
     /** The cluster's nodes. */
     public static final Setting<Map<Integer, ListenAddress>> CLUSTER_NODES = Setting.of(
             "cluster.nodes",
             ValueType.nodes(),
             Map.of(),
-            "Numbers and addresses of nodes: 1=10.0.0.1:9760, 2=10.0.0.2:9760, 3=10.0.0.3:9760. They talk to each other there and at the next port.",
-            "To begin a cluster, all of them, the same everywhere, best an odd number; to join one, this node and some that are there. Empty: no cluster.");
+            "Node IDs and peer addresses: 1=10.0.0.1:9760, 2=10.0.0.2:9760, 3=10.0.0.3:9760. Each node also uses the next port.",
+            "New cluster: all nodes (preferably an odd number), identical on each node.",
+            "Joining: this node and some current members. Empty: standalone.");
 
     /** The cluster's name. */
-    public static final Setting<String> CLUSTER_NAME =
-            Setting.of("cluster.name", ValueType.text("any text"), "corduroy", "Nodes of another name are strangers.");
+    public static final Setting<String> CLUSTER_NAME = Setting.of(
+            "cluster.name",
+            ValueType.text("any text"),
+            "corduroy",
+            "Cluster name. Nodes with a different name are rejected.");
 
     /** Where to look for nodes. */
     public static final Setting<Discovery> CLUSTER_DISCOVERY = Setting.of(
             "cluster.discovery",
             ValueType.discovery(),
             Discovery.NODES,
-            "Where a node looks for those that are running: at all addresses of cluster.nodes, at those of a name in DNS (nodes then use the same",
-            "port), or in a table of a database. That only tells who is there: who votes, and where, is said by cluster.nodes in any case.");
+            "How running nodes are discovered: from cluster.nodes, from a DNS name (all nodes use the same port),",
+            "or from a database table. Voting membership always comes from cluster.nodes.");
 
     /** The cluster's JGroups stack. */
     public static final Setting<Optional<Path>> CLUSTER_STACK = Setting.of(
             "cluster.stack",
             ValueType.path(),
             Optional.empty(),
-            "A JGroups stack of your own, for other ways to find nodes than cluster.discovery has.");
+            "Custom JGroups stack file, for discovery methods that cluster.discovery does not offer.");
 
     /** The cluster's secret. */
     public static final Setting<String> CLUSTER_SECRET = Setting.of(
             "cluster.secret",
             ValueType.text("16 characters or more, or empty"),
             "",
-            "Who does not know it is not let in by any node; better given as an environment variable. It hides nothing: cluster.tls does.");
+            "Shared secret that authenticates nodes to each other; preferably set through the environment.",
+            "It does not encrypt traffic; use cluster.tls for that.");
 
     /** TLS between nodes. */
     public static final TlsSection CLUSTER_TLS = TlsSection.betweenNodes("cluster.tls");
@@ -115,83 +120,86 @@ public final class Settings {
             "cluster.keep-for-absent",
             ValueType.bytes(0, 1_024 * GIB),
             256 * MIB,
-            "So much of the end of each partition's log stays on the disk for a node that is away, though nobody needs it",
-            "otherwise. A node that lacks more copies the whole log when it is back.");
+            "Log retained per partition so that an offline replica can catch up.",
+            "A replica that is further behind fetches the whole log.");
 
     /** Copying speed. */
     public static final Setting<Long> CLUSTER_COPY_RATE = Setting.of(
             "cluster.copy-rate",
             ValueType.bytes(MIB, 1_024 * GIB),
             64 * MIB,
-            "Bytes in a second that this node copies at most when it lacks whole logs, or writes a backup.");
+            "Maximum bytes per second for fetching whole logs and for writing backups.");
 
     /** Listen address. */
     public static final Setting<ListenAddress> LISTEN_ADDRESS = Setting.of(
             "listen.address",
             ValueType.address(),
             new ListenAddress("127.0.0.1", 9750),
-            "Where clients connect. 0.0.0.0 means every interface: then switch on TLS and a firewall first.");
+            "Bind address for clients. 0.0.0.0 means all interfaces; set up TLS and authentication first.");
 
     /** Advertised address. */
     public static final Setting<Optional<ListenAddress>> LISTEN_ADVERTISED = Setting.of(
             "listen.advertised",
             ValueType.addressOrNone(),
             Optional.empty(),
-            "In a cluster: where clients find this node if that is not listen.address, behind a proxy or in a container.");
+            "Client address that this node advertises in a cluster, if it differs from listen.address (proxy, container).");
 
     /** Most connections. */
     public static final Setting<Integer> LISTEN_MAX_CONNECTIONS = Setting.of(
-            "listen.max-connections", ValueType.integer(1, 1_000_000), 10_000, "More links than this are refused.");
+            "listen.max-connections",
+            ValueType.integer(1, 1_000_000),
+            10_000,
+            "Maximum number of client connections; further ones are rejected.");
 
     /** Handshake time. */
     public static final Setting<Long> LISTEN_HANDSHAKE_TIMEOUT = Setting.of(
             "listen.handshake-timeout",
             ValueType.durationMs("100ms", "5m"),
             10_000L,
-            "A peer that has not introduced itself by then is disconnected.");
+            "A client that has not completed the handshake within this time is disconnected.");
 
     /** Our heartbeat. */
     public static final Setting<Long> LISTEN_HEARTBEAT = Setting.of(
             "listen.heartbeat",
             ValueType.durationMs("100ms", "10m"),
             10_000L,
-            "We say something at least this often, so that clients notice a dead server. In a cluster 1s, if not set.");
+            "Interval of heartbeats to clients, which use them to detect a failed server. In a cluster the default is 1s.");
 
     /** Silence. */
     public static final Setting<Long> LISTEN_IDLE_TIMEOUT = Setting.of(
             "listen.idle-timeout",
             ValueType.durationMs("1s", "1h"),
             30_000L,
-            "A client that is silent for so long is disconnected. Clients send a heartbeat every third of it.");
+            "A client that sends nothing for this long is disconnected. Clients send heartbeats at a third of this interval.");
 
     /** Bytes queued to a link. */
     public static final Setting<Long> LISTEN_WRITE_BUFFER = Setting.of(
             "listen.write-buffer",
             ValueType.bytes(64 * KIB, GIB),
             MIB,
-            "Bytes waiting to be written to one client beyond which it gets no further messages for the moment.");
+            "Maximum unsent bytes per client connection. Dispatch to that client pauses above it.");
 
     /** TLS. */
-    public static final Setting<Boolean> TLS_ENABLED =
-            Setting.of("tls.enabled", ValueType.flag(), false, "Encrypt links (URL scheme corduroy+ssl).");
+    public static final Setting<Boolean> TLS_ENABLED = Setting.of(
+            "tls.enabled", ValueType.flag(), false, "Use TLS for client connections (URL scheme corduroy+ssl).");
 
     /** PEM certificates. */
     public static final Setting<Optional<Path>> TLS_CERTIFICATES = Setting.of(
             "tls.certificates",
             ValueType.path(),
             Optional.empty(),
-            "PEM file with our certificate and those that vouch for it. Or a key store, below.");
+            "PEM file with the server's certificate chain. Alternative: tls.key-store.");
 
     /** PEM key. */
-    public static final Setting<Optional<Path>> TLS_PRIVATE_KEY =
-            Setting.of("tls.private-key", ValueType.path(), Optional.empty(), "PEM file with our PKCS#8 key.");
+    public static final Setting<Optional<Path>> TLS_PRIVATE_KEY = Setting.of(
+            "tls.private-key", ValueType.path(), Optional.empty(), "PEM file with the server's PKCS#8 private key.");
 
     /** Key password. */
     public static final Setting<String> TLS_KEY_PASSWORD = Setting.of(
             "tls.key-password",
-            ValueType.text("any text, empty for a key in the clear"),
+            ValueType.text("any text, empty for an unencrypted key"),
             "",
-            "Its password; better given as an environment variable.");
+            "Password of the private key; preferably set through the environment.");
 
     /** Key store. */
     public static final Setting<Optional<Path>> TLS_KEY_STORE =
@@ -199,20 +207,23 @@ public final class Settings {
 
     /** Key store password. */
     public static final Setting<String> TLS_KEY_STORE_PASSWORD =
-            Setting.of("tls.key-store-password", ValueType.text("any text"), "", "Its password.");
+            Setting.of("tls.key-store-password", ValueType.text("any text"), "", "Password of the key store.");
 
     /** Trusted clients. */
     public static final Setting<Optional<Path>> TLS_TRUSTED = Setting.of(
-            "tls.trusted", ValueType.path(), Optional.empty(), "PEM file of the certificates that vouch for clients.");
+            "tls.trusted",
+            ValueType.path(),
+            Optional.empty(),
+            "PEM file with the CA certificates that verify client certificates.");
 
     /** Client certificates. */
     public static final Setting<TlsOptions.ClientAuth> TLS_CLIENT_AUTH = Setting.of(
             "tls.client-auth",
             ValueType.oneOf(TlsOptions.ClientAuth.class),
             TlsOptions.ClientAuth.NONE,
-            "Certificates of clients: not asked for, checked if there is one, or required.");
+            "Client certificate authentication (mutual TLS): off, optional or required.");
 
-    /** Those of them that say who we are and whom we trust. */
+    /** The certificate settings for client connections. */
     public static final TlsSection TLS = new TlsSection(
             TLS_ENABLED,
             TLS_CERTIFICATES,
@@ -227,23 +238,23 @@ public final class Settings {
             "login.users",
             ValueType.path(),
             Optional.empty(),
-            "File of users and their passwords' hashes; \"corduroy user add\" writes it, and its changes count at once.",
-            "Empty: everybody is let in, whatever user and password they give.");
+            "File with user names and password hashes, written by \"corduroy user add\". Changes apply without a restart.",
+            "Empty: authentication is off and any credentials are accepted.");
 
     /** Anonymous access. */
     public static final Setting<Boolean> LOGIN_ANONYMOUS = Setting.of(
             "login.anonymous",
             ValueType.flag(),
             false,
-            "With a file of users: whether who gives no user is let in as well.");
+            "With login.users: also accept connections without a user name.");
 
     /** Whose messages are. */
     public static final Setting<Boolean> LOGIN_POPULATE_USER_ID = Setting.of(
             "login.populate-user-id",
             ValueType.flag(),
             false,
-            "With a file of users: whether each message says which user sent it (property JMSXUserID), whatever its client",
-            "is told. Otherwise clients ask for it with the option jmsxProperties=JMSXUserID.");
+            "With login.users: set JMSXUserID on every message to the authenticated sender.",
+            "If false, a client can request it with the URL option jmsxProperties=JMSXUserID.");
 
     /** Durability. */
     public static final Setting<Durability> LOG_DURABILITY = Setting.of(
@@ -251,54 +262,54 @@ public final class Settings {
             ValueType.oneOf(Durability.class),
             Durability.FSYNC,
             "When a send, an acknowledgment or a commit is confirmed:",
-            "  fsync       forced to the disk, in a cluster to those of a majority: survives a loss of power",
-            "  replicated  in a cluster, handed to the operating systems of a majority, forced every second: survives kill -9 of all, and a loss of",
-            "              power of any minority; if a majority loses it at once, see \"corduroy cluster recover\". On one node like os",
-            "  os          handed to the operating system, forced every second: survives kill -9, but not a loss of power; not in a cluster");
+            "  fsync       after fsync (in a cluster: on a quorum). Survives power loss.",
+            "  replicated  after a quorum has written it to the page cache; fsync every second. Survives kill -9 of all nodes",
+            "              and power loss of a minority (majority: see \"corduroy cluster recover\"). Standalone: same as os.",
+            "  os          after the write to the page cache; fsync every second. Survives kill -9, not power loss. Standalone only.");
 
     /** Segment size. */
     public static final Setting<Long> LOG_SEGMENT_SIZE = Setting.of(
             "log.segment-size",
             ValueType.bytes(8 * MIB, GIB),
             64 * MIB,
-            "Size of the log's files. A file is deleted as a whole when nothing in it is needed.");
+            "Size of log segment files. A segment is deleted when it holds no live data.");
 
     /** Tail cache. */
     public static final Setting<Long> LOG_TAIL_CACHE = Setting.of(
             "log.tail-cache",
             ValueType.bytes(MIB, 64 * GIB),
             4 * MIB,
-            "Memory per partition for what was written last: consumers that keep up never read the disk.",
-            "More of it outlives the collector's young generation, which costs more than reading what the system has in memory anyway.");
+            "Cache per partition for the most recent writes, so that consumers that keep up do not read from disk.",
+            "Larger values usually cost more in garbage collection than they save in reads.");
 
     /** Read cache. */
     public static final Setting<Long> LOG_READ_CACHE = Setting.of(
             "log.read-cache",
             ValueType.bytes(MIB, 64 * GIB),
             32 * MIB,
-            "Memory per partition for what is read from the disk ahead of consumers.");
+            "Read-ahead cache per partition, for consumers of a backlog.");
 
     /** Memory for places of messages. */
     public static final Setting<Long> BACKLOG_MEMORY = Setting.of(
             "log.backlog-memory",
             ValueType.bytes(MIB, 64 * GIB),
             32 * MIB,
-            "Memory per partition for where the waiting messages of backlogs are, 8 bytes each or more.",
-            "What does not fit is on the disk alone until a consumer comes near it.");
+            "Memory per partition for the index of queued messages (8 bytes or more per message).",
+            "The rest of the index is paged to disk.");
 
     /** Pending bytes. */
     public static final Setting<Long> LOG_MAX_PENDING = Setting.of(
             "log.max-pending",
             ValueType.bytes(MIB, 16 * GIB),
             32 * MIB,
-            "Bytes per partition that wait for the disk beyond which nothing more is read from producers.");
+            "Maximum bytes per partition waiting for the disk. Above it the server stops reading from producers.");
 
     /** Reserve. */
     public static final Setting<Long> LOG_RESERVE = Setting.of(
             "log.reserve",
             ValueType.bytes(0, 512 * MIB),
             16 * MIB,
-            "Prepared space that is kept for acknowledgments when the disk is full: with less, sends are refused.",
+            "Preallocated space reserved for acknowledgments when the disk is full. Below it, sends are rejected.",
             "A quarter of log.segment-size at most.");
 
     /** Alignment. */
@@ -306,70 +317,67 @@ public final class Settings {
             "log.alignment",
             ValueType.bytes(1, 64 * KIB),
             1L,
-            "What is forced ends at multiples of this (a power of two). 1B wastes nothing; 4KiB suits a device that may",
-            "spoil a block while it rewrites it.");
+            "Pad each fsync to a multiple of this size (a power of two). 1B adds no padding; use 4KiB on a device",
+            "that can corrupt a block while rewriting it.");
 
     /** Checkpoint bytes. */
     public static final Setting<Long> LOG_CHECKPOINT_BYTES = Setting.of(
             "log.checkpoint-bytes",
             ValueType.bytes(MIB, 1_024 * GIB),
             64 * MIB,
-            "The state is written down each time the log has grown by so much: what a restart has to read at most.",
-            "A large state is written less often, so that it never makes up most of what is written.");
+            "Log growth between checkpoints, which bounds the log replayed at restart.",
+            "Large checkpoints are written less often, to limit write amplification.");
 
     /** Largest message. */
     public static final Setting<Long> MESSAGE_MAX_SIZE = Setting.of(
             "message.max-size",
             ValueType.bytes(KIB, 1_024 * GIB),
             4 * GIB,
-            "Longest body of a message; refused beyond.");
+            "Maximum size of a message body; larger messages are rejected.");
 
     /** Largest body in one piece. */
     public static final Setting<Long> MESSAGE_WHOLE_SIZE = Setting.of(
             "message.whole-size",
             ValueType.bytes(4 * KIB, 3 * MIB),
             MIB,
-            "Bodies up to this size travel and are kept whole; larger ones in pieces, so that nobody holds all of one.");
+            "Large-message threshold: larger bodies are sent and stored in chunks.");
 
     /** Piece size. */
     public static final Setting<Long> MESSAGE_PIECE_SIZE = Setting.of(
-            "message.piece-size",
-            ValueType.bytes(4 * KIB, 3 * MIB),
-            256 * KIB,
-            "Length of the pieces of a larger body.");
+            "message.piece-size", ValueType.bytes(4 * KIB, 3 * MIB), 256 * KIB, "Chunk size for large messages.");
 
     /** Automatic creation. */
     public static final Setting<Boolean> AUTO_CREATE = Setting.of(
             "destinations.auto-create",
             ValueType.flag(),
             true,
-            "Queues and topics come into being when somebody uses them. false: only \"corduroy queue|topic create\" does.");
+            "Create queues and topics on first use. If false, use \"corduroy queue create\" and \"corduroy topic create\".");
 
     /** Grace period. */
     public static final Setting<Long> GRACE_PERIOD = Setting.of(
             "delivery.grace-period",
             ValueType.durationMs("0", "1h"),
             10_000L,
-            "How long what a lost client held is kept for it to come back, and how long a restarted server waits for",
-            "clients before it delivers again what they may have seen.");
+            "How long a disconnected client's unacknowledged messages stay reserved for it, and how long a restarted",
+            "server waits for clients to reconnect before it redelivers their messages.");
 
     /** JMX. */
     public static final Setting<Boolean> METRICS_JMX =
-            Setting.of("metrics.jmx", ValueType.flag(), true, "Publish the counters as MBeans (io.corduroy:*).");
+            Setting.of("metrics.jmx", ValueType.flag(), true, "Publish metrics as JMX MBeans (io.corduroy:*).");
 
     /** HTTP. */
     public static final Setting<Integer> METRICS_HTTP_PORT = Setting.of(
             "metrics.http-port",
             ValueType.integerOr("off", 1, 65_535),
             0,
-            "Serve the counters as text at http://127.0.0.1:PORT/metrics.");
+            "Serve Prometheus metrics at http://127.0.0.1:PORT/metrics.");
 
     /** Destinations with counters of their own. */
     public static final Setting<Integer> METRICS_MAX_DESTINATIONS = Setting.of(
             "metrics.max-destinations",
             ValueType.integer(0, 100_000),
             100,
-            "So many destinations, the deepest first, have figures of their own; the rest are summed up as \"others\".");
+            "Maximum number of destinations with their own metrics, deepest first. The rest are summed as \"others\".");
 
     /** Where the settings that a rule may override live. */
     static final String DESTINATION_DEFAULTS = "destinations.defaults";
@@ -448,19 +456,19 @@ public final class Settings {
     /** What a section is about, where its name does not say it. */
     static final Map<String, String> SECTION_COMMENTS = Map.ofEntries(
             Map.entry("node", "The process."),
-            Map.entry("cluster", "Nodes that keep copies of each other's partitions."),
-            Map.entry("cluster.tls", "Encryption between nodes."),
-            Map.entry("listen", "Clients' way in."),
-            Map.entry("tls", "Encryption."),
-            Map.entry("login", "Who is let in."),
-            Map.entry("log", "What is on disk."),
+            Map.entry("cluster", "Clustering and replication."),
+            Map.entry("cluster.tls", "TLS between nodes."),
+            Map.entry("listen", "Client connections."),
+            Map.entry("tls", "TLS for clients."),
+            Map.entry("login", "Authentication."),
+            Map.entry("log", "Storage."),
             Map.entry("message", "Limits of a single message."),
             Map.entry("destinations", "Queues and topics."),
             Map.entry(
                     "destinations.defaults",
-                    "What a new destination is created with, unless a rule below says otherwise; \"corduroy queue alter\" changes it later."),
+                    "Settings of new destinations, unless a rule overrides them. \"corduroy queue alter\" changes existing ones."),
             Map.entry("delivery", "Consumers."),
-            Map.entry("metrics", "Counters."));
+            Map.entry("metrics", "Monitoring."));
 
     private Settings() {}
 
@@ -468,7 +476,7 @@ public final class Settings {
     static String hint(String unknown) {
         return NearestName.find(unknown, ALL.stream().map(Setting::key).toList())
                 .map(key -> "; did you mean \"" + key + "\"?")
-                .orElse("; \"corduroy server config\" prints all there are");
+                .orElse("; \"corduroy server config\" lists all settings");
     }
 
     /** Whether there is a setting of this name. */
