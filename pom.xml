@@ -39,12 +39,14 @@
         <zstd-jni.version>1.5.7-17</zstd-jni.version>
         <!-- 4.2.19 and 4.2.20 have no native epoll in every registry -->
         <netty.version>4.2.18.Final</netty.version>
+        <!-- The oldest supported Netty, which Spring Boot 2.7 manages; the transport is tested on it too. -->
+        <netty41.version>4.1.101.Final</netty41.version>
         <jgroups.version>5.5.7.Final</jgroups.version>
         <slf4j.version>2.0.20</slf4j.version>
-        <logback.version>1.5.22</logback.version>
+        <logback.version>1.6.8</logback.version>
         <jspecify.version>1.0.0</jspecify.version>
         <picocli.version>4.7.7</picocli.version>
-        <snakeyaml-engine.version>3.1</snakeyaml-engine.version>
+        <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
         <micrometer.version>1.16.8</micrometer.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <jmh.version>1.37</jmh.version>
@@ -68,6 +70,15 @@
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
         <test.jvm.args/>
+        <!-- Tests with this tag run with -Pfull only. -->
+        <excludedGroups>full</excludedGroups>
+        <!-- True for tests and benchmarks: no source and Javadoc jars, and test libraries are allowed. -->
+        <unshipped>false</unshipped>
+        <test.libraries.allowed>${unshipped}</test.libraries.allowed>
+        <maven.source.skip>${unshipped}</maven.source.skip>
+        <maven.javadoc.skip>${unshipped}</maven.javadoc.skip>
+        <!-- The name of a jar on the module path; each shipped module sets its own. -->
+        <module.name>io.corduroy.unshipped</module.name>
     </properties>
 
     <dependencyManagement>
@@ -306,6 +317,50 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>3.4.2</version>
+                    <configuration>
+                        <archive>
+                            <manifestEntries>
+                                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+                            </manifestEntries>
+                        </archive>
+                    </configuration>
+                </plugin>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-source-plugin</artifactId>
+                    <version>3.4.0</version>
+                    <executions>
+                        <execution>
+                            <id>sources</id>
+                            <phase>verify</phase>
+                            <goals>
+                                <goal>jar-no-fork</goal>
+                            </goals>
+                        </execution>
+                    </executions>
+                </plugin>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-javadoc-plugin</artifactId>
+                    <version>3.12.0</version>
+                    <configuration>
+                        <!-- The compiler checks the comments. -->
+                        <doclint>none</doclint>
+                        <quiet>true</quiet>
+                        <use>false</use>
+                        <legacyMode>true</legacyMode>
+                        <detectOfflineLinks>false</detectOfflineLinks>
+                        <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                    </configuration>
+                    <executions>
+                        <execution>
+                            <id>javadoc</id>
+                            <phase>verify</phase>
+                            <goals>
+                                <goal>jar</goal>
+                            </goals>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -439,6 +494,35 @@
                                 </rules>
                             </configuration>
                         </execution>
+                        <execution>
+                            <id>no-test-libraries</id>
+                            <goals>
+                                <goal>enforce</goal>
+                            </goals>
+                            <configuration>
+                                <skip>${test.libraries.allowed}</skip>
+                                <rules>
+                                    <bannedDependencies>
+                                        <message>A shipped artifact must not depend on a test library.</message>
+                                        <excludes>
+                                            <exclude>junit</exclude>
+                                            <exclude>org.junit*</exclude>
+                                            <exclude>org.opentest4j</exclude>
+                                            <exclude>org.apiguardian</exclude>
+                                            <exclude>org.assertj</exclude>
+                                            <exclude>org.hamcrest</exclude>
+                                            <exclude>org.mockito</exclude>
+                                            <exclude>net.jqwik</exclude>
+                                            <exclude>com.tngtech.archunit</exclude>
+                                        </excludes>
+                                        <includes>
+                                            <include>*:*:*:*:test</include>
+                                            <include>*:*:*:*:provided</include>
+                                        </includes>
+                                    </bannedDependencies>
+                                </rules>
+                            </configuration>
+                        </execution>
                     </executions>
                 </plugin>
             </plugins>
@@ -456,10 +540,25 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
             </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-source-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-javadoc-plugin</artifactId>
+            </plugin>
         </plugins>
     </build>
 
     <profiles>
+        <profile>
+            <!-- mvn -Pfull verify: more repetitions, WildFly, all examples, and the tests tagged "full". -->
+            <id>full</id>
+            <properties>
+                <excludedGroups/>
+            </properties>
+        </profile>
         <profile>
             <!-- mvn -q -Pdemo [-Dfile=TEXT]: builds everything without its tests and runs benchmarks/demo. -->
             <id>demo</id>
@@ -478,6 +577,7 @@
             <id>simulate</id>
             <properties>
                 <skipTests>true</skipTests>
+                <maven.javadoc.skip>true</maven.javadoc.skip>
             </properties>
         </profile>
         <profile>
@@ -485,6 +585,7 @@
             <id>servers</id>
             <properties>
                 <skipTests>true</skipTests>
+                <maven.javadoc.skip>true</maven.javadoc.skip>
                 <errorprone.check>-Xdiags:compact</errorprone.check>
             </properties>
         </profile>
@@ -499,6 +600,7 @@
             <properties>
                 <spotless.check.skip>true</spotless.check.skip>
                 <enforcer.skip>true</enforcer.skip>
+                <unshipped>true</unshipped>
             </properties>
             <build>
                 <plugins>

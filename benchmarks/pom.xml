@@ -11,6 +11,10 @@
     <packaging>pom</packaging>
     <name>Corduroy: benchmarks</name>
 
+    <properties>
+        <unshipped>true</unshipped>
+    </properties>
+
     <modules>
         <module>demo</module>
         <module>load</module>

@@ -12,6 +12,7 @@
     <name>Corduroy: JMS provider</name>
 
     <modules>
+        <module>bom</module>
         <module>protocol</module>
         <module>selector</module>
         <module>broker</module>

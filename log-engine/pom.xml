@@ -11,6 +11,10 @@
 
     <name>Corduroy: log engine</name>
 
+    <properties>
+        <module.name>io.corduroy.log</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.slf4j</groupId>

@@ -11,6 +11,10 @@
     <packaging>pom</packaging>
     <name>Corduroy: tests of the whole</name>
 
+    <properties>
+        <unshipped>true</unshipped>
+    </properties>
+
     <modules>
         <module>harness</module>
         <module>architecture</module>

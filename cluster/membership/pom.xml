@@ -11,6 +11,10 @@
 
     <name>Corduroy: membership</name>
 
+    <properties>
+        <module.name>io.corduroy.membership</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

@@ -11,6 +11,10 @@
 
     <name>Corduroy: metadata</name>
 
+    <properties>
+        <module.name>io.corduroy.metadata</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

@@ -11,6 +11,10 @@
 
     <name>Corduroy: replication</name>
 
+    <properties>
+        <module.name>io.corduroy.replication</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

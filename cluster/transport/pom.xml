@@ -11,6 +11,10 @@
 
     <name>Corduroy: transport</name>
 
+    <properties>
+        <module.name>io.corduroy.transport</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.netty</groupId>
@@ -52,4 +56,45 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>netty-4.1</id>
+                        <goals>
+                            <goal>test</goal>
+                        </goals>
+                        <configuration>
+                            <reportNameSuffix>netty-4.1</reportNameSuffix>
+                            <excludes>
+                                <!-- Flight Recorder events exist in 4.2 only. -->
+                                <exclude>**/NettyStartTest.java</exclude>
+                                <exclude>**/*$*</exclude>
+                            </excludes>
+                            <classpathDependencyExcludes>
+                                <exclude>io.netty:*</exclude>
+                            </classpathDependencyExcludes>
+                            <additionalClasspathDependencies>
+                                <dependency>
+                                    <groupId>io.netty</groupId>
+                                    <artifactId>netty-handler</artifactId>
+                                    <version>${netty41.version}</version>
+                                </dependency>
+                                <dependency>
+                                    <groupId>io.netty</groupId>
+                                    <artifactId>netty-transport-native-epoll</artifactId>
+                                    <version>${netty41.version}</version>
+                                    <classifier>linux-x86_64</classifier>
+                                </dependency>
+                            </additionalClasspathDependencies>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -11,6 +11,10 @@
 
     <name>Corduroy: broker</name>
 
+    <properties>
+        <module.name>io.corduroy.broker</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

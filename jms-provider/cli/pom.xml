@@ -11,6 +11,10 @@
 
     <name>Corduroy: command line</name>
 
+    <properties>
+        <module.name>io.corduroy.cli</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>
@@ -27,6 +31,11 @@
         <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.github.luben</groupId>
+            <artifactId>zstd-jni</artifactId>
+            <scope>runtime</scope>
         </dependency>
     </dependencies>
 

@@ -11,6 +11,10 @@
     <name>Corduroy: client engine</name>
     <description>The client side of the protocol as a pure state machine, independent of the JMS API.</description>
 
+    <properties>
+        <module.name>io.corduroy.client.engine</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

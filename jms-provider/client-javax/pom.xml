@@ -12,6 +12,10 @@
     <name>Corduroy: client for javax.jms 2.0</name>
     <description>The classes of corduroy-client with another name for the interface that they implement; see decisions/0001.</description>
 
+    <properties>
+        <module.name>io.corduroy.client.javax</module.name>
+    </properties>
+
     <dependencies>
         <!-- Whose classes are transformed; not for who uses the result. -->
         <dependency>

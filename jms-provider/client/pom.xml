@@ -11,6 +11,10 @@
 
     <name>Corduroy: client</name>
 
+    <properties>
+        <module.name>io.corduroy.client</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

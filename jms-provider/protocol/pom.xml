@@ -11,6 +11,10 @@
 
     <name>Corduroy: protocol</name>
 
+    <properties>
+        <module.name>io.corduroy.protocol</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

@@ -11,6 +11,10 @@
 
     <name>Corduroy: selector</name>
 
+    <properties>
+        <module.name>io.corduroy.selector</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>net.jqwik</groupId>

@@ -11,6 +11,10 @@
 
     <name>Corduroy: server</name>
 
+    <properties>
+        <module.name>io.corduroy.server</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

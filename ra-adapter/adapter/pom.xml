@@ -10,6 +10,10 @@
     <artifactId>corduroy-ra</artifactId>
     <name>Corduroy: resource adapter, classes</name>
 
+    <properties>
+        <module.name>io.corduroy.ra</module.name>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

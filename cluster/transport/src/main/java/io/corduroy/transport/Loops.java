@@ -2,16 +2,10 @@ package io.corduroy.transport;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoEventLoop;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
-import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,7 +38,7 @@ public final class Loops implements AutoCloseable {
             throw new IllegalArgumentException("a loop count of " + count + ", at least 1 is needed");
         }
         NettyStart.withoutRecorder();
-        return new Loops(new ShortTurns(count, daemonThreads(name)));
+        return new Loops(EventLoopGroups.start(Sockets.best(), count, daemonThreads(name)));
     }
 
     /** One of the loops, each in its turn. */
@@ -95,24 +89,5 @@ public final class Loops implements AutoCloseable {
     private static ThreadFactory daemonThreads(String name) {
         AtomicInteger number = new AtomicInteger();
         return task -> SharedThread.of(task, name + "-" + number.getAndIncrement());
-    }
-
-    /**
-     * Event loops that look at their sockets and flush after a millisecond of tasks at the latest, instead of Netty's second:
-     * under a steady stream of tasks a turn would otherwise not end.
-     */
-    private static final class ShortTurns extends MultiThreadIoEventLoopGroup {
-
-        private static final long MAX_TASKS_MS = 1;
-
-        ShortTurns(int count, ThreadFactory threads) {
-            super(count, threads, Sockets.best().handlers());
-        }
-
-        @Override
-        protected IoEventLoop newChild(Executor executor, IoHandlerFactory sockets, Object... none) {
-            return new SingleThreadIoEventLoop(
-                    this, executor, sockets, Integer.MAX_VALUE, RejectedExecutionHandlers.reject(), MAX_TASKS_MS);
-        }
     }
 }

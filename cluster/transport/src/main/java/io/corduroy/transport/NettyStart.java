@@ -19,7 +19,7 @@ final class NettyStart {
         }
         System.setProperty(RECORDER_EVENTS, "false");
         try {
-            PlatformDependent.isJfrEnabled();
+            PlatformDependent.isWindows(); // initializes the class, which reads the property
         } finally {
             System.clearProperty(RECORDER_EVENTS);
         }

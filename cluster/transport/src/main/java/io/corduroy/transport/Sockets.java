@@ -1,11 +1,8 @@
 package io.corduroy.transport;
 
-import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -18,18 +15,8 @@ import org.slf4j.LoggerFactory;
  * calls for each message and a wake-up for each task; the JDK's elsewhere.
  */
 enum Sockets {
-    EPOLL(EpollServerSocketChannel.class, EpollSocketChannel.class) {
-        @Override
-        IoHandlerFactory handlers() {
-            return EpollIoHandler.newFactory();
-        }
-    },
-    NIO(NioServerSocketChannel.class, NioSocketChannel.class) {
-        @Override
-        IoHandlerFactory handlers() {
-            return NioIoHandler.newFactory();
-        }
-    };
+    EPOLL(EpollServerSocketChannel.class, EpollSocketChannel.class),
+    NIO(NioServerSocketChannel.class, NioSocketChannel.class);
 
     private static final Logger LOG = LoggerFactory.getLogger(Sockets.class);
 
@@ -40,8 +27,6 @@ enum Sockets {
         this.listening = listening;
         this.connecting = connecting;
     }
-
-    abstract IoHandlerFactory handlers();
 
     /** What this process uses. */
     static Sockets best() {

@@ -11,6 +11,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Function;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,15 +86,23 @@ public final class TcpTransport<F> {
         TcpLink<F> link = TcpLink.connecting(owner, codec, options, TcpErrors.text(address), handler);
         owner.execute(() -> {
             link.onConnecting();
-            new TcpConnector(owner, options, link, socket -> {
-                        SslHandler tls = connectingTls == null
-                                ? null
-                                : connectingTls.newHandler(socket.alloc(), address.getHostString(), address.getPort());
-                        prepare(socket, tls, link, true);
-                    })
+            new TcpConnector(owner, options, link, socket -> prepare(socket, clientTls(socket, address), link, true))
                     .connect(address);
         });
         return link;
+    }
+
+    private @Nullable SslHandler clientTls(Channel socket, InetSocketAddress address) {
+        if (connectingTls == null) {
+            return null;
+        }
+        SslHandler tls = connectingTls.newHandler(socket.alloc(), address.getHostString(), address.getPort());
+        // Set on the engine: Netty 4.1 does not verify host names by default, and 4.2 does.
+        SSLParameters parameters = tls.engine().getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(
+                options.tls().orElseThrow().verifyHostName() ? "HTTPS" : "");
+        tls.engine().setSSLParameters(parameters);
+        return tls;
     }
 
     /** Puts between a socket and its link what has to be agreed first. */

@@ -46,7 +46,7 @@ final class TlsContexts {
         if (options.trusted().isPresent()) {
             trust(builder, options.trusted().get());
         }
-        return build(builder.endpointIdentificationAlgorithm(options.verifyHostName() ? "HTTPS" : ""));
+        return build(builder);
     }
 
     private static SslContext build(SslContextBuilder builder) throws IOException {
