@@ -6,6 +6,7 @@ import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.ArrayDeque;
@@ -52,7 +53,7 @@ final class AttachedClient {
     AttachedClient(ClientInstanceId instance, ClientInfo info, PartitionShell shell, int partition) {
         this.instance = instance;
         this.info = info;
-        this.link = new LinkSide(instance, shell, partition);
+        this.link = new LinkSide(instance, shell, partition, info.protocolVersion());
     }
 
     /** The durable side, once the attachment is applied. */
@@ -83,12 +84,19 @@ final class AttachedClient {
         private final ClientInstanceId instance;
         private final PartitionShell shell;
         private final int partition;
+        private final int protocolVersion;
         private boolean open = true;
 
-        LinkSide(ClientInstanceId instance, PartitionShell shell, int partition) {
+        LinkSide(ClientInstanceId instance, PartitionShell shell, int partition, int protocolVersion) {
+            this.protocolVersion = protocolVersion;
             this.instance = instance;
             this.shell = shell;
             this.partition = partition;
+        }
+
+        /** The protocol version negotiated for this link. */
+        public int protocolVersion() {
+            return protocolVersion;
         }
 
         void close() {
@@ -103,7 +111,7 @@ final class AttachedClient {
         @Override
         public void send(ServerFrame frame) {
             if (open) {
-                shell.send(instance, frame);
+                shell.send(instance, ProtocolVersion.fit(frame, protocolVersion));
             }
         }
 

@@ -143,7 +143,7 @@ final class Clients {
         } else {
             client.info = info;
             client.link.close();
-            client.link = new AttachedClient.LinkSide(instance, shell, partition);
+            client.link = new AttachedClient.LinkSide(instance, shell, partition, info.protocolVersion());
         }
         client.connected = true;
         client.attached = false;

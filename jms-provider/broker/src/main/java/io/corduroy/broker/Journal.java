@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.record.RelocatedRecord;
@@ -23,7 +24,7 @@ final class Journal {
     /** So much is written at once, whether somebody waits or not. */
     private static final int PATIENT_BYTES = 256 << 10;
 
-    final RecordWriter write = new RecordWriter();
+    final RecordWriter write = new RecordWriter(this::level);
     private final PartitionLog log;
     private final PartitionLog transientLog;
     private final PartitionState state;
@@ -33,6 +34,7 @@ final class Journal {
     private final Replication replication;
     private final Patience patience = new Patience();
     private long nowMs;
+    private int appendedLevel = ClusterLevel.L1;
     /** Records appended and applied by this epoch's leader. */
     private long appendedRecords;
 
@@ -60,6 +62,27 @@ final class Journal {
         return nowMs;
     }
 
+    /** The cluster level at the end of the log: the level at which a record appended now will be applied. */
+    int level() {
+        return Math.max(appendedLevel, state.level());
+    }
+
+    /** Records the cluster's level if it is above the log's. */
+    void raiseLevel() {
+        int allowed = Math.min(replication.level(), ClusterLevel.NEWEST);
+        if (allowed > level()) {
+            appendedLevel = allowed;
+            append(write.levelRaised(allowed));
+        }
+    }
+
+    private void requireLevel(ByteBuffer record) {
+        int type = record.get(record.position());
+        if (ClusterLevel.ofRecord(type) > level()) {
+            throw new IllegalStateException(ClusterLevel.required("record type " + type, ClusterLevel.ofRecord(type)));
+        }
+    }
+
     /** Appends a record that {@link #write} made; on a full log it waits, and then the partition {@link #isStuck}. */
     void append(ByteBuffer record) {
         appendPatiently(record);
@@ -68,6 +91,7 @@ final class Journal {
 
     /** Appends a record that nobody waits for: it goes to the disk with the next one that somebody waits for, or a little later. */
     void appendPatiently(ByteBuffer record) {
+        requireLevel(record);
         overflow.append(nowMs, record, config.durability());
         appendedRecords++;
         patience.begin(nowMs);
@@ -81,6 +105,7 @@ final class Journal {
 
     /** Appends a record about what waits at a destination that nobody waits for. */
     void appendPatiently(ByteBuffer record, Destination destination) {
+        requireLevel(record);
         overflow.append(nowMs, record, durabilityOf(destination));
         appendedRecords++;
         patience.begin(nowMs);

@@ -80,7 +80,7 @@ public final class PartitionEngine {
      */
     public PartitionEngine(
             int partition, BrokerConfig config, PartitionLog log, PartitionLog transientLog, PartitionShell shell) {
-        this(partition, config, log, transientLog, shell, new Alone(log));
+        this(partition, config, log, transientLog, shell, new Alone(log, shell));
     }
 
     /** Composes a partition whose log has other replicas; {@link #follow} comes next, not {@link #recover}. */
@@ -236,6 +236,7 @@ public final class PartitionEngine {
             journal.append(journal.write.partitionCreated(newLogId));
         }
         journal.append(journal.write.epochStarted(epoch));
+        journal.raiseLevel();
         List<Client> earlier = clients.attached();
         journal.whenApplied(() -> {
             started = true;
@@ -335,6 +336,7 @@ public final class PartitionEngine {
         journal.applyTransient();
         sends.flushConfirmations();
         if (started && !journal.isStuck()) {
+            journal.raiseLevel();
             agreement.run();
             boolean more = clockwork.run();
             more |= chores.run();
@@ -530,7 +532,12 @@ public final class PartitionEngine {
     }
 
     /** A log without other replicas: each record is as durable as it asked to be once a flush has ended. */
-    private record Alone(PartitionLog log) implements Replication {
+    private record Alone(PartitionLog log, PartitionShell shell) implements Replication {
+        @Override
+        public int level() {
+            return shell.standaloneLevel();
+        }
+
         @Override
         public long commitPosition() {
             return log.writtenPosition();

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
@@ -38,6 +39,11 @@ public interface PartitionShell {
 
     /** The partition that a destination is placed on; never changes. */
     int partitionOf(DestinationName destination);
+
+    /** The cluster level of a partition without replicas; see {@link Replication#level} for the others. */
+    default int standaloneLevel() {
+        return ClusterLevel.NEWEST;
+    }
 
     /** Whether the client's link takes deliveries now; if not, {@link PartitionEngine#onWritable} follows. */
     boolean isWritable(ClientInstanceId client);

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.record.ClusterLevel;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -21,4 +22,9 @@ public interface Replication {
      * @param firstPosition what lies below is deleted
      */
     Optional<ByteBuffer> history(long appliedPosition, long firstPosition);
+
+    /** The highest cluster level that every node can read. Read on every turn; a lower value than before has no effect. */
+    default int level() {
+        return ClusterLevel.L1;
+    }
 }

@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
@@ -76,6 +77,7 @@ final class TestPartition implements PartitionShell {
     long nowMs = 1_000_000;
     long wakeAtMs = Long.MAX_VALUE;
     boolean again;
+    int level = ClusterLevel.NEWEST;
     boolean checking = true;
     /** How many reads were asked for so far. */
     int reads;
@@ -93,6 +95,16 @@ final class TestPartition implements PartitionShell {
     }
 
     TestPartition(int number, BrokerConfig config, LogConfig logConfig, long seed) {
+        this(number, config, logConfig, seed, ClusterLevel.NEWEST);
+    }
+
+    /** A partition that starts at a cluster level; set {@link #level} to raise it. */
+    static TestPartition atLevel(int level) {
+        return new TestPartition(1, BrokerConfig.defaults(), SMALL, 1, level);
+    }
+
+    TestPartition(int number, BrokerConfig config, LogConfig logConfig, long seed, int level) {
+        this.level = level;
         this.number = number;
         this.config = config.toBuilder()
                 .maxMessageBytes(
@@ -159,7 +171,17 @@ final class TestPartition implements PartitionShell {
         }
     }
 
+    @Override
+    public int standaloneLevel() {
+        return level;
+    }
+
     private final class Committed implements Replication {
+        @Override
+        public int level() {
+            return level;
+        }
+
         @Override
         public long commitPosition() {
             return follows ? committed : log.writtenPosition();

@@ -1,5 +1,6 @@
 package io.corduroy.protocol;
 
+import io.corduroy.protocol.frame.Frame;
 import java.util.OptionalInt;
 
 /** Versions of the protocol that this build speaks; see {@code decisions/0001-frames.md} for when one is added. */
@@ -8,8 +9,15 @@ public final class ProtocolVersion {
     /** The oldest that is still spoken. */
     public static final int OLDEST = 1;
 
+    /** Version 2. */
+    public static final int V2 = 2;
+
     /** The newest that is spoken. */
-    public static final int NEWEST = 1;
+    public static final int NEWEST = V2;
+
+    private static final int LAST_V1_CLIENT_TYPE = 32;
+    private static final int FIRST_SERVER_TYPE = 64;
+    private static final int LAST_V1_SERVER_TYPE = 82;
 
     private ProtocolVersion() {}
 
@@ -28,5 +36,33 @@ public final class ProtocolVersion {
     static OptionalInt choose(int ownOldest, int ownNewest, int peerOldest, int peerNewest) {
         int newest = Math.min(ownNewest, peerNewest);
         return newest >= Math.max(ownOldest, peerOldest) ? OptionalInt.of(newest) : OptionalInt.empty();
+    }
+
+    /** The version that introduced a frame type. */
+    public static int ofFrameType(int type) {
+        return type <= (type < FIRST_SERVER_TYPE ? LAST_V1_CLIENT_TYPE : LAST_V1_SERVER_TYPE) ? OLDEST : V2;
+    }
+
+    /** Whether a peer that speaks the version can be sent the frame, if need be without its optional fields. */
+    public static boolean canSend(Frame frame, int version) {
+        return version >= NEWEST || frame.forVersion(version).sinceVersion() <= version;
+    }
+
+    /**
+     * The frame as it is sent to a peer that speaks the version.
+     *
+     * @throws IllegalStateException if the version cannot express it
+     */
+    @SuppressWarnings("unchecked") // forVersion keeps a frame's class
+    public static <F extends Frame> F fit(F frame, int version) {
+        if (version >= NEWEST) {
+            return frame;
+        }
+        Frame older = frame.forVersion(version);
+        if (older.sinceVersion() > version) {
+            throw new IllegalStateException(frame.getClass().getSimpleName() + " requires protocol version "
+                    + older.sinceVersion() + ", but the peer speaks " + version);
+        }
+        return (F) older;
     }
 }

@@ -35,6 +35,11 @@ final class ClusterMutants {
         }
 
         @Override
+        public int level() {
+            return right.level();
+        }
+
+        @Override
         public boolean mayHandOut() {
             return right.mayHandOut();
         }

@@ -36,5 +36,8 @@ public final class RecordType {
     public static final int BRANCH_FORGOTTEN = 32;
     public static final int RESTED = 33;
 
+    // Cluster level 2
+    public static final int LEVEL_RAISED = 34;
+
     private RecordType() {}
 }

@@ -10,13 +10,28 @@ import io.corduroy.protocol.frame.ClientFrame.Send;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 
 /** Writes records, one at a time, into a buffer that it owns: what it returns is valid until the next call. */
 public final class RecordWriter {
     private ByteBuffer buffer = ByteBuffer.allocate(512);
 
-    /** With a small buffer that grows. */
-    public RecordWriter() {}
+    private final IntSupplier level;
+
+    /** A writer for the newest cluster level. */
+    public RecordWriter() {
+        this(() -> ClusterLevel.NEWEST);
+    }
+
+    /** A writer that throws {@link IllegalStateException} for a destination setting above the log's current level. */
+    public RecordWriter(IntSupplier level) {
+        this.level = level;
+    }
+
+    /** Records of this cluster level may follow. */
+    public ByteBuffer levelRaised(int newLevel) {
+        return numbers(RecordType.LEVEL_RAISED, newLevel);
+    }
 
     /** A MESSAGE record without the message's bytes. */
     public ByteBuffer messageHead(
@@ -78,7 +93,7 @@ public final class RecordWriter {
         putName(out, name);
         Varints.put(out, owner);
         if (!settings.isEmpty()) {
-            SettingsText.put(out, settings);
+            putSettings(out, settings);
         }
         return out.flip();
     }
@@ -93,7 +108,7 @@ public final class RecordWriter {
     public ByteBuffer destinationAltered(int destination, Map<String, String> settings) {
         ByteBuffer out = begin(RecordType.DESTINATION_ALTERED, SettingsText.characters(settings));
         Varints.put(out, destination);
-        SettingsText.put(out, settings);
+        putSettings(out, settings);
         return out.flip();
     }
 
@@ -273,6 +288,15 @@ public final class RecordWriter {
         Varints.put(out, number);
         putRanges(out, ranges);
         return out.flip();
+    }
+
+    private void putSettings(ByteBuffer out, Map<String, String> settings) {
+        for (String key : settings.keySet()) {
+            if (ClusterLevel.ofSetting(key) > level.getAsInt()) {
+                throw new IllegalStateException(ClusterLevel.required("setting " + key, ClusterLevel.ofSetting(key)));
+            }
+        }
+        SettingsText.put(out, settings);
     }
 
     private static void putRanges(ByteBuffer out, List<LaneRange> ranges) {

@@ -49,6 +49,9 @@
  * 32 BRANCH_FORGOTTEN      branch
  * 33 RESTED                subscription:v  time:v (ms since 1970; what was to rest longer is not meant)  ranges
  *
+ * From cluster level 2:
+ * 34 LEVEL_RAISED          level:v (precedes every record of that level)
+ *
  *  ranges                  count:v  { lane:v  first:v  length:v }
  *  settings                count:v  { key:s  value:s }
  *  branch                  format:z  length:v  global transaction  length:v  branch qualifier (X/Open XID)

@@ -13,8 +13,23 @@ abstract class ItemWriter {
     /** Where the item goes that was begun last. */
     ByteBuffer out = ByteBuffer.allocate(1_024);
 
+    /** The state version being written. */
+    final int version;
+
+    /** A writer of items that every state version has. */
+    ItemWriter() {
+        this(1);
+    }
+
+    ItemWriter(int version) {
+        this.version = version;
+    }
+
     /** Begins an item; what follows its type has up to so many bytes, beyond a handful of numbers. */
     final void begin(int type, int atMostBytes) {
+        if (type > StateWriter.PAGED_PROGRESS && version < 2) {
+            throw new IllegalStateException("checkpoint item " + type + " does not exist in state version " + version);
+        }
         int needed = 256 + atMostBytes;
         if (out.position() > 0 && out.position() + needed > ENTRY_BYTES) {
             entries.add(out.flip());

@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
@@ -38,6 +39,7 @@ public final class PartitionState {
 
     long logId;
     long epoch;
+    int level = ClusterLevel.L1;
 
     /**
      * An empty state.
@@ -127,6 +129,7 @@ public final class PartitionState {
         switch (type) {
             case RecordType.PARTITION_CREATED -> logId = record.getLong();
             case RecordType.EPOCH_STARTED -> applyEpochStarted(Varints.get(record));
+            case RecordType.LEVEL_RAISED -> raiseLevel(Varints.getInt(record));
             case RecordType.CLIENT_ATTACHED -> attachments.applyClientAttached(record);
             case RecordType.CLIENT_DETACHED -> applyClientDetached(Varints.get(record));
             case RecordType.PRODUCER_OPENED -> attachments.applyProducerOpened(record);
@@ -184,6 +187,14 @@ public final class PartitionState {
         schedules.release(transientLog, destinations.all, timeMs, atMost);
     }
 
+    void raiseLevel(int newLevel) {
+        if (newLevel > ClusterLevel.NEWEST) {
+            throw new MalformedRecordException(
+                    "cluster level " + newLevel + ", this release reads up to " + ClusterLevel.NEWEST);
+        }
+        level = Math.max(level, newLevel);
+    }
+
     private void applyEpochStarted(long newEpoch) {
         epoch = newEpoch;
         lanes.onEpochStarted(newEpoch);
@@ -222,6 +233,11 @@ public final class PartitionState {
     }
 
     // Looking
+
+    /** The cluster level recorded in the applied part of the log; the same on every replica. */
+    public int level() {
+        return level;
+    }
 
     public long logId() {
         return logId;

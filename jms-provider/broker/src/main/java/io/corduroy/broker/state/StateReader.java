@@ -101,9 +101,9 @@ public final class StateReader {
 
     private void header(ByteBuffer in) {
         int version = Varints.getInt(in);
-        if (version != StateWriter.VERSION) {
+        if (version < 1 || version > StateWriter.VERSION) {
             throw new MalformedRecordException(
-                    "a state of version " + version + ", this program reads " + StateWriter.VERSION);
+                    "a state of version " + version + ", this program reads 1 to " + StateWriter.VERSION);
         }
         state.logId = in.getLong();
         state.epoch = Varints.get(in);
@@ -112,6 +112,9 @@ public final class StateReader {
         state.destinations.nextDestination = Varints.get(in);
         state.destinations.nextSubscription = Varints.get(in);
         state.transactions.nextTransaction = Varints.get(in);
+        if (version >= 2) {
+            state.raiseLevel(Varints.getInt(in));
+        }
     }
 
     private void client(ByteBuffer in) {

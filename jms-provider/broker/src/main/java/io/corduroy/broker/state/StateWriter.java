@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneImage;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.BranchFields;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.SettingsText;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.protocol.BranchId;
@@ -26,6 +27,7 @@ import java.util.Set;
  *
  * <pre>
  * 1 HEADER        version logId:8 epoch nextClient nextProducer nextDestination nextSubscription nextTransaction
+ *                 [cluster level, from version 2]
  * 2 CLIENT        number instance:8 8 resumable clientId:s outcomes { session number committed + 2 * closed }
  * 3 PRODUCER      number client session lastSequence gaps { first last }
  * 4 DESTINATION   id kind name:s owner hasHadGroups
@@ -74,7 +76,7 @@ import java.util.Set;
  * </pre>
  */
 final class StateWriter extends ItemWriter {
-    static final int VERSION = 1;
+    static final int VERSION = 2;
     static final int HAS_EXPIRATION = 1;
     static final int WAS_MOVED = 2;
 
@@ -121,6 +123,7 @@ final class StateWriter extends ItemWriter {
 
     /** @param pages whether lanes may be written as pages, which makes the bytes depend on more than the state */
     StateWriter(PartitionState state, boolean pages) {
+        super(state.level >= ClusterLevel.L2 ? VERSION : 1);
         this.state = state;
         this.pages = pages;
     }
@@ -154,7 +157,7 @@ final class StateWriter extends ItemWriter {
 
     private void header() {
         begin(HEADER, 0);
-        Varints.put(out, VERSION);
+        Varints.put(out, version);
         out.putLong(state.logId);
         Varints.put(out, state.epoch);
         Varints.put(out, state.attachments.nextClient);
@@ -162,6 +165,9 @@ final class StateWriter extends ItemWriter {
         Varints.put(out, state.destinations.nextDestination);
         Varints.put(out, state.destinations.nextSubscription);
         Varints.put(out, state.transactions.nextTransaction);
+        if (version >= 2) {
+            Varints.put(out, state.level);
+        }
     }
 
     private void client(Client client) {

@@ -4,6 +4,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ClientFrame.Command;
@@ -81,6 +82,7 @@ final class Links {
         int node;
 
         boolean open;
+        int version = ProtocolVersion.OLDEST;
 
         NodeLink(int number, String address, int node) {
             this.number = number;
@@ -120,11 +122,27 @@ final class Links {
             settle();
             awaitNext();
         } else if (frame instanceof Command command && command.partition() != 0) {
-            outbox.send(way(command.partition()).link(), command);
+            outbox.send(way(command.partition()).link(), ProtocolVersion.fit(command, version(command.partition())));
         } else {
             hello = frame instanceof Hello greeting ? greeting : hello;
-            outbox.send(own.number, frame);
+            outbox.send(own.number, ProtocolVersion.fit(frame, own.version));
         }
+    }
+
+    /** The protocol version of the link to a partition's leader, or of the first link for 0; the oldest if there is none. */
+    int version(int partition) {
+        NodeLink link = partition == 0 ? first : linkOf(partition);
+        return link == null ? ProtocolVersion.OLDEST : link.version;
+    }
+
+    private @Nullable NodeLink linkOf(int partition) {
+        Way way = ways.get(partition);
+        for (NodeLink link : links.values()) {
+            if (way != null && way.isOver(link.number)) {
+                return link;
+            }
+        }
+        return null;
     }
 
     private Way way(int partition) {
@@ -232,6 +250,7 @@ final class Links {
 
     private List<ServerFrame> onWelcome(NodeLink link, Welcome welcome) {
         link.open = true;
+        link.version = welcome.version();
         link.node = welcome.node();
         nodes.put(link.address, link.node);
         tried.remove(link.node);
@@ -474,7 +493,7 @@ final class Links {
             if (way.mayAsk(info, latestMs)) {
                 NodeLink link = linkTo(info);
                 if (link != null && link.open) {
-                    outbox.send(link.number, way.ask(link.number, info.epoch()));
+                    outbox.send(link.number, ProtocolVersion.fit(way.ask(link.number, info.epoch()), link.version));
                 }
             }
         }

@@ -156,6 +156,11 @@ final class Uplink {
         links.onNotNow(partition, why, nowMs);
     }
 
+    /** The protocol version spoken with an attached partition. It can change when another node becomes its leader. */
+    int version(int partition) {
+        return links.version(partition);
+    }
+
     void send(Command command) {
         links.send(link, command);
     }

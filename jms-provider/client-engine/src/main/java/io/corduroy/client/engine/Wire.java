@@ -2,6 +2,8 @@ package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Failed;
 import java.util.ArrayList;
@@ -63,7 +65,15 @@ final class Wire {
     /** Sends a request on the present link. */
     void sendNow(Request request) {
         long id = underWay(request.partition()).add(request);
-        uplink.send(request.frame(id));
+        Command frame = request.frame(id);
+        if (ProtocolVersion.canSend(frame, uplink.version(request.partition()))) {
+            uplink.send(frame);
+        } else {
+            underWay(request.partition()).remove(id);
+            request.onFailed(Failure.refused(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "the request requires protocol version " + frame.sinceVersion() + "; upgrade the server"));
+        }
     }
 
     /** No link is left: sorts everything that was under way. */

@@ -83,6 +83,7 @@ final class OwnReplicas {
     private void tell(int number, ReplicatedPartition replica) {
         Partition known = image.partitions().get(number);
         if (known != null) {
+            replica.onLevel(image.releases().level());
             replica.onImage(known);
         }
     }

@@ -2,6 +2,7 @@ package io.corduroy.server.cluster;
 
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.Replication;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.ReceivedCopy;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,6 +92,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     private volatile OfReplica report;
     private volatile boolean isCopying;
+    private final AtomicInteger level = new AtomicInteger(ClusterLevel.L1);
 
     /** Opens a partition's logs and makes an engine for them. */
     interface Opening {
@@ -310,6 +313,11 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         });
     }
 
+    /** The cluster has committed a level. Any thread. */
+    void onLevel(int committed) {
+        level.accumulateAndGet(committed, Math::max);
+    }
+
     private void takeTurn() {
         if (nominee >= 0 && !leaving) {
             let(mine -> mine.onNominated(nominatedEpoch, nominee, nowNs()));
@@ -511,6 +519,11 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     @Override
     public long commitPosition() {
         return replica == null ? 0 : replica.commitPosition();
+    }
+
+    @Override
+    public int level() {
+        return level.get();
     }
 
     @Override

@@ -187,7 +187,8 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                 context.userIdRequired() && !vouchedUser.isEmpty(),
                 hello.resumable(),
                 hello.product(),
-                open.peer());
+                open.peer(),
+                version.getAsInt());
         context.authenticator()
                 .authenticate(new Authenticator.Login(hello.user(), hello.password(), open.peer()))
                 .whenComplete((verdict, failure) -> onLoop(() -> onVerdict(
@@ -262,6 +263,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                         ErrorCode.PROTOCOL,
                         name(command) + " does not belong here: Hello comes first, nothing after Bye");
             }
+            return;
+        }
+        if (command.sinceVersion() > Objects.requireNonNull(login).protocolVersion()) {
+            refuseNow(ErrorCode.PROTOCOL, name(command) + " requires protocol version " + command.sinceVersion());
             return;
         }
         int number = command.partition();

@@ -1,6 +1,7 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.ProtocolVersion;
 
 /**
  * A client that was let in.
@@ -13,6 +14,7 @@ import io.corduroy.protocol.ClientInstanceId;
  * @param resumable whether it may come back after a loss of the link
  * @param product its name and version, for logs
  * @param peer its address, for logs
+ * @param protocolVersion negotiated for its link
  */
 public record ClientLogin(
         ClientInstanceId instance,
@@ -22,4 +24,18 @@ public record ClientLogin(
         boolean userIdRequired,
         boolean resumable,
         String product,
-        String peer) {}
+        String peer,
+        int protocolVersion) {
+    /** Of a client that speaks the newest protocol version. */
+    public ClientLogin(
+            ClientInstanceId instance,
+            String clientId,
+            String user,
+            String vouchedUser,
+            boolean userIdRequired,
+            boolean resumable,
+            String product,
+            String peer) {
+        this(instance, clientId, user, vouchedUser, userIdRequired, resumable, product, peer, ProtocolVersion.NEWEST);
+    }
+}

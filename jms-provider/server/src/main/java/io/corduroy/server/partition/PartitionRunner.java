@@ -217,8 +217,12 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         if (commandsPaused) {
             port.pauseReading(number);
         }
-        ClientInfo info =
-                new ClientInfo(client.resumable(), client.clientId(), client.vouchedUser(), client.userIdRequired());
+        ClientInfo info = new ClientInfo(
+                client.resumable(),
+                client.clientId(),
+                client.vouchedUser(),
+                client.userIdRequired(),
+                client.protocolVersion());
         guarded(running -> running.onConnected(client.instance(), info));
     }
 

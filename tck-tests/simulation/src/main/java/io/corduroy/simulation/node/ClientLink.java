@@ -102,7 +102,9 @@ final class ClientLink implements LinkEnd, ClientFrame.Handler {
         SimulatedPartition partition = process.partition(command.partition());
         if (command instanceof ClientFrame.Attach && attached.add(command.partition())) {
             partition.onConnected(
-                    greeted.instance(), new ClientInfo(greeted.resumable(), greeted.clientId(), greeted.user()));
+                    greeted.instance(),
+                    new ClientInfo(
+                            greeted.resumable(), greeted.clientId(), greeted.user(), false, greeted.maxVersion()));
             process.onClientHere(greeted.instance(), command.partition());
         }
         partition.onCommand(greeted.instance(), command);
