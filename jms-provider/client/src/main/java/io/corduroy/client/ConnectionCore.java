@@ -89,6 +89,11 @@ final class ConnectionCore implements EngineOutbox {
 
     // For application threads
 
+    /** The time for timestamps, delivery delays and expiry. */
+    long wallClockMs() {
+        return dialer.wallClockMs();
+    }
+
     /** Queues a command for the engine. */
     void post(Consumer<ClientEngine> command) {
         commands.add(command);

@@ -348,7 +348,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     }
 
     private void giveBackExpired() {
-        long nowMs = System.currentTimeMillis();
+        long nowMs = core.wallClockMs();
         for (Delivery each : queue.pollAll(Integer.MAX_VALUE, delivery -> queue.givesBackExpired(delivery, nowMs))) {
             List<LaneRange> one = List.of(each.range());
             core.post(engine -> engine.release(id, false, one, Completion.ignored()));

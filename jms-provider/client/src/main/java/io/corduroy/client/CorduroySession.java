@@ -155,8 +155,7 @@ class CorduroySession extends SessionOverloads {
     /** What the application gets for a delivery. */
     CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination) throws JMSException {
         CorduroyMessage message = messages.messageOf(delivery, destination);
-        message.setDeliveryValues(
-                options.jmsxProperties().ofDelivery(System.currentTimeMillis(), transactionName.current()));
+        message.setDeliveryValues(options.jmsxProperties().ofDelivery(core.wallClockMs(), transactionName.current()));
         return message;
     }
 

@@ -25,8 +25,13 @@ interface Dialer extends AutoCloseable {
 
     Link<Frame> dial(Loop loop, String address, LinkHandler<Frame> handler);
 
-    /** Whether the broker may live on when this process dies. */
+    /** Whether the broker stops and starts independently of its clients, which then reconnect and resume their sessions. */
     boolean isRemote();
+
+    /** Milliseconds since the epoch. Clients of an embedded broker use its clock, which tests can advance. */
+    default long wallClockMs() {
+        return System.currentTimeMillis();
+    }
 
     @Override
     void close();
@@ -138,7 +143,12 @@ interface Dialer extends AutoCloseable {
 
             @Override
             public boolean isRemote() {
-                return false;
+                return share.isRestartable();
+            }
+
+            @Override
+            public long wallClockMs() {
+                return share.wallClockMs();
             }
 
             @Override

@@ -219,7 +219,7 @@ final class SessionDeliveries implements SessionListening.Source {
         }
         for (Optional<Delivery> next = consumer.queue.poll(); next.isPresent(); next = consumer.queue.poll()) {
             Delivery delivery = next.get();
-            if (!consumer.queue.givesBackExpired(delivery, System.currentTimeMillis())) {
+            if (!consumer.queue.givesBackExpired(delivery, core.wallClockMs())) {
                 return next;
             }
             core.post(engine -> engine.release(consumer.id(), false, List.of(delivery.range()), Completion.ignored()));

@@ -122,7 +122,7 @@ final class SessionSends {
     void send(Message message, CorduroyDestination destination, Terms asked, @Nullable CompletionListener listener)
             throws JMSException {
         CorduroyMessage ours = ForeignMessages.toOurs(message, session.allowList());
-        long nowMs = System.currentTimeMillis();
+        long nowMs = core.wallClockMs();
         Terms terms = asked.delayedBy(ScheduleProperties.delayMs(ours, asked.deliveryDelayMs(), nowMs));
         ByteBuffer whole = ours.encode(session.senderValues(), compression);
         requireFits(ours.plainBytes());

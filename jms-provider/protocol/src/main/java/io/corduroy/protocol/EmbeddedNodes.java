@@ -41,6 +41,16 @@ public interface EmbeddedNodes {
          */
         Link<Frame> connect(Loop loop, LinkHandler<Frame> handler);
 
+        /** The node's time in milliseconds since the epoch. It is ahead of the system's if a test has advanced it. */
+        default long wallClockMs() {
+            return System.currentTimeMillis();
+        }
+
+        /** Whether the node may restart while this share is open, so that a client should reconnect when its link closes. */
+        default boolean isRestartable() {
+            return false;
+        }
+
         /** Gives the share back; the last one stops the node and returns when it has stopped. Harmless when closed before. */
         @Override
         void close();

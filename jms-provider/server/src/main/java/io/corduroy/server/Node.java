@@ -51,6 +51,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -137,9 +138,15 @@ public final class Node implements AutoCloseable {
      * @throws IOException if the directory, or the file of users, cannot be used
      */
     public static Node start(NodeConfig config) throws IOException {
+        return startWithClock(config, System::currentTimeMillis);
+    }
+
+    /** Starts a node that reads the given wall clock if it is standalone; see {@link #onClockAdvanced}. */
+    static Node startWithClock(NodeConfig config, LongSupplier clockMs) throws IOException {
         Optional<Path> users = config.get(Settings.LOGIN_USERS);
-        return start(
+        return startWithClock(
                 config,
+                clockMs,
                 users.isEmpty()
                         ? Authenticator.ANYBODY
                         : FileAuthenticator.open(users.get(), config.get(Settings.LOGIN_ANONYMOUS)));
@@ -157,9 +164,14 @@ public final class Node implements AutoCloseable {
      * @throws io.corduroy.server.config.ConfigException if the configuration does not fit the directory
      */
     public static Node start(NodeConfig config, Authenticator authenticator) throws IOException {
+        return startWithClock(config, System::currentTimeMillis, authenticator);
+    }
+
+    private static Node startWithClock(NodeConfig config, LongSupplier clockMs, Authenticator authenticator)
+            throws IOException {
         NodeLogs.durableLog(config); // a configuration that cannot work is refused before anything is touched
         NodeLogs.requireReplicated(config);
-        return start(config, authenticator, NodeLogs.open(config, memoryName(config)));
+        return start(config, authenticator, NodeLogs.open(config, memoryName(config)), thisRelease(), clockMs);
     }
 
     /** What tells nodes in memory apart in logs and MBeans: a test suite may well have several in one process. */
@@ -175,8 +187,12 @@ public final class Node implements AutoCloseable {
      * @param storage the node's from now on: closed with it, and also if it cannot start
      */
     public static Node start(NodeConfig config, Authenticator authenticator, Storage storage) throws IOException {
+        return start(config, authenticator, storage, thisRelease());
+    }
+
+    private static Release thisRelease() {
         String product = Node.class.getPackage().getImplementationVersion();
-        return start(config, authenticator, storage, Release.present(product == null ? "development" : product));
+        return Release.present(product == null ? "development" : product);
     }
 
     /**
@@ -186,6 +202,12 @@ public final class Node implements AutoCloseable {
      * @param release what it tells other nodes, and goes by when it has to know what it can read
      */
     public static Node start(NodeConfig config, Authenticator authenticator, Storage storage, Release release)
+            throws IOException {
+        return start(config, authenticator, storage, release, System::currentTimeMillis);
+    }
+
+    private static Node start(
+            NodeConfig config, Authenticator authenticator, Storage storage, Release release, LongSupplier clockMs)
             throws IOException {
         warnOfWeakDurability(config);
         DiskThreads disks = DiskThreads.start("corduroy");
@@ -201,9 +223,8 @@ public final class Node implements AutoCloseable {
             List<PartitionInfo> infos = new ArrayList<>();
             for (int number = 1; number <= identity.partitions(); number++) {
                 Loop loop = loops.all().get((number - 1) % loops.all().size());
-                PartitionRunner runner =
-                        new PartitionRunner(number, loop, disks, neighbours, System::currentTimeMillis);
-                PartitionIdentity ready = awaitStart(config, number, recover(config, storage, number, runner));
+                PartitionRunner runner = new PartitionRunner(number, loop, disks, neighbours, clockMs);
+                PartitionIdentity ready = awaitStart(config, number, recover(config, storage, number, runner, clockMs));
                 runners.add(runner);
                 infos.add(new PartitionInfo(number, identity.node(), "", ready.epoch(), ready.logId()));
             }
@@ -293,14 +314,15 @@ public final class Node implements AutoCloseable {
     }
 
     private static CompletableFuture<PartitionIdentity> recover(
-            NodeConfig config, Storage storage, int number, PartitionRunner runner) throws IOException {
+            NodeConfig config, Storage storage, int number, PartitionRunner runner, LongSupplier clockMs)
+            throws IOException {
         long startNs = System.nanoTime();
         OpenedLog opened = open(config, storage, number);
         OpenedLog transients = PartitionLog.open(NodeLogs.transients(storage, number), NodeLogs.transientLog(config));
         transients.replay(batch -> {});
         PartitionEngine engine =
                 new PartitionEngine(number, NodeLogs.broker(config), opened.log(), transients.log(), runner);
-        engine.recover(opened, newLogId(), System.currentTimeMillis());
+        engine.recover(opened, newLogId(), clockMs.getAsLong());
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         runner.onRecovered(tookMs);
         LOG.info(
@@ -348,6 +370,25 @@ public final class Node implements AutoCloseable {
                         diskFreeBytes(),
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs),
                         looking.stream().flatMap(taken -> taken.join().stream()).toList()));
+    }
+
+    /** Fires every partition's timer, which was set by the clock before its jump, and waits for that. */
+    void onClockAdvanced() throws IOException {
+        for (PartitionRunner partition : partitions) {
+            CompletableFuture<Boolean> fired = new CompletableFuture<>();
+            partition.loop().execute(() -> {
+                partition.wakeAt(0);
+                partition.loop().schedule(1, () -> fired.complete(true));
+            });
+            await(fired, START_TIMEOUT_MS);
+        }
+    }
+
+    /** The number of messages in all partitions. */
+    long messageCount() throws IOException {
+        return await(snapshot(), config.get(Settings.NODE_SHUTDOWN_TIMEOUT)).partitions().stream()
+                .mapToLong(PartitionSnapshot::messages)
+                .sum();
     }
 
     private long diskFreeBytes() {

@@ -34,27 +34,22 @@ public final class SharedNodes implements EmbeddedNodes {
     /** For the service loader. */
     public SharedNodes() {}
 
-    /** A node and how many use it. */
-    private static final class SharedNode {
-        private final Node node;
-        private final boolean keptOpen;
-        private int users;
-
-        SharedNode(Node node, boolean keptOpen) {
-            this.node = node;
-            this.keptOpen = keptOpen;
-        }
-    }
-
     @Override
     public Share open(String directory, Map<String, String> options) throws IOException {
+        return share(directory, options, false);
+    }
+
+    /** As {@link #open}; a restartable node must not be running yet, because its clients have to know that it is. */
+    static NodeShare share(String directory, Map<String, String> options, boolean restartable) throws IOException {
         NodeConfig config = config(directory, options);
         String key = key(config, options.getOrDefault(NAME, ""));
         synchronized (NODES) {
             SharedNode shared = NODES.get(key);
             if (shared == null) {
-                shared = new SharedNode(start(config), config.get(Settings.NODE_KEEP_OPEN));
+                shared = new SharedNode(config, restartable);
                 NODES.put(key, shared);
+            } else if (restartable) {
+                throw new IOException("an embedded broker is already running on " + key);
             }
             shared.users++;
             return new NodeShare(key, shared);
@@ -98,21 +93,7 @@ public final class SharedNodes implements EmbeddedNodes {
         return realPath(parent).resolve(path.getFileName());
     }
 
-    /** Its threads outlive who starts it, and must not hold the class loader of his application. */
-    private static Node start(NodeConfig config) throws IOException {
-        Thread starter = Thread.currentThread();
-        ClassLoader application = starter.getContextClassLoader();
-        starter.setContextClassLoader(SharedNodes.class.getClassLoader());
-        try {
-            return Node.start(config);
-        } catch (ConfigException e) {
-            throw new IOException(e.getMessage(), e); // it does not fit the directory
-        } finally {
-            starter.setContextClassLoader(application);
-        }
-    }
-
-    private static final class NodeShare implements Share {
+    static final class NodeShare implements Share {
         private final String key;
         private final SharedNode shared;
         private final AtomicBoolean closed = new AtomicBoolean();
@@ -122,22 +103,51 @@ public final class SharedNodes implements EmbeddedNodes {
             this.shared = shared;
         }
 
+        SharedNode shared() {
+            return shared;
+        }
+
         @Override
         public Link<Frame> connect(Loop loop, LinkHandler<Frame> handler) {
-            return shared.node.connect(loop, handler);
+            return shared.node().connect(loop, handler);
+        }
+
+        @Override
+        public long wallClockMs() {
+            return shared.wallClockMs();
+        }
+
+        @Override
+        public boolean isRestartable() {
+            return shared.isRestartable();
         }
 
         @Override
         public void close() {
+            release(true);
+        }
+
+        /** @param implicit whether the application only closes a connection, and may not expect the node to stop */
+        void release(boolean implicit) {
             if (!closed.compareAndSet(false, true)) {
                 return;
             }
-            synchronized (NODES) { // who opens it now waits until the directory is free again
+            synchronized (NODES) { // a concurrent open waits until the directory is free again
                 shared.users--;
-                if (shared.users == 0 && !shared.keptOpen) {
-                    NODES.remove(key);
-                    shared.node.close();
+                if (shared.users == 0 && !shared.isKeptOpen() && NODES.remove(key, shared)) {
+                    if (implicit) {
+                        shared.warnOfDiscardedMessages();
+                    }
+                    shared.stop();
                 }
+            }
+        }
+
+        /** Stops the node even if other shares are open. */
+        void terminate() {
+            synchronized (NODES) {
+                NODES.remove(key, shared);
+                shared.stop();
             }
         }
     }

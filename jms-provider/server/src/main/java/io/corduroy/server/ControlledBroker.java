@@ -1,0 +1,76 @@
+package io.corduroy.server;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+/**
+ * An embedded standalone broker for tests, which can restart it and advance its clock. Its clients use the same clock, and reconnect
+ * after a restart as they do over TCP. The artifact {@code corduroy-junit} wraps it for JUnit Jupiter. Thread-safe.
+ */
+public final class ControlledBroker implements AutoCloseable {
+
+    private static final Duration LONGEST_STEP = Duration.ofDays(365_000);
+
+    private final SharedNodes.NodeShare share;
+    private final String url;
+
+    private ControlledBroker(SharedNodes.NodeShare share, String url) {
+        this.share = share;
+        this.url = url;
+    }
+
+    /**
+     * Starts a broker on a data directory, with settings as for {@link EmbeddedBroker}.
+     *
+     * @throws IOException if the directory is in use, not writable or corrupt
+     * @throws IllegalArgumentException if a setting is unknown or invalid, or makes the broker a cluster member
+     */
+    public static ControlledBroker start(Path directory, Map<String, String> settings) throws IOException {
+        return new ControlledBroker(
+                SharedNodes.share(
+                        directory.toAbsolutePath().toString(), EmbeddedBroker.withoutDirectory(settings), true),
+                EmbeddedBroker.urlOf(directory));
+    }
+
+    /** The URL by which connection factories in this process reach the broker. It has no options. */
+    public String url() {
+        return url;
+    }
+
+    /** The broker's time: the system's plus all advances. */
+    public Instant now() {
+        return Instant.ofEpochMilli(share.wallClockMs());
+    }
+
+    /**
+     * Moves the clock forward and fires the broker's timers. Messages that became due are delivered asynchronously.
+     *
+     * @param duration from zero to 365,000 days
+     * @throws IOException if the broker does not respond
+     */
+    public void advanceClock(Duration duration) throws IOException {
+        if (duration.isNegative() || duration.compareTo(LONGEST_STEP) > 0) {
+            throw new IllegalArgumentException(
+                    "cannot advance the clock by " + duration + "; expected 0 to " + LONGEST_STEP.toDays() + " days");
+        }
+        share.shared().advanceClock(duration.toMillis());
+    }
+
+    /**
+     * Shuts the broker down and recovers it from its directory. The clock keeps its advance.
+     *
+     * @throws IOException if recovery fails
+     */
+    public void restart() throws IOException {
+        share.shared().restart();
+    }
+
+    /** Stops the broker and releases its directory, even if connections are open. Idempotent. */
+    @Override
+    public void close() {
+        share.terminate();
+    }
+}

@@ -1,0 +1,90 @@
+package io.corduroy.server;
+
+import io.corduroy.server.metrics.NodeMetrics;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * A broker in this process with an explicit lifetime. A {@code corduroy:embedded:} URL alone stops its broker with the last
+ * connection; this one runs until both this object and all connections are closed.
+ *
+ * <p>Settings have the names of the configuration file, such as {@code node.partitions}; the key {@code config} names such a file.
+ * Thread-safe.
+ */
+public final class EmbeddedBroker implements AutoCloseable {
+
+    private static final String SCHEME = "corduroy:embedded:";
+
+    private final SharedNodes.NodeShare share;
+    private final String url;
+
+    private EmbeddedBroker(SharedNodes.NodeShare share, String url) {
+        this.share = share;
+        this.url = url;
+    }
+
+    /**
+     * Starts a new broker that keeps its messages in memory.
+     *
+     * @throws IOException if a file that the settings name cannot be used
+     * @throws IllegalArgumentException if a setting is unknown or invalid
+     */
+    public static EmbeddedBroker inMemory(Map<String, String> settings) throws IOException {
+        Map<String, String> named = new HashMap<>(withoutDirectory(settings));
+        String name = named.computeIfAbsent("name", key -> UUID.randomUUID().toString());
+        return new EmbeddedBroker(SharedNodes.share("", named, false), SCHEME + "?node.name=" + encode(name));
+    }
+
+    /**
+     * Starts a broker on a data directory, which is created if missing. If this process already runs a broker there, that one is
+     * shared and keeps its settings.
+     *
+     * @throws IOException if the directory is locked by another process, not writable or corrupt
+     * @throws IllegalArgumentException if a setting is unknown or invalid
+     */
+    public static EmbeddedBroker onDirectory(Path directory, Map<String, String> settings) throws IOException {
+        return new EmbeddedBroker(
+                SharedNodes.share(directory.toAbsolutePath().toString(), withoutDirectory(settings), false),
+                urlOf(directory));
+    }
+
+    /** The directory argument would silently override this setting. */
+    static Map<String, String> withoutDirectory(Map<String, String> settings) {
+        if (settings.containsKey("node.data") || settings.containsKey("data")) {
+            throw new IllegalArgumentException(
+                    "node.data is not a setting of an embedded broker; its data directory is configured separately");
+        }
+        return settings;
+    }
+
+    static String urlOf(Path directory) {
+        return SCHEME + encode(directory.toAbsolutePath().toString());
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("+", "%20")
+                .replace("%2F", "/");
+    }
+
+    /** The URL by which connection factories in this process reach the broker. */
+    public String url() {
+        return url;
+    }
+
+    /** The broker's metrics, with a binder for Micrometer. */
+    public NodeMetrics metrics() {
+        return share.shared().node().metrics();
+    }
+
+    /** Stops the broker, at once if no connection is open and otherwise with the last one. Idempotent. */
+    @Override
+    public void close() {
+        share.release(false);
+    }
+}

@@ -1,0 +1,102 @@
+package io.corduroy.server;
+
+import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An entry of {@link SharedNodes}: an embedded node and its clock, which outlasts restarts. */
+final class SharedNode {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SharedNode.class);
+
+    private final NodeConfig config;
+    private final boolean restartable;
+
+    /** The number of open shares; guarded by the registry. */
+    int users;
+
+    // Written under this object's lock.
+    private volatile long clockOffsetMs;
+    private volatile Node node;
+    private boolean stopped;
+
+    SharedNode(NodeConfig config, boolean restartable) throws IOException {
+        if (restartable && !config.get(Settings.CLUSTER_NODES).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a broker with an adjustable clock cannot join a cluster; remove cluster.nodes");
+        }
+        this.config = config;
+        this.restartable = restartable;
+        this.node = start();
+    }
+
+    /** The node's threads outlive the caller, and must not hold the class loader of its application. */
+    private Node start() throws IOException {
+        Thread starter = Thread.currentThread();
+        ClassLoader application = starter.getContextClassLoader();
+        starter.setContextClassLoader(SharedNode.class.getClassLoader());
+        try {
+            return Node.startWithClock(config, this::wallClockMs);
+        } catch (ConfigException e) {
+            throw new IOException(e.getMessage(), e); // it does not fit the directory
+        } finally {
+            starter.setContextClassLoader(application);
+        }
+    }
+
+    Node node() {
+        return node;
+    }
+
+    boolean isRestartable() {
+        return restartable;
+    }
+
+    boolean isKeptOpen() {
+        return config.get(Settings.NODE_KEEP_OPEN);
+    }
+
+    long wallClockMs() {
+        return System.currentTimeMillis() + clockOffsetMs;
+    }
+
+    synchronized void advanceClock(long byMs) throws IOException {
+        requireRunning();
+        clockOffsetMs = Math.addExact(clockOffsetMs, byMs);
+        node.onClockAdvanced();
+    }
+
+    synchronized void restart() throws IOException {
+        requireRunning();
+        node.close();
+        node = start();
+    }
+
+    synchronized void stop() {
+        stopped = true;
+        node.close();
+    }
+
+    private void requireRunning() {
+        if (stopped) {
+            throw new IllegalStateException("the embedded broker is closed");
+        }
+    }
+
+    void warnOfDiscardedMessages() {
+        try {
+            long count = config.dataDirectory().isEmpty() ? node.messageCount() : 0;
+            if (count > 0) {
+                LOG.warn(
+                        "the in-memory broker stops with its last connection and discards {} messages; to keep them,"
+                                + " add node.keep-open=true or a data directory to the URL",
+                        count);
+            }
+        } catch (IOException e) {
+            LOG.debug("could not count the messages of the stopping broker", e);
+        }
+    }
+}
