@@ -58,6 +58,7 @@
         <mockito.version>5.21.0</mockito.version>
         <jqwik.version>1.9.3</jqwik.version>
         <archunit.version>1.5.0</archunit.version>
+        <japicmp.version>0.27.0</japicmp.version>
         <narayana.version>7.3.4.Final</narayana.version>
         <jboss-logging.version>3.6.1.Final</jboss-logging.version>
         <h2.version>2.3.232</h2.version>
@@ -168,6 +169,16 @@
                 <groupId>io.corduroy</groupId>
                 <artifactId>corduroy-harness</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-test-seeds</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.github.siom79.japicmp</groupId>
+                <artifactId>japicmp</artifactId>
+                <version>${japicmp.version}</version>
             </dependency>
             <dependency>
                 <groupId>jakarta.jms</groupId>
@@ -614,6 +625,39 @@
                             </compilerArgs>
                             <annotationProcessorPaths combine.self="override"/>
                         </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- A jar that uses modular libraries needs a descriptor: an automatic module does not resolve them. -->
+            <id>module-descriptor</id>
+            <activation>
+                <file>
+                    <exists>src/main/module/module-info.java</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.moditect</groupId>
+                        <artifactId>moditect-maven-plugin</artifactId>
+                        <version>1.3.0.Final</version>
+                        <executions>
+                            <execution>
+                                <phase>package</phase>
+                                <goals>
+                                    <goal>add-module-info</goal>
+                                </goals>
+                                <configuration>
+                                    <overwriteExistingFiles>true</overwriteExistingFiles>
+                                    <failOnWarning>false</failOnWarning>
+                                    <module>
+                                        <moduleInfoFile>src/main/module/module-info.java</moduleInfoFile>
+                                    </module>
+                                </configuration>
+                            </execution>
+                        </executions>
                     </plugin>
                 </plugins>
             </build>

@@ -16,7 +16,9 @@
     </properties>
 
     <modules>
+        <module>seeds</module>
         <module>harness</module>
+        <module>compatibility</module>
         <module>architecture</module>
         <module>simulation</module>
         <module>conformance</module>

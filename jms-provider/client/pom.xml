@@ -53,6 +53,11 @@
         </dependency>
         <dependency>
             <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-test-seeds</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
             <artifactId>corduroy-client-engine</artifactId>
             <version>${project.version}</version>
             <type>test-jar</type>

@@ -25,5 +25,10 @@
             <artifactId>jqwik</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-test-seeds</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

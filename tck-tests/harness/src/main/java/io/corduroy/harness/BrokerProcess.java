@@ -36,6 +36,7 @@ public final class BrokerProcess implements AutoCloseable {
     private final List<String> jvmOptions;
     private final List<String> serverOptions;
     private @Nullable Process process;
+    private String classPath = System.getProperty("java.class.path");
     private int starts;
 
     /**
@@ -96,6 +97,15 @@ public final class BrokerProcess implements AutoCloseable {
         this.log = dataDirectory.resolveSibling(dataDirectory.getFileName() + ".log");
         this.jvmOptions = List.copyOf(jvmOptions);
         this.serverOptions = List.copyOf(serverOptions);
+    }
+
+    /**
+     * Runs another build from the next start on.
+     *
+     * @param jar a {@code corduroy.jar}
+     */
+    public void useJar(Path jar) {
+        classPath = jar.toString();
     }
 
     /**
@@ -172,7 +182,7 @@ public final class BrokerProcess implements AutoCloseable {
         List<String> command = new ArrayList<>(enter);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
+        command.addAll(List.of("-cp", classPath, mainClass));
         command.addAll(List.of("server", "start", "--data", dataDirectory.toString()));
         command.addAll(List.of("--listen", address));
         command.addAll(serverOptions);

@@ -1,0 +1,50 @@
+package io.corduroy.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.config.Options;
+import japicmp.model.AccessModifier;
+import japicmp.model.JApiClass;
+import japicmp.output.stdout.StdoutOutputGenerator;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Compares all shipped classes at once, so that a class may move to another module. */
+final class PublicApiTest {
+
+    @Test
+    void keepsEveryReleasedPublicClassAndMember() throws Exception {
+        Options options = Options.newDefault();
+        options.setAccessModifier(AccessModifier.PROTECTED);
+        options.addIncludeFromArgument(Optional.of("io.corduroy"), false);
+        options.setIgnoreMissingClasses(true); // APIs that an application server provides
+        options.setOutputOnlyBinaryIncompatibleModifications(true);
+
+        List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
+                .compare(archives(Build.released()), archives(Build.current()));
+
+        assertThat(classes)
+                .extracting(JApiClass::getFullyQualifiedName)
+                .contains("io.corduroy.client.CorduroyConnectionFactory", "io.corduroy.ra.CorduroyResourceAdapter");
+        List<JApiClass> broken = classes.stream()
+                .filter(each -> !each.isBinaryCompatible() || !each.isSourceCompatible())
+                .toList();
+        assertThat(broken)
+                .extracting(JApiClass::getFullyQualifiedName)
+                .as(() -> new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate())
+                .isEmpty();
+    }
+
+    private static List<JApiCmpArchive> archives(Build build) throws IOException {
+        return Stream.of(build.jar(), build.adapterJar())
+                .map(jar -> new JApiCmpArchive(jar.toFile(), "0"))
+                .toList();
+    }
+}

@@ -1,0 +1,112 @@
+package io.corduroy.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.harness.BrokerProcess;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A rolling upgrade of three released nodes, with clients of both builds at every stage. */
+@Timeout(900)
+final class ReleasedClusterTest {
+
+    private final Build current = Build.current();
+    private final List<BrokerProcess> nodes = new ArrayList<>();
+
+    @AfterEach
+    void stopNodes() {
+        nodes.forEach(BrokerProcess::close);
+    }
+
+    @Test
+    void upgradesNodeByNodeAndCanGoBackUntilTheLevelIsRaised(@TempDir Path directory) throws Exception {
+        Build released = Build.released();
+        String url = startCluster(released, directory);
+        Workload before = new Workload("before");
+        Workload mixed = new Workload("mixed");
+        Workload after = new Workload("after");
+        before.write(released, url);
+
+        restart(1, current);
+        restart(2, current);
+        current.corduroy("cluster", "drain", "3", "--url", url).succeeded();
+        mixed.write(current, url);
+        assertThat(current.corduroy("cluster", "upgrade", "--url", url).status())
+                .as("status of an upgrade while node 3 runs the release")
+                .isNotZero();
+
+        // The release reads the log and the checkpoints that this build wrote, and serves them alone.
+        restart(1, released);
+        nodes.get(1).kill();
+        mixed.check(current, url);
+
+        nodes.get(1).start();
+        restart(1, current);
+        restart(3, current);
+        raiseLevel(url);
+        after.write(released, url);
+        nodes.get(0).kill();
+
+        before.check(released, url);
+        after.check(current, url);
+    }
+
+    private String startCluster(Build build, Path directory) throws IOException {
+        int port = freePorts(6);
+        String peers = "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
+        for (int id = 1; id <= 3; id++) {
+            BrokerProcess node = build.server(directory.resolve("node-" + id), "node.id=" + id, peers);
+            nodes.add(node);
+            node.start();
+        }
+        return nodes.stream()
+                .map(node -> node.url().replace("corduroy://", ""))
+                .collect(Collectors.joining(",", "corduroy://", ""));
+    }
+
+    private void restart(int id, Build build) throws Exception {
+        BrokerProcess node = nodes.get(id - 1);
+        node.terminate(60_000);
+        node.useJar(build.jar());
+        node.start();
+    }
+
+    /** The command is refused until the node that restarted last has reported its release. */
+    private void raiseLevel(String url) throws Exception {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        Command upgrade;
+        do {
+            upgrade = current.corduroy("cluster", "upgrade", "--url", url);
+        } while (upgrade.status() != 0 && System.nanoTime() - deadlineNs < 0);
+        upgrade.succeeded();
+    }
+
+    /** The first of consecutive free ports below the ephemeral range; a node uses two. */
+    private static int freePorts(int count) {
+        return ThreadLocalRandom.current()
+                .ints(100, 20_000, 32_000)
+                .filter(first -> IntStream.range(first, first + count).allMatch(ReleasedClusterTest::isFree))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.corduroy.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.harness.BrokerProcess;
+import jakarta.jms.JMSContext;
+import jakarta.jms.Queue;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A standalone server, its files and its clients, from the release and from this build. */
+@Timeout(900)
+final class ReleasedServerTest {
+
+    private static final Pattern JSON_FIELD = Pattern.compile("\"[\\w.-]+\"(?=\\s*:)");
+
+    private final Build current = Build.current();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void opensReleasedCheckpointsLogsAndBackupsForBothClients() throws Exception {
+        Build released = Build.released();
+        Workload inCheckpoint = new Workload("checkpoint");
+        Workload inLog = new Workload("log");
+        try (BrokerProcess server = released.server(directory.resolve("data"))) {
+            server.start();
+            inCheckpoint.write(released, server.url());
+            server.terminate(60_000);
+            server.start();
+            inLog.write(current, server.url());
+            released.corduroy("backup", "copy", "--url", server.url()).succeeded();
+            List<String> fields = jsonFields(released, server);
+            assertThat(jsonFields(current, server)).containsAll(fields);
+            server.kill();
+
+            server.useJar(current.jar());
+            server.start();
+
+            assertThat(jsonFields(current, server)).containsAll(fields);
+            assertThat(jsonFields(released, server)).containsAll(fields);
+            inCheckpoint.check(current, server.url());
+            inLog.check(released, server.url());
+        }
+        try (BrokerProcess restored = current.server(directory.resolve("data/backups/copy"))) {
+            restored.start();
+            restored.terminate(60_000);
+            restored.start();
+
+            inCheckpoint.check(released, restored.url());
+            inLog.check(current, restored.url());
+        }
+    }
+
+    @Test
+    void acceptsReleasedSettingsAndUsers() throws Exception {
+        Build released = Build.released();
+        Path config = Files.writeString(
+                directory.resolve("corduroy.yaml"),
+                released.corduroy("server", "config").succeeded());
+        String users = directory.resolve("users").toString();
+        released.corduroy("user", "add", "app", "--password", "secret", "--users", users)
+                .succeeded();
+
+        current.corduroy("server", "config", "--config", config.toString()).succeeded();
+        try (BrokerProcess server = current.server(directory.resolve("data"), "login.users=" + users)) {
+            server.start();
+            try (JMSContext context = released.client(server.url()).createContext("app", "secret")) {
+                Queue queue = context.createQueue("orders");
+                context.createProducer().send(queue, "hello");
+
+                assertThat(context.createConsumer(queue).receiveBody(String.class, 60_000))
+                        .isEqualTo("hello");
+            }
+        }
+    }
+
+    private static List<String> jsonFields(Build command, BrokerProcess server) throws Exception {
+        String json = command.corduroy("queue", "list", "--json", "--url", server.url())
+                .succeeded();
+        List<String> fields = JSON_FIELD
+                .matcher(json)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        assertThat(fields).isNotEmpty();
+        return fields;
+    }
+}

@@ -1,0 +1,135 @@
+package io.corduroy.compatibility;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSProducer;
+import jakarta.jms.Message;
+import jakarta.jms.Queue;
+import jakarta.jms.XAJMSContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+
+/** Leaves every kind of state on a broker with one client, and checks it with another. */
+final class Workload {
+
+    private static final int QUEUES = 6;
+    private static final int MESSAGES = 20;
+    private static final int CONSUMED = 5;
+    private static final long TIMEOUT_MS = 60_000;
+
+    private final String name;
+
+    Workload(String name) {
+        this.name = name;
+    }
+
+    void write(Build client, String url) throws Exception {
+        try (JMSContext context = client.client(url).createContext(JMSContext.SESSION_TRANSACTED)) {
+            context.createSharedDurableConsumer(context.createTopic(name), name, "number >= " + CONSUMED)
+                    .close();
+            for (int number = 0; number < MESSAGES; number++) {
+                JMSProducer producer = context.createProducer()
+                        .setProperty("number", number)
+                        .setProperty("JMSXGroupID", "g" + number % 3);
+                producer.send(context.createTopic(name), "text " + number);
+                for (int queue = 0; queue < QUEUES; queue++) {
+                    producer.send(queue(context, queue), "text " + number);
+                }
+            }
+            context.createProducer().send(queue(context, "large"), largeBody());
+            context.createProducer().setDeliveryDelay(3_000).send(queue(context, "delayed"), "due");
+            context.createProducer().setDeliveryDelay(3_600_000).send(queue(context, "delayed"), "not due");
+            context.createProducer().setTimeToLive(3_600_000).send(queue(context, "retried"), "again");
+            context.commit();
+            for (int queue = 0; queue < QUEUES; queue++) {
+                expectRange(context.createConsumer(queue(context, queue)), 0, CONSUMED);
+            }
+            context.commit();
+            assertThat(context.createConsumer(queue(context, "retried")).receive(TIMEOUT_MS))
+                    .isNotNull();
+            context.createProducer().send(queue(context, 0), "rolled back");
+            context.rollback();
+        }
+        try (XAJMSContext context = client.xaClient(url).createXAContext()) {
+            Xid branch = new Branch(name);
+            context.getXAResource().start(branch, XAResource.TMNOFLAGS);
+            context.createProducer().send(queue(context, "prepared"), "in doubt");
+            context.getXAResource().end(branch, XAResource.TMSUCCESS);
+            context.getXAResource().prepare(branch);
+        }
+    }
+
+    void check(Build client, String url) throws Exception {
+        try (XAJMSContext context = client.xaClient(url).createXAContext()) {
+            Xid branch = new Branch(name);
+            assertThat(context.getXAResource().recover(XAResource.TMSTARTRSCAN))
+                    .extracting(Xid::getGlobalTransactionId)
+                    .contains(branch.getGlobalTransactionId());
+            context.getXAResource().commit(branch, false);
+        }
+        try (JMSContext context = client.client(url).createContext()) {
+            List<JMSConsumer> consumers = new ArrayList<>();
+            consumers.add(
+                    context.createSharedDurableConsumer(context.createTopic(name), name, "number >= " + CONSUMED));
+            for (int queue = 0; queue < QUEUES; queue++) {
+                consumers.add(context.createConsumer(queue(context, queue)));
+            }
+            for (JMSConsumer consumer : consumers) {
+                expectRange(consumer, CONSUMED, MESSAGES);
+                assertThat(consumer.receiveNoWait()).isNull();
+            }
+            assertThat(only(context, "large").getBody(byte[].class)).isEqualTo(largeBody());
+            assertThat(only(context, "delayed").getBody(String.class)).isEqualTo("due");
+            assertThat(only(context, "prepared").getBody(String.class)).isEqualTo("in doubt");
+            assertThat(only(context, "retried").getIntProperty("JMSXDeliveryCount"))
+                    .isEqualTo(2);
+        }
+    }
+
+    private Message only(JMSContext context, String queue) {
+        JMSConsumer consumer = context.createConsumer(queue(context, queue));
+        Message message = consumer.receive(TIMEOUT_MS);
+        assertThat(message).as(queue).isNotNull();
+        assertThat(consumer.receiveNoWait()).as(queue).isNull();
+        return message;
+    }
+
+    private static void expectRange(JMSConsumer consumer, int first, int end) {
+        for (int number = first; number < end; number++) {
+            assertThat(consumer.receiveBody(String.class, TIMEOUT_MS)).isEqualTo("text " + number);
+        }
+    }
+
+    private Queue queue(JMSContext context, Object suffix) {
+        return context.createQueue(name + "." + suffix);
+    }
+
+    private static byte[] largeBody() {
+        byte[] body = new byte[3_000_000];
+        new Random(1).nextBytes(body);
+        return body;
+    }
+
+    private record Branch(String name) implements Xid {
+        @Override
+        public int getFormatId() {
+            return 1;
+        }
+
+        @Override
+        public byte[] getGlobalTransactionId() {
+            return name.getBytes(UTF_8);
+        }
+
+        @Override
+        public byte[] getBranchQualifier() {
+            return new byte[] {1};
+        }
+    }
+}
