@@ -114,7 +114,8 @@ final class BrokerClient implements ConnectionCore.Observer {
 
     /** What the names of temporary destinations of one more connection begin with. */
     String nextTemporaryPrefix() {
-        return ClientEngine.temporaryPrefix(instance) + lastConnection.incrementAndGet() + "-";
+        return ClientEngine.temporaryPrefix(instance) + DestinationNames.TEMPORARY_MARK
+                + lastConnection.incrementAndGet() + "-";
     }
 
     int nextSessionId() {

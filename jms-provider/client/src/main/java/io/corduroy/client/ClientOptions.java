@@ -2,6 +2,8 @@ package io.corduroy.client;
 
 import io.corduroy.client.compression.Algorithm;
 import io.corduroy.client.compression.BodyCompression;
+import io.corduroy.client.url.UrlOption;
+import io.corduroy.protocol.BooleanText;
 import io.corduroy.protocol.NearestName;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,28 +12,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a connection behaves. Each option can be given in the URL ({@code ?prefetch=10}) or as a property of the
- * factory, which wins.
- *
- * @param connectTimeoutMs how long connecting to one address may take
- * @param connectAttempts how often all addresses are tried before the first connection fails
- * @param reconnectTimeoutMs how long calls wait while a lost connection is sought again; 0: not at all, −1: for ever
- * @param heartbeatMs how often something is said at least
- * @param prefetch how many messages may wait at each consumer; 0: none, each receive asks for one
- * @param prefetchBytes about how many bytes may wait at each consumer
- * @param sendWindow how many messages a session may send ahead of their confirmation, 8192 at most
- * @param sendWindowBytes how many bytes
- * @param ackSync whether an automatic acknowledgment is waited for
- * @param exclusive whether consumers of queues are exclusive: one is active, others stand by
- * @param redelivery settings that hold over those of destinations for what comes back from consumers, see
- *     {@link RedeliveryOptions}
- * @param closeTimeoutMs how long closing waits for the broker
- * @param deserialization classes that object messages may hold, beyond the default ones: {@code com.acme.*}
- * @param largeMessageBytes a received body that is longer than this is kept in a temporary file
- * @param compression what is done with bodies that are sent: {@code compression} and {@code compressionMinBytes}
- * @param jmsxProperties which of the properties that the provider may set it sets, see {@link JmsxProperties}
- * @param sharedLink whether connections that are made alike share their links, and are one client to the broker
- * @param tls settings of TLS by name
+ * The parsed options of a connection, from the URL and the factory. {@link UrlOption} describes each.
  */
 record ClientOptions(
         int connectTimeoutMs,
@@ -51,6 +32,11 @@ record ClientOptions(
         BodyCompression compression,
         JmsxProperties jmsxProperties,
         boolean sharedLink,
+        long reconnectSendTimeoutMs,
+        long sendTimeoutMs,
+        boolean strictPropertyNames,
+        boolean keepJvmAlive,
+        boolean verifyHostName,
         Map<String, String> tls) {
 
     /** Every option with its default. */
@@ -58,35 +44,7 @@ record ClientOptions(
 
     private static Map<String, String> defaults() {
         Map<String, String> all = new LinkedHashMap<>();
-        all.put("connectTimeoutMs", "5000");
-        all.put("connectAttempts", "1");
-        all.put("reconnectTimeoutMs", "60000");
-        all.put("heartbeatMs", "10000");
-        all.put("prefetch", "256");
-        all.put("prefetchBytes", "4194304");
-        all.put("sendWindow", "1024");
-        all.put("sendWindowBytes", "8388608");
-        all.put("ackSync", "false");
-        all.put("exclusive", "false");
-        RedeliveryOptions.names().forEach(name -> all.put(name, ""));
-        all.put("closeTimeoutMs", "10000");
-        all.put("deserialization", "");
-        all.put("largeMessageBytes", "10485760");
-        all.put("compression", "none");
-        all.put("compressionMinBytes", "1024");
-        all.put("jmsxProperties", "");
-        all.put("sharedLink", "false");
-        all.put("clientID", "");
-        all.put("user", "");
-        all.put("password", "");
-        all.put("tls.trustStore", "");
-        all.put("tls.trustStorePassword", "");
-        all.put("tls.trustedCertificates", "");
-        all.put("tls.keyStore", "");
-        all.put("tls.keyStorePassword", "");
-        all.put("tls.certificates", "");
-        all.put("tls.privateKey", "");
-        all.put("tls.verifyHostName", "true");
+        UrlOption.all().forEach(option -> all.put(option.name(), option.defaultValue()));
         return all;
     }
 
@@ -110,7 +68,9 @@ record ClientOptions(
         });
         return new ClientOptions(
                 (int) number(all, "connectTimeoutMs", 1, 3_600_000),
-                (int) number(all, "connectAttempts", 1, 1_000_000),
+                value(all, "connectAttempts").equals("-1")
+                        ? Integer.MAX_VALUE
+                        : (int) number(all, "connectAttempts", 1, 1_000_000),
                 number(all, "reconnectTimeoutMs", -1, Long.MAX_VALUE / 2),
                 (int) number(all, "heartbeatMs", 100, 3_600_000),
                 (int) number(all, "prefetch", 0, 1_000_000),
@@ -126,6 +86,11 @@ record ClientOptions(
                 new BodyCompression(algorithm(all), (int) number(all, "compressionMinBytes", 1, Integer.MAX_VALUE)),
                 JmsxProperties.of(value(all, "jmsxProperties")),
                 flag(all, "sharedLink"),
+                number(all, "reconnectSendTimeoutMs", -1, Integer.MAX_VALUE),
+                number(all, "sendTimeoutMs", 0, Integer.MAX_VALUE),
+                flag(all, "strictPropertyNames"),
+                flag(all, "keepJvmAlive"),
+                flag(all, "tls.verifyHostName"),
                 Map.copyOf(tls));
     }
 
@@ -175,10 +140,6 @@ record ClientOptions(
     }
 
     private static boolean flag(Map<String, String> all, String name) {
-        String text = value(all, name);
-        if (text.equals("true") || text.equals("false")) {
-            return text.equals("true");
-        }
-        throw new IllegalArgumentException("option " + name + " is \"" + text + "\", expected true or false");
+        return BooleanText.require("option " + name, value(all, name));
     }
 }

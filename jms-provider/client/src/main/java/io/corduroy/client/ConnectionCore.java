@@ -69,6 +69,7 @@ final class ConnectionCore implements EngineOutbox {
     private final AtomicBoolean drainAsked = new AtomicBoolean();
     private final Runnable drain = this::drain;
     private final ConcurrentMap<Integer, DeliveryTarget> targets = new ConcurrentHashMap<>();
+    private final ConnectionStatus status = new ConnectionStatus();
     private volatile boolean ended;
     private final CountDownLatch linkEnded = new CountDownLatch(1);
     private volatile JmsxProperties.Sender sender = new JmsxProperties.Sender("", false);
@@ -151,6 +152,10 @@ final class ConnectionCore implements EngineOutbox {
         }
     }
 
+    ConnectionStatus status() {
+        return status;
+    }
+
     Limits limits() {
         return limits;
     }
@@ -192,6 +197,7 @@ final class ConnectionCore implements EngineOutbox {
             Thread.currentThread().interrupt();
         }
         ended = true; // before the loop may be stopped
+        status.onEnded();
         dialer.close();
     }
 
@@ -260,7 +266,9 @@ final class ConnectionCore implements EngineOutbox {
                 return;
             }
             if (!closing) {
-                engine.onLinkClosed(number, closed.peer() + ": " + reason.text(), nowMs());
+                String why = closed.peer() + ": " + reason.text();
+                status.onLinkClosed(why);
+                engine.onLinkClosed(number, why, nowMs());
             } else if (links.isEmpty()) {
                 linkEnded.countDown();
             }
@@ -289,6 +297,7 @@ final class ConnectionCore implements EngineOutbox {
 
     @Override
     public void onWelcome(int number, ServerFrame.Welcome welcome) {
+        status.onConnected();
         limits = new Limits(
                 welcome.maxFrameBytes(), welcome.maxMessageBytes(), welcome.wholeBytes(), welcome.pieceBytes());
         sender = new JmsxProperties.Sender(welcome.user(), welcome.userIdRequired());
@@ -370,11 +379,13 @@ final class ConnectionCore implements EngineOutbox {
 
     @Override
     public void onInterrupted(String why) {
+        status.onInterrupted();
         LOG.warn("the connection to the broker is interrupted, seeking it again: {}", why);
     }
 
     @Override
     public void onReconnected() {
+        status.onReconnected();
         LOG.info("connected to the broker again");
     }
 
@@ -384,5 +395,6 @@ final class ConnectionCore implements EngineOutbox {
             target.getValue().onClosed(failure);
         }
         observer.onConnectionFailed(failure);
+        status.onEnded();
     }
 }

@@ -60,7 +60,11 @@ record ConnectionMaking(
                 dialer.isRemote() ? options.reconnectTimeoutMs() : 0,
                 FIRST_BACKOFF_MS,
                 MAX_BACKOFF_MS);
-        return BrokerClient.connect(dialer, config);
+        BrokerClient client = BrokerClient.connect(dialer, config);
+        if (options.keepJvmAlive()) {
+            client.core().status().keepJvmAlive();
+        }
+        return client;
     }
 
     private static JMSException withAdvice(BrokerUrl url, JMSException e) {

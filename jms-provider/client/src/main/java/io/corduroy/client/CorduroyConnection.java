@@ -350,7 +350,7 @@ class CorduroyConnection implements AdminConnection, QueueConnection, TopicConne
 
     @Override
     public void setExceptionListener(@Nullable ExceptionListener listener) throws JMSException {
-        use();
+        requireOpen();
         exceptionListener = listener;
     }
 
@@ -380,13 +380,13 @@ class CorduroyConnection implements AdminConnection, QueueConnection, TopicConne
                     }
                 },
                 "corduroy-exception-listener-" + name());
-        teller.setDaemon(true);
+        teller.setDaemon(!options.keepJvmAlive()); // the listener may open a new connection
         teller.start();
     }
 
     @Override
     public ConnectionMetaData getMetaData() throws JMSException {
-        use();
+        requireOpen();
         return new CorduroyMetaData(options.jmsxProperties().filledIn(core.sender()));
     }
 

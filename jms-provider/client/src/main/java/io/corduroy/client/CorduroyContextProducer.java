@@ -26,7 +26,7 @@ final class CorduroyContextProducer implements JMSProducer {
     private final CorduroyProducer producer;
 
     /** Holds properties and headers as a message does: same names, types and conversions. */
-    private final CorduroyMessage template = new CorduroyMessage();
+    private final CorduroyMessage template;
 
     private @Nullable CompletionListener listener;
     private boolean disableMessageId;
@@ -40,6 +40,7 @@ final class CorduroyContextProducer implements JMSProducer {
         this.context = context;
         this.session = session;
         this.producer = producer;
+        this.template = session.configured(new CorduroyMessage());
     }
 
     // Sending

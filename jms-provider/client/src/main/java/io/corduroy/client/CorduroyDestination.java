@@ -7,8 +7,8 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue or topic, temporary or not, as a value: its kind and its name. Knows no connection and may be used with any;
- * equal to every other destination of the same kind and name.
+ * An immutable reference to a queue or topic, usable with any connection. Two destinations are equal if their kind and
+ * name are equal.
  */
 public abstract class CorduroyDestination implements Destination, Serializable {
     private static final long serialVersionUID = 1L;
@@ -26,22 +26,27 @@ public abstract class CorduroyDestination implements Destination, Serializable {
     }
 
     /**
-     * Returns the destination of a name, as it comes with a message.
+     * Returns the destination with the given kind and name.
      *
-     * @param name kind and name; a temporary destination becomes a value that cannot be deleted, since only the
-     *     connection that created it may do so (Jakarta Messaging 3.1, 6.2.2)
+     * @param name kind and name; a temporary kind yields a {@code TemporaryQueue} or {@code TemporaryTopic} whose
+     *     {@code delete} throws, because only its creator may delete it (Jakarta Messaging 3.1, 6.2.2)
      * @return a {@link CorduroyQueue} or a {@link CorduroyTopic}
      */
     public static CorduroyDestination of(DestinationName name) {
-        return name.kind().isQueue() ? new CorduroyQueue(name) : new CorduroyTopic(name);
+        return switch (name.kind()) {
+            case QUEUE -> new CorduroyQueue(name);
+            case TOPIC -> new CorduroyTopic(name);
+            case TEMPORARY_QUEUE -> new CorduroyTemporaryQueue(name, null);
+            case TEMPORARY_TOPIC -> new CorduroyTemporaryTopic(name, null);
+        };
     }
 
     /**
-     * Returns a destination of this provider as what it is.
+     * Casts a Corduroy destination, or unwraps an {@link AdministeredDestination}.
      *
      * @param destination any destination
-     * @return the same
-     * @throws InvalidDestinationException if another provider made it, or it is null
+     * @return the Corduroy destination
+     * @throws InvalidDestinationException if it is null or belongs to another provider
      */
     public static CorduroyDestination ofOurs(@Nullable Destination destination) throws InvalidDestinationException {
         if (destination instanceof CorduroyDestination ours) {
@@ -65,7 +70,7 @@ public abstract class CorduroyDestination implements Destination, Serializable {
     }
 
     /**
-     * Returns kind and name as the protocol has them.
+     * Returns the kind and the name.
      *
      * @return never null
      */
@@ -90,7 +95,7 @@ public abstract class CorduroyDestination implements Destination, Serializable {
         return 31 * name.hashCode() + kind.name().hashCode();
     }
 
-    /** The name alone, in the vendor's format that {@code Queue} and {@code Topic} ask for. */
+    /** Returns the name, without a prefix. */
     @Override
     public final String toString() {
         return name;

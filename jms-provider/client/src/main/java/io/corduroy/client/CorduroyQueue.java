@@ -6,18 +6,18 @@ import jakarta.jms.Queue;
 import javax.naming.Reference;
 import javax.naming.Referenceable;
 
-/** A queue as a value: its name. */
+/** An immutable reference to a queue, usable with any connection. */
 public class CorduroyQueue extends CorduroyDestination implements Queue, Referenceable {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Names a queue, which need not exist yet.
+     * Creates a reference to a queue without contacting the broker. The queue need not exist yet.
      *
-     * @param name 1 to {@link DestinationName#MAX_NAME_LENGTH} characters
-     * @throws IllegalArgumentException if it has none or more
+     * @param name 1 to {@link DestinationName#MAX_NAME_LENGTH} characters; a leading {@code queue://} is removed
+     * @throws IllegalArgumentException if the name is empty or too long
      */
     public CorduroyQueue(String name) {
-        this(new DestinationName(DestinationName.Kind.QUEUE, name));
+        this(DestinationNames.queue(name));
     }
 
     CorduroyQueue(DestinationName name) {
@@ -29,9 +29,9 @@ public class CorduroyQueue extends CorduroyDestination implements Queue, Referen
         return simpleName();
     }
 
-    /** For directories that keep references instead of objects. */
+    /** Returns a JNDI reference to this queue. */
     @Override
     public Reference getReference() {
-        return AdministeredObjects.referenceTo(CorduroyQueue.class, simpleName());
+        return AdministeredObjects.referenceTo(CorduroyQueue.class, DestinationNames.text(destinationName()));
     }
 }

@@ -89,7 +89,8 @@ class CorduroySession extends SessionOverloads {
                 new MessageDecoder(
                         allowList, this::acknowledge, () -> core.limits().maxMessageBytes()),
                 new LargeBodies(core),
-                options.largeMessageBytes());
+                options.largeMessageBytes(),
+                options.strictPropertyNames());
         core.post(engine -> engine.openSession(id));
     }
 
@@ -114,6 +115,12 @@ class CorduroySession extends SessionOverloads {
 
     List<CorduroyConnectionConsumer> connectionConsumers() {
         return connection.connectionConsumers();
+    }
+
+    /** Applies the connection's options to a new message. */
+    <M extends CorduroyMessage> M configured(M message) {
+        message.setStrictPropertyNames(options.strictPropertyNames());
+        return message;
     }
 
     ObjectAllowList allowList() {
@@ -429,43 +436,43 @@ class CorduroySession extends SessionOverloads {
     @Override
     public BytesMessage createBytesMessage() throws JMSException {
         requireOpen();
-        return new CorduroyBytesMessage();
+        return configured(new CorduroyBytesMessage());
     }
 
     @Override
     public MapMessage createMapMessage() throws JMSException {
         requireOpen();
-        return new CorduroyMapMessage();
+        return configured(new CorduroyMapMessage());
     }
 
     @Override
     public Message createMessage() throws JMSException {
         requireOpen();
-        return new CorduroyMessage();
+        return configured(new CorduroyMessage());
     }
 
     @Override
     public ObjectMessage createObjectMessage() throws JMSException {
         requireOpen();
-        return new CorduroyObjectMessage(allowList);
+        return configured(new CorduroyObjectMessage(allowList));
     }
 
     @Override
     public StreamMessage createStreamMessage() throws JMSException {
         requireOpen();
-        return new CorduroyStreamMessage();
+        return configured(new CorduroyStreamMessage());
     }
 
     @Override
     public TextMessage createTextMessage() throws JMSException {
         requireOpen();
-        return new CorduroyTextMessage(null);
+        return configured(new CorduroyTextMessage(null));
     }
 
     @Override
     public TextMessage createTextMessage(@Nullable String text) throws JMSException {
         requireOpen();
-        return new CorduroyTextMessage(text);
+        return configured(new CorduroyTextMessage(text));
     }
 
     // Destinations
@@ -475,7 +482,7 @@ class CorduroySession extends SessionOverloads {
         requireOpen();
         domain.require(Domain.QUEUES, "create queues");
         requireName(name, "queue");
-        return new CorduroyQueue(name);
+        return (Queue) CorduroyDestination.of(DestinationNames.queue(name));
     }
 
     @Override
@@ -483,7 +490,7 @@ class CorduroySession extends SessionOverloads {
         requireOpen();
         domain.require(Domain.TOPICS, "create topics");
         requireName(name, "topic");
-        return new CorduroyTopic(name);
+        return (Topic) CorduroyDestination.of(DestinationNames.topic(name));
     }
 
     @Override

@@ -3,25 +3,25 @@ package io.corduroy.client;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.JMSException;
 import jakarta.jms.TemporaryQueue;
+import org.jspecify.annotations.Nullable;
 
 /** A queue that lives as long as its connection; only that can delete it. */
 final class CorduroyTemporaryQueue extends CorduroyQueue implements TemporaryQueue {
     private static final long serialVersionUID = 1L;
 
-    private final transient CorduroyConnection connection;
+    private final transient @Nullable CorduroyConnection connection; // null if received or resolved by name
 
-    CorduroyTemporaryQueue(DestinationName name, CorduroyConnection connection) {
+    CorduroyTemporaryQueue(DestinationName name, @Nullable CorduroyConnection connection) {
         super(name);
         this.connection = connection;
     }
 
     @Override
     public void delete() throws JMSException {
+        if (connection == null) {
+            throw new jakarta.jms.IllegalStateException("cannot delete " + destinationName()
+                    + " through this reference; use the object that createTemporaryQueue returned");
+        }
         connection.deleteTemporary(destinationName());
-    }
-
-    /** Elsewhere it is a name to send to. */
-    private Object writeReplace() {
-        return CorduroyDestination.of(destinationName());
     }
 }

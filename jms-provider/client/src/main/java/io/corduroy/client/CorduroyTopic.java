@@ -6,18 +6,18 @@ import jakarta.jms.Topic;
 import javax.naming.Reference;
 import javax.naming.Referenceable;
 
-/** A topic as a value: its name. */
+/** An immutable reference to a topic, usable with any connection. */
 public class CorduroyTopic extends CorduroyDestination implements Topic, Referenceable {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Names a topic, which need not exist yet.
+     * Creates a reference to a topic without contacting the broker. The topic need not exist yet.
      *
-     * @param name 1 to {@link DestinationName#MAX_NAME_LENGTH} characters
-     * @throws IllegalArgumentException if it has none or more
+     * @param name 1 to {@link DestinationName#MAX_NAME_LENGTH} characters; a leading {@code topic://} is removed
+     * @throws IllegalArgumentException if the name is empty or too long
      */
     public CorduroyTopic(String name) {
-        this(new DestinationName(DestinationName.Kind.TOPIC, name));
+        this(DestinationNames.topic(name));
     }
 
     CorduroyTopic(DestinationName name) {
@@ -29,9 +29,9 @@ public class CorduroyTopic extends CorduroyDestination implements Topic, Referen
         return simpleName();
     }
 
-    /** For directories that keep references instead of objects. */
+    /** Returns a JNDI reference to this topic. */
     @Override
     public Reference getReference() {
-        return AdministeredObjects.referenceTo(CorduroyTopic.class, simpleName());
+        return AdministeredObjects.referenceTo(CorduroyTopic.class, DestinationNames.text(destinationName()));
     }
 }

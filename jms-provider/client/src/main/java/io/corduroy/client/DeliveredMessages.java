@@ -16,11 +16,14 @@ final class DeliveredMessages {
     private final MessageDecoder decoder;
     private final LargeBodies largeBodies;
     private final int largeMessageBytes;
+    private final boolean strictPropertyNames;
 
-    DeliveredMessages(MessageDecoder decoder, LargeBodies largeBodies, int largeMessageBytes) {
+    DeliveredMessages(
+            MessageDecoder decoder, LargeBodies largeBodies, int largeMessageBytes, boolean strictPropertyNames) {
         this.decoder = decoder;
         this.largeBodies = largeBodies;
         this.largeMessageBytes = largeMessageBytes;
+        this.strictPropertyNames = strictPropertyNames;
     }
 
     CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination) throws JMSException {
@@ -34,6 +37,12 @@ final class DeliveredMessages {
                 delivery.deliveryTimeMs(),
                 delivery.deliveryCount(),
                 delivery.origin());
+        CorduroyMessage message = decode(delivery, headers);
+        message.setStrictPropertyNames(strictPropertyNames);
+        return message;
+    }
+
+    private CorduroyMessage decode(Delivery delivery, ProviderHeaders headers) throws JMSException {
         if (delivery.pieces() == 0) {
             return decoder.decode(delivery.message(), headers);
         }

@@ -1,5 +1,6 @@
 package io.corduroy.client;
 
+import io.corduroy.client.url.VmBrokers;
 import io.corduroy.protocol.EmbeddedNodes;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
@@ -8,13 +9,9 @@ import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.TcpTransport;
-import io.corduroy.transport.TlsOptions;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
 import java.util.ServiceLoader;
 
 /** Opens links as a URL says; an embedded node runs at least as long as this is open. */
@@ -45,7 +42,7 @@ interface Dialer extends AutoCloseable {
                 .withConnectTimeoutMs(options.connectTimeoutMs())
                 .withIdle(3 * options.heartbeatMs(), options.heartbeatMs());
         if (url.scheme() == BrokerUrl.Scheme.TLS) {
-            linkOptions = linkOptions.withTls(tls(options.tls()));
+            linkOptions = linkOptions.withTls(ClientTls.of(options, System.getProperties()));
         }
         TcpTransport<Frame> transport;
         try {
@@ -74,36 +71,10 @@ interface Dialer extends AutoCloseable {
         };
     }
 
-    private static TlsOptions tls(Map<String, String> settings) {
-        TlsOptions tls = TlsOptions.connecting();
-        String trustStore = settings.getOrDefault("tls.trustStore", "");
-        String trusted = settings.getOrDefault("tls.trustedCertificates", "");
-        String keyStore = settings.getOrDefault("tls.keyStore", "");
-        String certificates = settings.getOrDefault("tls.certificates", "");
-        if (!trustStore.isEmpty()) {
-            tls = tls.withTrusted(new TlsOptions.KeyStoreFile(
-                    Path.of(trustStore), settings.getOrDefault("tls.trustStorePassword", "")));
-        } else if (!trusted.isEmpty()) {
-            tls = tls.withTrusted(new TlsOptions.PemFiles(Path.of(trusted), Optional.empty(), Optional.empty()));
-        }
-        if (!keyStore.isEmpty()) {
-            tls = tls.withIdentity(
-                    new TlsOptions.KeyStoreFile(Path.of(keyStore), settings.getOrDefault("tls.keyStorePassword", "")));
-        } else if (!certificates.isEmpty()) {
-            tls = tls.withIdentity(new TlsOptions.PemFiles(
-                    Path.of(certificates),
-                    Optional.of(Path.of(settings.getOrDefault("tls.privateKey", ""))),
-                    Optional.empty()));
-        }
-        return settings.getOrDefault("tls.verifyHostName", "true").equals("true")
-                ? tls
-                : tls.withoutHostNameVerification();
-    }
-
     /** Starts the embedded node that a URL names, or takes part in it. */
     static EmbeddedNodes.Share share(BrokerUrl url) throws JMSException {
         try {
-            return nodes().open(url.addresses().get(0), url.nodeOptions());
+            return VmBrokers.open(nodes(), url.addresses().get(0), url.nodeOptions());
         } catch (IOException | IllegalArgumentException e) {
             throw Exceptions.withCause(
                     new JMSException("the embedded broker cannot be started: " + e.getMessage(), "EMBEDDED_BROKER"), e);

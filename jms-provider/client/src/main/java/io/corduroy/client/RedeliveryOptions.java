@@ -41,10 +41,6 @@ final class RedeliveryOptions {
 
     private RedeliveryOptions() {}
 
-    static List<String> names() {
-        return ALL.stream().map(Option::name).toList();
-    }
-
     /**
      * The settings that options stand for, as the broker reads them.
      *

@@ -77,6 +77,7 @@ final class SessionSends {
     private final CorduroySession session;
     private final int sessionId;
     private volatile boolean transacted;
+    private final ClientOptions options;
     private final SendWindow window;
     private final BodyCompression compression;
     private final ReentrantLock sendLock = new ReentrantLock();
@@ -92,6 +93,7 @@ final class SessionSends {
         this.session = session;
         this.sessionId = sessionId;
         this.transacted = transacted;
+        this.options = options;
         this.compression = options.compression();
         this.window = new SendWindow(options.sendWindow(), options.sendWindowBytes());
     }
@@ -121,7 +123,8 @@ final class SessionSends {
      */
     void send(Message message, CorduroyDestination destination, Terms asked, @Nullable CompletionListener listener)
             throws JMSException {
-        CorduroyMessage ours = ForeignMessages.toOurs(message, session.allowList());
+        CorduroyMessage ours = ForeignMessages.toOurs(message, session.allowList(), options.strictPropertyNames());
+        core.status().awaitBeforeSend(options.reconnectSendTimeoutMs());
         long nowMs = core.wallClockMs();
         Terms terms = asked.delayedBy(ScheduleProperties.delayMs(ours, asked.deliveryDelayMs(), nowMs));
         ByteBuffer whole = ours.encode(session.senderValues(), compression);
@@ -173,7 +176,7 @@ final class SessionSends {
             sendLock.unlock();
         }
         if (waits) {
-            ProducerIdentity told = reply.await();
+            ProducerIdentity told = awaitConfirmation(reply);
             if (!told.equals(identity)) {
                 setHeaders(ours, message, destination, terms, nowMs, told, sequence);
             }
@@ -213,6 +216,18 @@ final class SessionSends {
             }
         }
         return count;
+    }
+
+    private ProducerIdentity awaitConfirmation(Reply<ProducerIdentity> reply) throws JMSException {
+        long timeoutMs = options.sendTimeoutMs();
+        if (timeoutMs == 0) {
+            return reply.await();
+        }
+        return reply.awaitQuietly(timeoutMs)
+                .orElseThrow(() -> new JMSException(
+                        "the broker did not confirm the message within " + timeoutMs
+                                + " ms (sendTimeoutMs); it may still be delivered",
+                        "SEND_TIMEOUT"));
     }
 
     private void requireFits(long bytes) throws JMSException {

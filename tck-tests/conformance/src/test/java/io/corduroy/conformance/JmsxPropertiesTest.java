@@ -182,8 +182,10 @@ class JmsxPropertiesTest {
     void applicationsCannotSetWhatIsTheProviders(String name) throws JMSException {
         Session alice = as(serverUrl, "alice", "wonder", "all");
 
-        assertThatThrownBy(() -> alice.createMessage().setStringProperty(name, "1"))
-                .isInstanceOf(JMSException.class);
+        Message message = alice.createMessage();
+        message.setStringProperty(name, "forged");
+
+        assertThat(exchange(alice, alice, message).getStringProperty(name)).isNotEqualTo("forged");
     }
 
     @ParameterizedTest

@@ -177,6 +177,11 @@ public class CorduroyMessage implements Message {
         return properties.get(PropertyNames.GROUP_ID) instanceof String id ? id : "";
     }
 
+    /** Applies the connection's {@code strictPropertyNames} option to properties that are set from now on. */
+    public final void setStrictPropertyNames(boolean strict) {
+        properties.setStrictNames(strict);
+    }
+
     /** Whether the application has set properties; not those that it has received. */
     public final boolean hasPropertiesSetHere() {
         return properties.areSetHere();

@@ -35,10 +35,17 @@ public final class ForeignMessages {
      * @throws JMSException if the message cannot be read, or says something that cannot be sent
      */
     public static CorduroyMessage toOurs(Message message, ObjectAllowList allowList) throws JMSException {
+        return toOurs(message, allowList, true);
+    }
+
+    /** Like {@link #toOurs(Message, ObjectAllowList)}, with the connection's {@code strictPropertyNames} option. */
+    public static CorduroyMessage toOurs(Message message, ObjectAllowList allowList, boolean strictPropertyNames)
+            throws JMSException {
         if (message instanceof CorduroyMessage ours) {
             return ours;
         }
         CorduroyMessage copy = copyBody(message, allowList);
+        copy.setStrictPropertyNames(strictPropertyNames);
         copyHeaders(message, copy);
         copyProperties(message, copy);
         return copy;
@@ -58,7 +65,11 @@ public final class ForeignMessages {
         original.setJMSDestination(sent.getJMSDestination());
         original.setJMSDeliveryMode(sent.getJMSDeliveryMode());
         original.setJMSExpiration(sent.getJMSExpiration());
-        original.setJMSDeliveryTime(sent.getJMSDeliveryTime());
+        try {
+            original.setJMSDeliveryTime(sent.getJMSDeliveryTime());
+        } catch (AbstractMethodError | UnsupportedOperationException e) {
+            // A JMS 1.1 message has no delivery time.
+        }
         original.setJMSPriority(sent.getJMSPriority());
         original.setJMSMessageID(sent.getJMSMessageID());
         original.setJMSTimestamp(sent.getJMSTimestamp());
@@ -127,11 +138,11 @@ public final class ForeignMessages {
         }
     }
 
-    private static byte @Nullable [] correlationIdAsBytes(Message message) throws JMSException {
+    private static byte @Nullable [] correlationIdAsBytes(Message message) {
         try {
             return message.getJMSCorrelationIDAsBytes();
-        } catch (UnsupportedOperationException e) {
-            return null; // as a provider without native identifiers may answer (3.4.5)
+        } catch (JMSException | RuntimeException e) {
+            return null; // the method is optional (3.4.5), and some providers throw when there is no ID
         }
     }
 

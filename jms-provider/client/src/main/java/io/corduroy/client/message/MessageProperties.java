@@ -24,6 +24,11 @@ final class MessageProperties {
     private Origin origin = Origin.HERE;
     private Map<String, Object> delivery = Map.of(); // what the provider sets on receive, but for the count
     private @Nullable Map<String, String> sender; // what it set on send here; null: what was received counts
+    private boolean strictNames = true;
+
+    void setStrictNames(boolean strict) {
+        strictNames = strict;
+    }
 
     void receive(EncodedMessage message) {
         received = message;
@@ -154,12 +159,16 @@ final class MessageProperties {
 
     void set(@Nullable String newName, @Nullable Object value) throws JMSException {
         checkWriteable();
-        String name = PropertyNames.check(newName);
+        String name = PropertyNames.check(newName, strictNames);
         if (value != null && !Conversions.isPropertyValue(value)) {
             throw new MessageFormatException("property \"" + name + "\" cannot have a value of "
                     + value.getClass().getName()
                     + "; allowed are Boolean, Byte, Short, Integer, Long, Float, Double and String");
         }
+        if (PropertyNames.isSetByProvider(name)) {
+            return; // copied from a received message; the next send and delivery set their own values
+        }
+        VendorProperties.PROCESS.onSet(name);
         checkType(PropertyNames.GROUP_ID, String.class, name, value);
         checkType(PropertyNames.GROUP_SEQ, Integer.class, name, value);
         if (values.isEmpty()) {

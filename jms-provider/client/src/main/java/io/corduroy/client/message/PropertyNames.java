@@ -2,6 +2,7 @@ package io.corduroy.client.message;
 
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.DuplicateDetection;
+import io.corduroy.protocol.message.SenderProperties;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Locale;
@@ -31,38 +32,45 @@ final class PropertyNames {
     /**
      * Refuses a name that an application must not set.
      *
+     * @param strict whether the name must be one that a selector can use
      * @return the name
      * @throws IllegalArgumentException if it is null or empty, as the interface of messages asks
      * @throws JMSException for all other reasons
      */
-    static String check(@Nullable String name) throws JMSException {
+    static String check(@Nullable String name, boolean strict) throws JMSException {
         if (name == null || name.isEmpty()) {
             throw new IllegalArgumentException("the name of a property is " + (name == null ? "null" : "empty"));
         }
-        if (!isIdentifier(name)) {
-            throw refused(name, "is no identifier: letters, digits, _ and $, not beginning with a digit");
+        if (name.startsWith(VENDOR_PREFIX) && !isOrigin(name) && !name.equals(DuplicateDetection.PROPERTY)) {
+            throw refused(name, "begins with " + VENDOR_PREFIX + ", but no such property is known for this message");
         }
-        if (RESERVED_WORDS.contains(name.toUpperCase(Locale.ROOT))) {
-            throw refused(name, "is a word of the selector language");
-        }
-        if (name.startsWith("JMS")) {
-            checkReserved(name);
+        if (strict) {
+            checkStrictly(name);
         }
         return name;
     }
 
-    private static void checkReserved(String name) throws JMSException {
-        boolean isKnown = isOrigin(name) || name.equals(DuplicateDetection.PROPERTY);
-        if (name.startsWith(VENDOR_PREFIX) && !isKnown) {
-            throw refused(name, "begins with " + VENDOR_PREFIX + ", but no such property is known for this message");
+    private static void checkStrictly(String name) throws JMSException {
+        String advice = "; the URL option strictPropertyNames=false allows it";
+        if (!isIdentifier(name)) {
+            throw refused(name, "is not a Java identifier" + advice);
         }
-        boolean isClients = name.equals(GROUP_ID) || name.equals(GROUP_SEQ);
-        if (name.startsWith("JMSX") && !isClients) {
-            throw refused(name, "begins with JMSX, and of these clients set only " + GROUP_ID + " and " + GROUP_SEQ);
+        if (RESERVED_WORDS.contains(name.toUpperCase(Locale.ROOT))) {
+            throw refused(name, "is a selector keyword" + advice);
         }
-        if (!name.startsWith("JMSX") && !name.startsWith("JMS_")) {
-            throw refused(name, "begins with JMS, which is reserved for header fields");
+        boolean isReserved = name.startsWith("JMS") && !name.startsWith("JMS_");
+        if (isReserved && !name.equals(GROUP_ID) && !name.equals(GROUP_SEQ) && !isSetByProvider(name)) {
+            throw refused(name, "begins with the reserved prefix JMS" + advice);
         }
+    }
+
+    /** Whether the provider sets this property on send or receive, so that an application's value has no effect. */
+    static boolean isSetByProvider(String name) {
+        return name.startsWith("JMSX")
+                && (name.equals(DELIVERY_COUNT)
+                        || name.equals("JMSXState")
+                        || OF_DELIVERY.contains(name)
+                        || SenderProperties.ALL.contains(name));
     }
 
     static boolean isOrigin(String name) {

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import jakarta.jms.MessageNotWriteableException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,8 +64,6 @@ class PropertyNamesTest {
                 "in",
                 "is",
                 "ESCAPE",
-                "JMSXDeliveryCount",
-                "JMSXUserID",
                 "JMSXFuture",
                 "JMSType",
                 "JMSFoo",
@@ -74,6 +74,31 @@ class PropertyNamesTest {
         assertThatThrownBy(() -> new CorduroyMessage().setObjectProperty(name, 1))
                 .isInstanceOf(JMSException.class)
                 .hasMessageStartingWith("property \"" + name + "\" cannot be set: its name ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JMSXDeliveryCount", "JMSXUserID"})
+    void aValueForAPropertyOfTheProviderIsNotSent(String name) throws JMSException {
+        CorduroyMessage message = new CorduroyMessage();
+
+        message.setObjectProperty(name, 7);
+
+        assertThat(message.encode()).isEqualTo(new CorduroyMessage().encode());
+    }
+
+    @Test
+    void anIgnoredVendorPropertyDrawsOneWarning() {
+        List<String> warned = new ArrayList<>();
+        VendorProperties properties = new VendorProperties(warned::add);
+
+        List.of("_AMQ_LVQ_NAME", "tenant", "_AMQ_DUPL_ID", "_AMQ_LVQ_NAME", "_AMQ_GROUP_ID")
+                .forEach(properties::onSet);
+
+        assertThat(warned).containsExactly("_AMQ_LVQ_NAME", "_AMQ_GROUP_ID");
+        for (int i = 0; i < 1_000; i++) {
+            properties.onSet("_AMQ_" + i);
+        }
+        assertThat(warned).hasSize(VendorProperties.MAX_WARNINGS);
     }
 
     @Test

@@ -1,0 +1,127 @@
+package io.corduroy.client.url;
+
+import java.util.List;
+
+/**
+ * An option of a broker URL. The manual's reference is generated from {@link #all()}.
+ *
+ * @param name as written in the URL; case-sensitive
+ * @param defaultValue empty if the option is unset by default
+ * @param description plain text for users
+ */
+public record UrlOption(String name, String defaultValue, String description) {
+
+    private static final List<UrlOption> ALL = List.of(
+            new UrlOption("user", "", "User name to authenticate with. Empty connects anonymously."),
+            new UrlOption("password", "", "Password of the user."),
+            new UrlOption("clientID", "", "JMS client ID. Only one connection at a time can use it."),
+            new UrlOption("connectTimeoutMs", "5000", "Timeout for connecting to one address, in milliseconds."),
+            new UrlOption(
+                    "connectAttempts",
+                    "1",
+                    "How many times the first connect tries the list of addresses; -1 is unlimited."),
+            new UrlOption(
+                    "reconnectTimeoutMs",
+                    "60000",
+                    "How long the client tries to reconnect, in milliseconds; 0 disables, -1 is unlimited. "
+                            + "Calls block meanwhile."),
+            new UrlOption(
+                    "reconnectSendTimeoutMs",
+                    "-1",
+                    "How long a send that starts during a reconnect waits, in milliseconds; -1 is unlimited. "
+                            + "On timeout the message is not sent and the connection stays open."),
+            new UrlOption(
+                    "sendTimeoutMs",
+                    "0",
+                    "How long a synchronous send waits for its confirmation, in milliseconds; 0 is unlimited."
+                            + " After a timeout the message may still be delivered."),
+            new UrlOption("heartbeatMs", "10000", "Interval of heartbeats on an idle connection, in milliseconds."),
+            new UrlOption("closeTimeoutMs", "10000", "How long close waits for the broker, in milliseconds."),
+            new UrlOption(
+                    "prefetch",
+                    "256",
+                    "Maximum number of messages buffered per consumer. With 0, each receive fetches one."),
+            new UrlOption("prefetchBytes", "4194304", "Approximate maximum number of bytes buffered per consumer."),
+            new UrlOption("sendWindow", "1024", "Maximum number of unconfirmed sends per session, up to 8192."),
+            new UrlOption("sendWindowBytes", "8388608", "Maximum number of unconfirmed bytes per session."),
+            new UrlOption("ackSync", "false", "Whether AUTO_ACKNOWLEDGE waits until each acknowledgment is durable."),
+            new UrlOption(
+                    "exclusive",
+                    "false",
+                    "Whether queue consumers are exclusive: one is active and the others stand by."),
+            new UrlOption(
+                    "maxDeliveries",
+                    "",
+                    "Deliveries before a message is dead-lettered; -1 is unlimited. Overrides the "
+                            + "destination's setting."),
+            new UrlOption(
+                    "redeliveryDelayMs",
+                    "",
+                    "Delay before the first redelivery, in milliseconds. Overrides the destination's setting."),
+            new UrlOption(
+                    "redeliveryBackoff",
+                    "",
+                    "Multiplier of the delay for each further redelivery, 1 to 100. Overrides the "
+                            + "destination's setting."),
+            new UrlOption(
+                    "redeliveryMaxDelayMs",
+                    "",
+                    "Maximum redelivery delay, in milliseconds. Overrides the destination's setting."),
+            new UrlOption("deadLetterQueue", "", "Name of the dead-letter queue. Overrides the destination's setting."),
+            new UrlOption(
+                    "deserialization",
+                    "",
+                    "Additional classes allowed in an ObjectMessage: JDK serial filter patterns, separated by"
+                            + " commas or semicolons."),
+            new UrlOption(
+                    "strictPropertyNames",
+                    "true",
+                    "Whether property names must be selector identifiers. Set it to false for names such as "
+                            + "content-type."),
+            new UrlOption(
+                    "largeMessageBytes",
+                    "10485760",
+                    "A received BytesMessage body above this size is kept in a temporary file."),
+            new UrlOption(
+                    "compression", "none", "Compression of sent bodies: none, lz4 or zstd. Consumers need no setting."),
+            new UrlOption("compressionMinBytes", "1024", "Minimum size of a body to compress."),
+            new UrlOption(
+                    "jmsxProperties",
+                    "",
+                    "Optional JMSX properties that the client sets: comma-separated names, or all."),
+            new UrlOption(
+                    "sharedLink",
+                    "false",
+                    "Whether connections with the same URL, options, user and client ID share their TCP "
+                            + "connections."),
+            new UrlOption(
+                    "keepJvmAlive",
+                    "false",
+                    "Whether an open connection keeps the JVM running, for programs that only have message "
+                            + "listeners."),
+            new UrlOption(
+                    "tls.trustStore",
+                    "",
+                    "PKCS12 or JKS file of trusted certificates. The default is the JVM's trust store."),
+            new UrlOption("tls.trustStorePassword", "", "Password of the trust store."),
+            new UrlOption("tls.trustedCertificates", "", "PEM file of trusted certificates, instead of a trust store."),
+            new UrlOption(
+                    "tls.keyStore",
+                    "",
+                    "PKCS12 or JKS file with the client certificate and key. The default is the system "
+                            + "property javax.net.ssl.keyStore."),
+            new UrlOption("tls.keyStorePassword", "", "Password of the key store and its key."),
+            new UrlOption(
+                    "tls.certificates", "", "PEM file with the client certificate chain, instead of a key store."),
+            new UrlOption("tls.privateKey", "", "PEM file with the private key for tls.certificates."),
+            new UrlOption("tls.verifyHostName", "true", "Whether the server certificate must match the host name."));
+
+    /** Returns every option, grouped by topic. */
+    public static List<UrlOption> all() {
+        return ALL;
+    }
+
+    static boolean exists(String name) {
+        return ALL.stream().anyMatch(option -> option.name.equals(name));
+    }
+}
