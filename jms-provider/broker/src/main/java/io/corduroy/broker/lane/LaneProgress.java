@@ -222,6 +222,16 @@ public final class LaneProgress {
         return dispatchMark;
     }
 
+    /** Lowers the dispatch mark to what is really in flight. */
+    public void lowerDispatchMark(long sequence) {
+        dispatchMark = Math.min(dispatchMark, sequence);
+    }
+
+    /** Deliveries of earlier epochs from a sequence on are accounted for. */
+    public void lowerRedeliveredBelow(long sequence) {
+        redeliveredBelow = Math.min(redeliveredBelow, sequence);
+    }
+
     /** Raises the mark. */
     public void raiseDispatchMark(long sequence) {
         dispatchMark = Math.max(dispatchMark, sequence);

@@ -153,6 +153,26 @@ public final class RecordWriter {
         return numbers(RecordType.DISPATCH_MARK, subscription, lane, sequence);
     }
 
+    /** A client may hold messages of a subscription from now on. */
+    public ByteBuffer consumerRegistered(int subscription, long client) {
+        return numbers(RecordType.CONSUMER_REGISTERED, subscription, client);
+    }
+
+    /** Dispatch has stopped, and nothing is in flight from a sequence on. */
+    public ByteBuffer dispatchMarkLowered(int subscription, int lane, long sequence) {
+        return numbers(RecordType.DISPATCH_MARK_LOWERED, subscription, lane, sequence);
+    }
+
+    /** Messages from a sequence on no longer count as delivered in an earlier epoch. */
+    public ByteBuffer redeliveryMarkLowered(int subscription, int lane, long sequence) {
+        return numbers(RecordType.REDELIVERY_MARK_LOWERED, subscription, lane, sequence);
+    }
+
+    /** The leader shuts down or transfers leadership. */
+    public ByteBuffer epochEnding() {
+        return numbers(RecordType.EPOCH_ENDING);
+    }
+
     public ByteBuffer acknowledged(int subscription, long transaction, List<LaneRange> ranges) {
         return ranges(RecordType.ACKNOWLEDGED, subscription, transaction, ranges);
     }

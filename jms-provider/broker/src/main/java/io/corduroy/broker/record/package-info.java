@@ -51,6 +51,10 @@
  *
  * From cluster level 2:
  * 34 LEVEL_RAISED          level:v (precedes every record of that level)
+ * 40 CONSUMER_REGISTERED   subscription:v  client:v (precedes the first delivery to that client)
+ * 41 DISPATCH_MARK_LOWERED subscription:v  lane:v  sequence:v (nothing is in flight from there on)
+ * 42 REDELIVERY_MARK_LOWERED subscription:v  lane:v  sequence:v (deliveries from there on are accounted for)
+ * 43 EPOCH_ENDING          - (the leader shuts down or transfers leadership)
  *
  *  ranges                  count:v  { lane:v  first:v  length:v }
  *  settings                count:v  { key:s  value:s }

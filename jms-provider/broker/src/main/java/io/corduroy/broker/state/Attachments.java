@@ -25,12 +25,14 @@ final class Attachments {
         return clientsByInstance.get(instance);
     }
 
-    void applyClientAttached(ByteBuffer record) {
+    void applyClientAttached(ByteBuffer record, DispatchHistory history) {
         ClientInstanceId instance = new ClientInstanceId(record.getLong(), record.getLong());
         boolean resumable = Varints.get(record) != 0;
         String clientId = Varints.getString(record);
         if (!clientsByInstance.containsKey(instance)) {
-            add(new Client(nextClient++, instance, resumable, clientId));
+            Client client = new Client(nextClient++, instance, resumable, clientId);
+            add(client);
+            history.onAttached(client);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.RecordType;
@@ -40,6 +41,7 @@ public final class PartitionState {
     long logId;
     long epoch;
     int level = ClusterLevel.L1;
+    private final DispatchHistory dispatchHistory = new DispatchHistory(this);
 
     /**
      * An empty state.
@@ -130,7 +132,7 @@ public final class PartitionState {
             case RecordType.PARTITION_CREATED -> logId = record.getLong();
             case RecordType.EPOCH_STARTED -> applyEpochStarted(Varints.get(record));
             case RecordType.LEVEL_RAISED -> raiseLevel(Varints.getInt(record));
-            case RecordType.CLIENT_ATTACHED -> attachments.applyClientAttached(record);
+            case RecordType.CLIENT_ATTACHED -> attachments.applyClientAttached(record, dispatchHistory);
             case RecordType.CLIENT_DETACHED -> applyClientDetached(Varints.get(record));
             case RecordType.PRODUCER_OPENED -> attachments.applyProducerOpened(record);
             case RecordType.SESSION_CLOSED -> attachments.applySessionClosed(record);
@@ -140,6 +142,11 @@ public final class PartitionState {
             case RecordType.SUBSCRIPTION_CREATED -> destinations.applySubscriptionCreated(record);
             case RecordType.SUBSCRIPTION_DELETED -> destinations.applySubscriptionDeleted(Varints.get(record));
             case RecordType.DISPATCH_MARK -> consumption.applyDispatchMark(record);
+            case RecordType.CONSUMER_REGISTERED -> dispatchHistory.applyRegistered(record);
+            case RecordType.DISPATCH_MARK_LOWERED -> dispatchHistory.applyMark(record, LaneProgress::lowerDispatchMark);
+            case RecordType.REDELIVERY_MARK_LOWERED ->
+                dispatchHistory.applyMark(record, LaneProgress::lowerRedeliveredBelow);
+            case RecordType.EPOCH_ENDING -> dispatchHistory.setEpochEnding(true);
             case RecordType.ACKNOWLEDGED -> consumption.applyAcknowledged(record);
             case RecordType.RELEASED -> consumption.applyReleased(record);
             case RecordType.RESTED -> consumption.applyRested(record);
@@ -197,6 +204,7 @@ public final class PartitionState {
 
     private void applyEpochStarted(long newEpoch) {
         epoch = newEpoch;
+        dispatchHistory.setEpochEnding(false);
         lanes.onEpochStarted(newEpoch);
         destinations.onEpochStarted();
     }
@@ -206,8 +214,14 @@ public final class PartitionState {
         if (client != null) {
             transactions.onClientGone(client);
             attachments.removeProducers(client);
+            dispatchHistory.onDetached(client);
             destinations.deleteOwnedBy(client);
         }
+    }
+
+    /** Which clients may hold messages of which subscriptions. */
+    public DispatchHistory dispatchHistory() {
+        return dispatchHistory;
     }
 
     // What the leader does without a record

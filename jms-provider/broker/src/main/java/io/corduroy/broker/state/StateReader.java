@@ -89,6 +89,8 @@ public final class StateReader {
             case StateWriter.NAMED_SEND -> namedSend(in);
             case StateWriter.BRANCH -> state.preparations.applyBranchPrepared(in);
             case StateWriter.BRANCH_OUTCOME -> state.preparations.branches().remember(Branches.outcome(in));
+            case StateWriter.REGISTRATIONS -> state.dispatchHistory().readRegistrations(in);
+            case StateWriter.EPOCH_ENDING -> state.dispatchHistory().setEpochEnding(true);
             case StateWriter.SLOT -> slot(in);
             case StateWriter.PAGE -> currentLane().restore(true, in);
             case StateWriter.CHUNK -> currentLane().restore(false, in);

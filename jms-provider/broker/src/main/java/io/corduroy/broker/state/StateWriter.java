@@ -62,6 +62,8 @@ import java.util.Set;
  * 25 NAMED_SEND   transaction, which of its sends, duplicate id:8 8
  * 26 BRANCH       as BRANCH_PREPARED
  * 27 BRANCH_OUTCOME state, transaction, branch (of the one that was decided, as in BRANCH_DECIDED); oldest first
+ * 36 REGISTRATIONS client count { subscription }; at least one for each client that attached at cluster level 2
+ * 37 EPOCH_ENDING -
  * </pre>
  *
  * <p>A checkpoint, which nobody compares, has these instead of ENTRIES, RETAINED and PROGRESS for lanes that are
@@ -112,6 +114,8 @@ final class StateWriter extends ItemWriter {
     static final int CHUNK = 30;
     static final int RETAINED_COUNTS = 31;
     static final int PAGED_PROGRESS = 32;
+    static final int REGISTRATIONS = 36;
+    static final int EPOCH_ENDING = 37;
 
     private static final int PIECES_PER_ITEM = 4_096;
     private static final int DUPLICATES_PER_ITEM = 4_096;
@@ -136,6 +140,7 @@ final class StateWriter extends ItemWriter {
         state.attachments.producers.forEach(this::producer);
         state.destinations.all.forEach(this::destination);
         state.destinations.subscriptions.forEach(this::subscription);
+        state.dispatchHistory().write(this);
         List<ByteBuffer> before = takeEntries();
         state.preparations.departed.forEach(this::departed);
         state.transactions.open.forEach(this::transaction);
