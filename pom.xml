@@ -48,6 +48,7 @@
         <picocli.version>4.7.7</picocli.version>
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
         <micrometer.version>1.16.8</micrometer.version>
+        <jackson.version>2.22.4</jackson.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <jmh.version>1.37</jmh.version>
         <async-profiler.version>4.6</async-profiler.version>
@@ -248,6 +249,11 @@
                 <version>${micrometer.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>com.fasterxml.jackson.core</groupId>
+                <artifactId>jackson-core</artifactId>
+                <version>${jackson.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.hdrhistogram</groupId>
