@@ -43,7 +43,8 @@ record Build(Path root) {
                             List.of(
                                     Path.of(System.getProperty("maven.home"), "bin", "mvn")
                                             .toString(),
-                                    "-Bq",
+                                    "-B",
+                                    "-q",
                                     "-Dquick",
                                     "-Dmaven.test.skip",
                                     "-Dmaven.antrun.skip",
@@ -77,7 +78,7 @@ record Build(Path root) {
     /** A server of this build with three partitions, not yet started. */
     BrokerProcess server(Path data, String... settings) throws IOException {
         List<String> options = Stream.concat(
-                        Stream.of("node.partitions=3", "log.segment-size=4MiB"), Stream.of(settings))
+                        Stream.of("node.partitions=3", "log.segment-size=8MiB"), Stream.of(settings))
                 .map(setting -> "--set=" + setting)
                 .toList();
         BrokerProcess server = new BrokerProcess(data, List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"), options);

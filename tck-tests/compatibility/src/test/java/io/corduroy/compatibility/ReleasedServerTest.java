@@ -83,7 +83,7 @@ final class ReleasedServerTest {
     }
 
     private static List<String> jsonFields(Build command, BrokerProcess server) throws Exception {
-        String json = command.corduroy("queue", "list", "--json", "--url", server.url())
+        String json = command.corduroy("queue", "list", "--output=json", "--url", server.url())
                 .succeeded();
         List<String> fields = JSON_FIELD
                 .matcher(json)

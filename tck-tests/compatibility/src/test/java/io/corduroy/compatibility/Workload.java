@@ -87,8 +87,9 @@ final class Workload {
             assertThat(only(context, "large").getBody(byte[].class)).isEqualTo(largeBody());
             assertThat(only(context, "delayed").getBody(String.class)).isEqualTo("due");
             assertThat(only(context, "prepared").getBody(String.class)).isEqualTo("in doubt");
+            // A released broker raises the count again when it restarts.
             assertThat(only(context, "retried").getIntProperty("JMSXDeliveryCount"))
-                    .isEqualTo(2);
+                    .isGreaterThanOrEqualTo(2);
         }
     }
 

@@ -1,0 +1,12 @@
+module io.corduroy.transport {
+    requires io.netty.buffer;
+    requires io.netty.codec;
+    requires io.netty.common;
+    requires io.netty.handler;
+    requires io.netty.transport;
+    requires io.netty.transport.classes.epoll;
+    requires org.slf4j;
+    requires static org.jspecify;
+
+    exports io.corduroy.transport;
+}

@@ -1,0 +1,28 @@
+module io.corduroy.server {
+    requires HdrHistogram;
+    requires io.corduroy.broker;
+    requires io.corduroy.log;
+    requires io.corduroy.membership;
+    requires io.corduroy.metadata;
+    requires io.corduroy.protocol;
+    requires io.corduroy.replication;
+    requires io.corduroy.transport;
+    requires java.management;
+    requires java.xml;
+    requires jdk.httpserver;
+    requires jdk.management;
+    requires micrometer.core;
+    requires org.slf4j;
+    requires org.snakeyaml.engine;
+    requires static org.jspecify;
+
+    exports io.corduroy.server;
+    exports io.corduroy.server.cluster;
+    exports io.corduroy.server.config;
+    exports io.corduroy.server.link;
+    exports io.corduroy.server.login;
+    exports io.corduroy.server.metrics;
+    exports io.corduroy.server.partition;
+
+    provides io.corduroy.protocol.EmbeddedNodes with io.corduroy.server.SharedNodes;
+}
