@@ -31,6 +31,14 @@ public interface Link<F> {
     void send(F frame);
 
     /**
+     * Runs an action once the frames sent so far have been written to the socket, or the link has closed. A link without a
+     * socket runs it immediately. Call on the link's loop, where the action runs too.
+     */
+    default void whenWritten(Runnable action) {
+        action.run();
+    }
+
+    /**
      * Whether the queue of frames sent and not yet written is short enough. False from the moment it exceeds the high water
      * mark until it has fallen to the low one, when {@link LinkHandler#onWritable} is called; false when closed. The link
      * takes frames nevertheless: whoever sends must look.

@@ -107,6 +107,11 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     }
 
     @Override
+    public void whenWritten(Runnable action) {
+        onLoop(() -> sender.whenWritten(action));
+    }
+
+    @Override
     public boolean isWritable() {
         return !ending && sender.isWritable();
     }

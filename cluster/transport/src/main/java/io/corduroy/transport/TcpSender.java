@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.concurrent.Future;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +34,9 @@ final class TcpSender<F> {
         void onSendFailed(CloseReason reason);
     }
 
+    /** An action that is due when {@code writtenBytes} reaches {@code endBytes}. */
+    private record Waiter(long endBytes, Runnable action) {}
+
     private final NettyLoop loop;
     private final FrameCodec<F> codec;
     private final SendQueue<F> queue;
@@ -43,6 +47,8 @@ final class TcpSender<F> {
 
     // Owned by the loop.
     private @Nullable ChannelHandlerContext ctx;
+    private final ArrayDeque<Waiter> waiters = new ArrayDeque<>(1);
+    private long writtenBytes;
     private int batchesUnderWay;
     private boolean flushAsked;
     private boolean flushing;
@@ -80,6 +86,18 @@ final class TcpSender<F> {
     void stop() {
         stopped = true;
         queue.clear();
+        runWaiters();
+    }
+
+    void whenWritten(Runnable action) {
+        waiters.add(new Waiter(writtenBytes + queue.queuedBytes(), action));
+        runWaiters();
+    }
+
+    private void runWaiters() {
+        while (!waiters.isEmpty() && (stopped || waiters.element().endBytes <= writtenBytes)) {
+            waiters.remove().action.run();
+        }
     }
 
     boolean isDrained() {
@@ -171,6 +189,8 @@ final class TcpSender<F> {
             listener.onSendFailed(TcpErrors.reasonOf(done.cause()));
             return;
         }
+        writtenBytes += queuedBytes;
+        runWaiters();
         if (writableAgain) {
             listener.onWritable();
         }

@@ -98,6 +98,7 @@ final class BranchEnd {
             branch.end();
             throw branch.rollbackOnly();
         }
+        branch.works().forEach(work -> work.session().transactions().onCommitting(id.toString()));
     }
 
     /** Where a session has done something in it. */

@@ -1,5 +1,6 @@
 package io.corduroy.client;
 
+import io.corduroy.client.SessionTransactions.Exit;
 import io.corduroy.protocol.BranchId;
 import jakarta.jms.JMSException;
 import javax.transaction.xa.XAException;
@@ -13,7 +14,8 @@ import org.slf4j.LoggerFactory;
  * Transactions). Resources of one broker are the same resource manager, over whatever connections: they join each other's
  * branches, so that what a transaction consumes over one and sends over the other is committed in one phase.
  *
- * <p>Threads: the session's for {@code start} and {@code end}; any for the rest, also after the session is closed.
+ * <p>Threads: the session's for {@code start}; any for the rest, also after the session is closed. See {@link TransactionFence}
+ * for {@code end} on another thread.
  */
 final class BranchResource implements BrokerResource {
 
@@ -47,11 +49,18 @@ final class BranchResource implements BrokerResource {
         if (current != null) {
             throw XAErrors.of(XAException.XAER_PROTO, "the session is in " + current.key.id() + "; end that first");
         }
+        if (session.isInLocalTransaction()) {
+            throw XAErrors.of(XAException.XAER_OUTSIDE, "the session is in a local transaction; end that first");
+        }
         switch (flags) {
             case TMNOFLAGS -> begin(key);
             case TMJOIN, TMRESUME -> enterAgain(key, flags == TMRESUME);
             default -> throw XAErrors.of(XAException.XAER_INVAL, "start with flags 0x" + Integer.toHexString(flags));
         }
+    }
+
+    synchronized boolean isInBranch() {
+        return current != null;
     }
 
     private void begin(GlobalBranch.Key key) throws XAException {
@@ -101,7 +110,13 @@ final class BranchResource implements BrokerResource {
         GlobalBranch branch = before != null && before.key.equals(key) ? before : find(key);
         synchronized (branch) {
             if (current == branch) {
-                leave(branch);
+                leave(
+                        branch,
+                        switch (flags) {
+                            case TMFAIL -> Exit.FAILURE;
+                            case TMSUSPEND -> Exit.SUSPENSION;
+                            default -> Exit.SUCCESS;
+                        });
             } else if (before == branch) {
                 leftBefore = null;
             } else if (flags == TMSUSPEND || !branch.resume(session)) {
@@ -115,9 +130,9 @@ final class BranchResource implements BrokerResource {
         }
     }
 
-    private void leave(GlobalBranch branch) {
+    private void leave(GlobalBranch branch, Exit exit) {
         current = null;
-        branch.leave(this, new BranchWork(session, currentWork, session.leaveBranch(currentWork)));
+        branch.leave(this, session.endWork(currentWork, exit));
         if (branch.isTimedOut() && branch.isLeft()) {
             BranchTimer.soon(() -> onTimeout(branch));
         }
@@ -128,7 +143,7 @@ final class BranchResource implements BrokerResource {
         GlobalBranch branch = current;
         if (branch != null) {
             synchronized (branch) {
-                leave(branch);
+                leave(branch, Exit.SUCCESS);
                 leftBefore = branch;
             }
         }
@@ -138,7 +153,7 @@ final class BranchResource implements BrokerResource {
     private synchronized void leaveRolledBack(GlobalBranch branch) {
         if (current == branch) {
             synchronized (branch) {
-                leave(branch);
+                leave(branch, Exit.FAILURE);
                 leftBefore = branch;
             }
         }
@@ -222,7 +237,7 @@ final class BranchResource implements BrokerResource {
     public void forget(Xid xid) throws XAException {
         BranchId id = key(xid).id();
         if (!broker.forget(id)) {
-            throw XAErrors.of(XAException.XAER_NOTA, "no decision by hand is known about " + id);
+            throw XAErrors.of(XAException.XAER_NOTA, "no heuristic outcome is recorded for " + id);
         }
     }
 
@@ -265,7 +280,7 @@ final class BranchResource implements BrokerResource {
     private static GlobalBranch find(GlobalBranch.Key key) throws XAException {
         GlobalBranch branch = GlobalBranch.find(key);
         if (branch == null) {
-            throw XAErrors.of(XAException.XAER_NOTA, "nobody here works in " + key.id());
+            throw XAErrors.of(XAException.XAER_NOTA, key.id() + " is not active in this process");
         }
         return branch;
     }

@@ -6,6 +6,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,8 @@ final class BrokerClient implements ConnectionCore.Observer {
     static BrokerClient connect(Dialer dialer, EngineConfig config) throws JMSException {
         BrokerClient made = new BrokerClient(dialer, config);
         try {
-            made.core.<Nothing>ask((engine, completion) -> engine.open(System.nanoTime() / 1_000_000, completion));
+            made.core.<Nothing>askInterruptibly(
+                    (engine, completion) -> engine.open(System.nanoTime() / 1_000_000, completion));
             return made;
         } catch (JMSException e) {
             made.end();
@@ -135,6 +137,11 @@ final class BrokerClient implements ConnectionCore.Observer {
     @Override
     public void onProducerOpened(int sessionId, int partition, ProducerIdentity identity) {
         connections().forEach(each -> each.onProducerOpened(sessionId, partition, identity));
+    }
+
+    @Override
+    public void onDestinationDeleted(DestinationName name) {
+        connections().forEach(each -> each.sessions().forEach(session -> session.forget(name)));
     }
 
     @Override

@@ -8,6 +8,8 @@ import io.corduroy.client.engine.EngineOutbox;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -18,6 +20,7 @@ import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Loop;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +58,8 @@ final class ConnectionCore implements EngineOutbox {
     interface Observer {
         void onProducerOpened(int sessionId, int partition, ProducerIdentity identity);
 
+        void onDestinationDeleted(DestinationName name);
+
         void onConnectionFailed(Failure failure);
     }
 
@@ -78,6 +83,7 @@ final class ConnectionCore implements EngineOutbox {
     // Owned by the loop
     private final Map<Integer, EngineLink> links = new HashMap<>();
     private Optional<Cancellable> timer = Optional.empty();
+    private final AcknowledgmentWrites acknowledgmentWrites = new AcknowledgmentWrites();
     private boolean turnEndAsked;
     private boolean closing;
 
@@ -107,28 +113,62 @@ final class ConnectionCore implements EngineOutbox {
         }
     }
 
-    /** Asks the engine and waits for the answer. */
+    /** Makes a request and waits for its outcome; an interrupt does not separate the two. */
     <T> T ask(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
-        requireNotOnLoop();
-        Reply<T> reply = new Reply<>();
-        postFor(reply, question);
-        return reply.await();
+        return request(question).await();
     }
 
-    /** Who comes when all is over is told so: nobody would answer. */
-    private <T> void postFor(Reply<T> reply, BiConsumer<ClientEngine, Completion<T>> question) {
-        post(asked -> question.accept(asked, reply));
+    /** For requests that can be abandoned; see {@link Reply#awaitInterruptibly}. */
+    <T> T askInterruptibly(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
+        return request(question).awaitInterruptibly();
+    }
+
+    /** Makes a request that the calling thread will wait for. It completes even if the engine throws or has ended. */
+    <T> Reply<T> request(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
+        requireNotOnLoop();
+        Reply<T> reply = new Reply<>();
+        post(asked -> {
+            try {
+                question.accept(asked, reply);
+            } catch (RuntimeException | Error e) {
+                reply.onFailed(new Failure(
+                        Failure.Kind.REFUSED, ErrorCode.INTERNAL, "the request failed in the client: " + e));
+                throw e;
+            }
+        });
         if (ended) {
             reply.onFailed(Failure.closed());
         }
+        return reply;
     }
 
     /** Asks and waits for a bounded time, whatever interrupts come; empty if the answer did not come in time. */
     <T> Optional<T> askQuietly(long timeoutMs, BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
-        requireNotOnLoop();
-        Reply<T> reply = new Reply<>();
-        postFor(reply, question);
-        return reply.awaitQuietly(timeoutMs);
+        return request(question).awaitQuietly(timeoutMs);
+    }
+
+    /** An operation that leaves nothing behind when it fails. */
+    interface Attempt<T> {
+        T run() throws JMSException;
+    }
+
+    /** Repeats an operation once if the destination was deleted, and possibly re-created, since it was resolved. */
+    <T> T resolvingAgain(DestinationName name, Attempt<T> attempt) throws JMSException {
+        try {
+            return attempt.run();
+        } catch (InvalidDestinationException e) {
+            if (name.kind().isTemporary()
+                    || !ErrorCode.DESTINATION_UNKNOWN.name().equals(e.getErrorCode())) {
+                throw e;
+            }
+            post(asked -> asked.invalidateDestination(name));
+            return attempt.run();
+        }
+    }
+
+    /** Whether the broker can outlive this process. */
+    boolean isRemote() {
+        return dialer.isRemote();
     }
 
     /**
@@ -206,9 +246,18 @@ final class ConnectionCore implements EngineOutbox {
     private void drain() {
         drainAsked.set(false);
         for (Consumer<ClientEngine> command = commands.poll(); command != null; command = commands.poll()) {
-            command.accept(engine);
+            try {
+                command.accept(engine);
+            } catch (RuntimeException | Error e) {
+                LOG.error("a client command failed", e); // later commands belong to other callers
+            }
         }
         askForTurnEnd();
+    }
+
+    /** Runs an action when the acknowledgments made so far for a partition have been written to the socket. */
+    void whenAcknowledgmentsWritten(int partition, Runnable action) {
+        acknowledgmentWrites.await(partition, action);
     }
 
     private void askForTurnEnd() {
@@ -217,6 +266,7 @@ final class ConnectionCore implements EngineOutbox {
             loop.atEndOfTurn(() -> {
                 turnEndAsked = false;
                 engine.onTurnEnd();
+                acknowledgmentWrites.onTurnEnd(engine::hasUnsentRequests);
             });
         }
     }
@@ -292,6 +342,9 @@ final class ConnectionCore implements EngineOutbox {
         Link<Frame> link = link(number);
         if (link != null) {
             link.send(frame);
+            if (frame instanceof ClientFrame.Acknowledge acknowledge) {
+                acknowledgmentWrites.onSent(acknowledge.partition(), link);
+            }
         }
     }
 
@@ -380,7 +433,7 @@ final class ConnectionCore implements EngineOutbox {
     @Override
     public void onInterrupted(String why) {
         status.onInterrupted();
-        LOG.warn("the connection to the broker is interrupted, seeking it again: {}", why);
+        LOG.warn("lost the connection to the broker, reconnecting: {}", why);
     }
 
     @Override
@@ -394,7 +447,13 @@ final class ConnectionCore implements EngineOutbox {
         for (Map.Entry<Integer, DeliveryTarget> target : targets.entrySet()) {
             target.getValue().onClosed(failure);
         }
+        askForTurnEnd(); // releases sessions that wait for an acknowledgment to be written
         observer.onConnectionFailed(failure);
         status.onEnded();
+    }
+
+    @Override
+    public void onDestinationDeleted(DestinationName name) {
+        observer.onDestinationDeleted(name);
     }
 }

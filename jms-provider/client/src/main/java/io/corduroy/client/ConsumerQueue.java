@@ -32,7 +32,7 @@ final class ConsumerQueue implements DeliveryTarget {
         this(lock, () -> {});
     }
 
-    /** @param onChange told with the lock held when something has come, or come back, or was recalled */
+    /** @param onChange told with the lock held when something has come, or come back, or was recalled, or the broker closed the consumer */
     ConsumerQueue(Object lock, Runnable onChange) {
         this.lock = lock;
         this.onChange = onChange;
@@ -85,7 +85,7 @@ final class ConsumerQueue implements DeliveryTarget {
             }
             closed = true;
             waiting.clear();
-            lock.notifyAll();
+            signal();
         }
     }
 

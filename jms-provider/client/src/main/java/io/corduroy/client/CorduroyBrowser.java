@@ -3,6 +3,7 @@ package io.corduroy.client;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
@@ -57,7 +58,7 @@ final class CorduroyBrowser implements QueueBrowser {
     /** A selector is refused when the browser is created, so one look is opened and dropped. */
     void checkSelector() throws JMSException {
         if (!selector.isEmpty()) {
-            new Look().end();
+            look().end();
         }
     }
 
@@ -79,7 +80,8 @@ final class CorduroyBrowser implements QueueBrowser {
     @Override
     public Enumeration<Message> getEnumeration() throws JMSException {
         requireOpen();
-        Look look = new Look();
+        Look look = look();
+        looks.removeIf(each -> each.ended);
         looks.add(look);
         return look;
     }
@@ -89,6 +91,10 @@ final class CorduroyBrowser implements QueueBrowser {
         closed = true;
         looks.forEach(Look::end);
         looks.clear();
+    }
+
+    private Look look() throws JMSException {
+        return core.resolvingAgain(destination.destinationName(), Look::new);
     }
 
     private SubscriptionSpec subscription() {
@@ -135,7 +141,7 @@ final class CorduroyBrowser implements QueueBrowser {
         @Override
         public boolean hasMoreElements() {
             while (next.isEmpty() && !ended) {
-                Optional<Delivery> delivery = await();
+                Optional<Delivery> delivery = RuntimeExceptions.get(this::await);
                 if (delivery.isPresent()) {
                     core.post(engine -> engine.taken(id, 1));
                     next = RuntimeExceptions.get(() -> messageOf(delivery.get()));
@@ -158,9 +164,14 @@ final class CorduroyBrowser implements QueueBrowser {
             }
         }
 
-        private Optional<Delivery> await() {
+        /** An enumeration that is cut short throws: it must not look like the end of the queue. */
+        private Optional<Delivery> await() throws JMSException {
             synchronized (lock) {
                 while (true) {
+                    Optional<Failure> failure = arrived.failure().filter(why -> why.kind() != Failure.Kind.CLOSED);
+                    if (failure.isPresent()) {
+                        throw Exceptions.of(failure.get());
+                    }
                     Optional<Delivery> arrival = arrived.poll();
                     if (arrival.isPresent() || arrived.isBrowsed() || arrived.isClosed()) {
                         return arrival;
@@ -169,7 +180,8 @@ final class CorduroyBrowser implements QueueBrowser {
                         lock.wait();
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
-                        return Optional.empty(); // an enumeration has no other way to say so
+                        throw Exceptions.withCause(
+                                new JMSException("interrupted while browsing " + destination, "INTERRUPTED"), e);
                     }
                 }
             }

@@ -305,14 +305,7 @@ class CorduroyConnection implements AdminConnection, QueueConnection, TopicConne
             ending.awaitQuietly();
         } else {
             try {
-                for (CorduroyConnectionConsumer consumer : connectionConsumers.all()) {
-                    consumer.closeNow(!failed);
-                }
-                closeSessions();
-                closeSessions(); // a listener that had not returned may have opened another one
-                if (!failed) {
-                    temporaries.deleteAll(options.closeTimeoutMs());
-                }
+                closeParts();
             } finally {
                 leave(!failed);
                 ending.over();
@@ -320,9 +313,35 @@ class CorduroyConnection implements AdminConnection, QueueConnection, TopicConne
         }
     }
 
-    private void closeSessions() throws JMSException {
+    /** Closes every part, also after one has failed, and then throws the first failure. */
+    private void closeParts() throws JMSException {
+        List<JMSException> failures = new ArrayList<>();
+        for (CorduroyConnectionConsumer consumer : connectionConsumers.all()) {
+            try {
+                consumer.closeNow(!failed);
+            } catch (JMSException e) {
+                failures.add(e);
+            }
+        }
+        closeSessions(failures);
+        closeSessions(failures); // a listener that had not returned may have opened another one
+        if (!failed) {
+            temporaries.deleteAll(options.closeTimeoutMs());
+        }
+        if (!failures.isEmpty()) {
+            JMSException first = failures.remove(0);
+            failures.forEach(first::addSuppressed);
+            throw first;
+        }
+    }
+
+    private void closeSessions(List<JMSException> failures) {
         for (CorduroySession session : sessions.values()) {
-            session.closeNow(!failed);
+            try {
+                session.closeNow(!failed);
+            } catch (JMSException e) {
+                failures.add(e);
+            }
         }
     }
 
@@ -423,7 +442,7 @@ class CorduroyConnection implements AdminConnection, QueueConnection, TopicConne
         Optional<String> destination =
                 verb.destinationArgument().map(argument -> arguments.getOrDefault(argument.key(), ""));
         if (verb.isOfCluster()) {
-            return core.ask((engine, completion) -> engine.admin(0, verb.key(), arguments, completion));
+            return core.askInterruptibly((engine, completion) -> engine.admin(0, verb.key(), arguments, completion));
         }
         if (destination.isPresent() && verb.isOfOneQueue()) {
             return new QueueAdministration(core).execute(verb, arguments);
@@ -456,8 +475,10 @@ class CorduroyConnection implements AdminConnection, QueueConnection, TopicConne
             @Nullable ServerSessionPool pool,
             int maxMessages)
             throws JMSException {
-        CorduroyConnectionConsumer consumer =
-                connectionConsumers.open(consumable(destination), subscription, selector, pool, maxMessages);
+        CorduroyDestination ours = consumable(destination);
+        CorduroyConnectionConsumer consumer = core.resolvingAgain(
+                ours.destinationName(),
+                () -> connectionConsumers.open(ours, subscription, selector, pool, maxMessages));
         synchronized (stateLock) {
             consumer.open(started);
         }

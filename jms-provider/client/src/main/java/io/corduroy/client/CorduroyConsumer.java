@@ -2,8 +2,10 @@ package io.corduroy.client;
 
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.LaneRangeSet;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.SubscriptionSpec;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -25,7 +27,7 @@ final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private final SessionDeliveries deliveries;
     private final CorduroyDestination destination;
     private final @Nullable String selector;
-    private final boolean noLocal;
+    private final SubscriptionSpec subscription;
     private final int id;
     private final int prefetch;
     final ConsumerQueue queue;
@@ -35,6 +37,7 @@ final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private final LaneRangeSet lazy = new LaneRangeSet();
     private int taken;
     private boolean closed;
+    private boolean failureReported;
 
     CorduroyConsumer(
             CorduroySession session,
@@ -43,7 +46,7 @@ final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
             int id,
             CorduroyDestination destination,
             @Nullable String selector,
-            boolean noLocal,
+            SubscriptionSpec subscription,
             int prefetch) {
         this.session = session;
         this.core = core;
@@ -51,9 +54,28 @@ final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         this.id = id;
         this.destination = destination;
         this.selector = selector;
-        this.noLocal = noLocal;
+        this.subscription = subscription;
         this.prefetch = prefetch;
-        this.queue = new ConsumerQueue(deliveries.lock, () -> deliveries.onChange(this));
+        this.queue = new ConsumerQueue(deliveries.lock, this::onChange);
+    }
+
+    /** With the session's lock held. A listener has no call that could throw, so the ExceptionListener is told instead. */
+    private void onChange() {
+        deliveries.onChange(this);
+        Optional<Failure> failure = queue.failure();
+        if (listener != null
+                && !failureReported
+                && failure.isPresent()
+                && failure.get().kind() == Failure.Kind.REFUSED) {
+            failureReported = true;
+            session.report(Exceptions.of(failure.get()));
+        }
+    }
+
+    /** Whether unacknowledged messages outlive the connection. */
+    boolean isDurable() {
+        return subscription.kind().isDurable()
+                && !destination.destinationName().kind().isTemporary();
     }
 
     int id() {
@@ -146,7 +168,7 @@ final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         requireOpen();
         synchronized (deliveries.lock) {
             listener = newListener;
-            deliveries.onChange(this);
+            onChange();
         }
         if (newListener != null) {
             if (prefetch == 0) {
@@ -212,6 +234,9 @@ final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
                     onTaken();
                     continue; // the broker has taken it back while its body was fetched: it comes again
                 }
+                deliveries.giveBack(this, next.get());
+                throw e;
+            } catch (RuntimeException | Error e) {
                 deliveries.giveBack(this, next.get());
                 throw e;
             }
@@ -313,6 +338,6 @@ final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     @Override
     public boolean getNoLocal() throws JMSException {
         requireOpen();
-        return noLocal;
+        return subscription.noLocal();
     }
 }

@@ -1,6 +1,5 @@
 package io.corduroy.client;
 
-import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
@@ -12,7 +11,6 @@ import io.corduroy.client.message.CorduroyStreamMessage;
 import io.corduroy.client.message.CorduroyTextMessage;
 import io.corduroy.client.message.MessageDecoder;
 import io.corduroy.client.message.ObjectAllowList;
-import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -58,6 +56,7 @@ class CorduroySession extends SessionOverloads {
     private final SessionDeliveries deliveries;
     private final SessionSends sends;
     private final SessionConsumers consumers;
+    private final SessionTransactions transactions;
     private final DeliveredMessages messages;
     private final ObjectAllowList allowList;
     private final TransactionName transactionName;
@@ -84,6 +83,7 @@ class CorduroySession extends SessionOverloads {
         this.deliveries = new SessionDeliveries(
                 core, this, mode, options.ackSync(), "corduroy-session-" + connection.name() + "-" + id);
         this.sends = new SessionSends(core, this, id, mode == Session.SESSION_TRANSACTED, options);
+        this.transactions = new SessionTransactions(core, id, sends, deliveries, transactionName);
         this.consumers = new SessionConsumers(this, connection, core, deliveries, options, id);
         this.messages = new DeliveredMessages(
                 new MessageDecoder(
@@ -139,7 +139,12 @@ class CorduroySession extends SessionOverloads {
     /** Finds a destination, or fails. */
     void find(CorduroyDestination destination) throws JMSException {
         DestinationName name = destination.destinationName();
-        core.<Integer>ask((engine, completion) -> engine.openDestination(name, creates(name), completion));
+        core.<Integer>askInterruptibly((engine, completion) -> engine.openDestination(name, creates(name), completion));
+    }
+
+    /** Tells the ExceptionListener. */
+    void report(JMSException failure) {
+        connection.tell(failure);
     }
 
     void callBack(Runnable callback) {
@@ -283,27 +288,12 @@ class CorduroySession extends SessionOverloads {
 
     // Work in branches of global transactions (X/Open XA)
 
-    /** What is sent and received from now on is work in a branch. */
-    void enterBranch(BranchId branch) {
-        transactionName.setBranch(branch.toString());
-        core.post(engine -> engine.enterBranch(id));
-        sends.setTransacted(true);
-        deliveries.seen.setInBranch(true);
+    SessionTransactions transactions() {
+        return transactions;
     }
 
-    /**
-     * Leaves the branch again.
-     *
-     * @param work number of what was done in it
-     * @return what was received in it, by consumer
-     */
-    Map<Integer, List<LaneRange>> leaveBranch(int work) {
-        transactionName.setBranch("");
-        deliveries.seen.setInBranch(false);
-        sends.setTransacted(mode == Session.SESSION_TRANSACTED);
-        Map<Integer, List<LaneRange>> seen = deliveries.seen.takeAll();
-        core.post(engine -> engine.leaveBranch(id, work, seen));
-        return seen;
+    TransactionFence fence() {
+        return deliveries.fence;
     }
 
     /** Gives back what was received in a branch that is rolled back before it was prepared. */
@@ -337,28 +327,11 @@ class CorduroySession extends SessionOverloads {
         return mode;
     }
 
-    /**
-     * Acknowledgments of a transaction travel with its commit: a rollback has none to undo.
-     */
     @Override
     public void commit() throws JMSException {
         requireTransacted("commit");
         finishCompletions();
-        Map<Integer, List<LaneRange>> seen = deliveries.seen.takeAll();
-        try {
-            core.<Nothing>ask((engine, completion) -> {
-                seen.forEach((consumerId, ranges) ->
-                        engine.acknowledgeThrough(id, consumerId, true, ranges, Completion.ignored()));
-                engine.commit(id, completion);
-            });
-            loaded().onSettled(seen);
-        } catch (JMSException e) {
-            deliveries.seen.putBack(seen);
-            redeliverAfter(e);
-            throw e;
-        } finally {
-            transactionName.onEnded();
-        }
+        transactions.commit(deliveries.seen.takeAll());
     }
 
     /** What was sent with a completion listener is done, and the listeners have returned, before the transaction ends (7.3.4). */
@@ -367,21 +340,11 @@ class CorduroySession extends SessionOverloads {
         deliveries.listening.finishCallbacks();
     }
 
-    private void redeliverAfter(JMSException why) {
-        try {
-            deliveries.seen.giveBackAll();
-        } catch (JMSException e) {
-            why.addSuppressed(e);
-        }
-    }
-
     @Override
     public void rollback() throws JMSException {
         requireTransacted("roll back");
         finishCompletions();
-        core.<Nothing>ask((engine, completion) -> engine.rollback(id, completion));
-        transactionName.onEnded();
-        deliveries.seen.giveBackAll();
+        transactions.rollback(deliveries.seen.takeAll());
     }
 
     private void requireTransacted(String what) throws JMSException {

@@ -1,5 +1,6 @@
 package io.corduroy.client;
 
+import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.message.ObjectAllowList;
 import io.corduroy.protocol.BranchId;
@@ -14,16 +15,20 @@ import jakarta.jms.XAQueueSession;
 import jakarta.jms.XATopicSession;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.transaction.xa.XAResource;
 
 /**
  * A session whose transactions a transaction manager begins and ends through its {@link XAResource}. Outside of them, what it sends
  * is sent at once, and what it receives is acknowledged as in AUTO_ACKNOWLEDGE.
  */
-final class CorduroyXASession extends CorduroySession implements XAQueueSession, XATopicSession {
+final class CorduroyXASession extends CorduroySession implements ContainerSession, XAQueueSession, XATopicSession {
 
     private final CorduroyXAConnection connection;
     private final BranchResource resource;
+    private final AtomicBoolean inLocalTransaction = new AtomicBoolean();
+    private final AtomicLong localCount = new AtomicLong();
     private final Object workLock = new Object();
     private int lastWork; // guarded by the lock
     private int undecided; // guarded by the lock
@@ -99,6 +104,58 @@ final class CorduroyXASession extends CorduroySession implements XAQueueSession,
         throw new IllegalStateException("a session of global transactions cannot recover; they are rolled back");
     }
 
+    // For resource adapters; the resource's lock orders these calls with start and end
+
+    @Override
+    public void beginLocal() throws JMSException {
+        requireOpen();
+        synchronized (resource) {
+            if (resource.isInBranch() || !inLocalTransaction.compareAndSet(false, true)) {
+                throw new TransactionInProgressException("the session is already in a transaction; end that one first");
+            }
+            core().post(ClientEngine::onTurnEnd); // earlier acknowledgments must not be merged into the transaction's
+            transactions().enter(connection.clientName() + "-" + id() + "-" + localCount.incrementAndGet());
+        }
+    }
+
+    @Override
+    public void commitLocal() throws JMSException {
+        synchronized (resource) {
+            transactions().commit(leaveLocal(SessionTransactions.Exit.SUCCESS));
+            liftFence();
+        }
+    }
+
+    @Override
+    public void rollbackLocal() throws JMSException {
+        synchronized (resource) {
+            transactions().rollback(leaveLocal(SessionTransactions.Exit.FAILURE));
+        }
+    }
+
+    private Map<Integer, List<LaneRange>> leaveLocal(SessionTransactions.Exit exit) throws JMSException {
+        requireOpen();
+        if (!inLocalTransaction.compareAndSet(true, false)) {
+            throw new IllegalStateException("no local transaction has begun");
+        }
+        return transactions().leave(exit);
+    }
+
+    @Override
+    public boolean isInLocalTransaction() {
+        return inLocalTransaction.get();
+    }
+
+    @Override
+    public boolean isFenced() {
+        return fence().isUp();
+    }
+
+    @Override
+    public void liftFence() {
+        fence().lift();
+    }
+
     // Work in branches
 
     /** Enters a branch; what follows is work under this number. */
@@ -110,8 +167,16 @@ final class CorduroyXASession extends CorduroySession implements XAQueueSession,
             undecided++;
         }
         connection.onWorkBegun(this);
-        enterBranch(branch);
+        core().post(engine -> engine.enterBranch(id()));
+        transactions().enter(branch.toString());
         return number;
+    }
+
+    /** Leaves the branch. */
+    BranchWork endWork(int number, SessionTransactions.Exit exit) {
+        Map<Integer, List<LaneRange>> seen = transactions().leave(exit);
+        core().post(engine -> engine.leaveBranch(id(), number, seen));
+        return new BranchWork(this, number, seen);
     }
 
     /** A piece of work is decided. */

@@ -87,10 +87,8 @@ final class LargeBodies {
         }
     }
 
-    private Reply<ByteBuffer> ask(Delivery delivery, int piece) {
-        Reply<ByteBuffer> reply = new Reply<>();
-        core.post(
-                engine -> engine.fetchPiece(delivery.consumerId(), delivery.lane(), delivery.sequence(), piece, reply));
-        return reply;
+    private Reply<ByteBuffer> ask(Delivery delivery, int piece) throws JMSException {
+        return core.request((engine, reply) ->
+                engine.fetchPiece(delivery.consumerId(), delivery.lane(), delivery.sequence(), piece, reply));
     }
 }

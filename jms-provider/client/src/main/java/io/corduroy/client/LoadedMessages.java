@@ -146,6 +146,9 @@ final class LoadedMessages {
                 deliveries.listening.endTurn();
             }
         }
+        if (deliveries.fence.pausesListeners()) {
+            session.connectionConsumers().forEach(source -> source.putBack(unload(source)));
+        }
     }
 
     private void show(Loaded loaded) {
@@ -161,8 +164,16 @@ final class LoadedMessages {
             deliveries.seen.giveBackUnread(loaded.delivery());
             return;
         }
-        boolean automatic = deliveries.seen.isAutomatic();
-        deliveries.seen.remember(loaded.from().id(), loaded.delivery());
+        boolean automatic;
+        synchronized (deliveries.lock) {
+            if (deliveries.fence.pausesListeners()) {
+                waiting.addFirst(loaded);
+                return;
+            }
+            deliveries.fence.onWork();
+            automatic = deliveries.seen.isAutomatic();
+            deliveries.seen.remember(loaded.from().id(), loaded.delivery());
+        }
         boolean returned = listen(loaded, message.get(), present);
         if (automatic) {
             finishAutomatic(loaded, returned);
@@ -191,7 +202,7 @@ final class LoadedMessages {
         if (!returned) {
             deliveries.seen.giveBackAfterFailure();
         } else if (deliveries.seen.forget(consumerId, loaded.delivery())) { // else the listener has called recover
-            deliveries.seen.acknowledge(consumerId, 0, ranges);
+            deliveries.seen.acknowledge(loaded.delivery(), 0, true);
             loaded.from().onSettled(ranges);
         }
     }

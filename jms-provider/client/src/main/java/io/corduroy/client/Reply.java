@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Reply<T> implements Completion<T>, SendCompletion {
 
+    /** How long an interrupted call still waits, so that a responsive broker never leaves its outcome unknown. */
+    private static final long INTERRUPT_GRACE_MS = 1_000;
+
     private final Thread waiter = Thread.currentThread();
     private volatile @Nullable Object result;
 
@@ -41,20 +44,35 @@ final class Reply<T> implements Completion<T>, SendCompletion {
     }
 
     /**
-     * Waits for the end.
-     *
-     * @throws JMSException if the request failed, or the thread was interrupted: then nobody knows what becomes of the request
+     * Waits for the outcome and preserves the interrupt status. The engine fails every request when the connection is
+     * closed or its reconnect timeout expires, which bounds the wait.
      */
     T await() throws JMSException {
+        boolean interrupted = false;
         Object end = result;
         while (end == null) {
             LockSupport.park(this);
+            interrupted |= Thread.interrupted();
             end = result;
-            if (end == null && Thread.currentThread().isInterrupted()) {
-                throw new JMSException(
-                        "interrupted while waiting for the broker; what was asked for may be done all the same",
-                        "INTERRUPTED");
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return valueOf(end);
+    }
+
+    /** Gives up shortly after an interrupt. Only for requests whose outcome changes no state of the session. */
+    T awaitInterruptibly() throws JMSException {
+        Object end = result;
+        while (end == null) {
+            if (Thread.currentThread().isInterrupted()) {
+                return awaitQuietly(INTERRUPT_GRACE_MS)
+                        .orElseThrow(() -> new JMSException(
+                                "interrupted while waiting for the broker; the request may still take effect",
+                                "INTERRUPTED"));
             }
+            LockSupport.park(this);
+            end = result;
         }
         return valueOf(end);
     }

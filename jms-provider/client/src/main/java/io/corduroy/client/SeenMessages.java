@@ -1,5 +1,6 @@
 package io.corduroy.client;
 
+import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.LaneRangeSet;
@@ -93,24 +94,27 @@ final class SeenMessages {
         }
     }
 
-    /** Puts back what {@link #takeAll} took. */
-    void putBack(Map<Integer, List<LaneRange>> taken) {
-        synchronized (gate.lock) {
-            taken.forEach((consumerId, ranges) ->
-                    seen.computeIfAbsent(consumerId, id -> new LaneRangeSet()).addAll(ranges));
-        }
-    }
-
     // Acknowledging
 
-    /** The application gets a message by receive: what that means depends on the mode. */
-    void onReceived(CorduroyConsumer consumer, Delivery delivery) {
-        if (isAutomatic()) {
-            acknowledge(consumer, delivery);
-        } else {
-            remember(consumer.id(), delivery);
-            consumer.onTaken();
+    /**
+     * The application gets a message by receive. Atomic with the end of a transaction by another thread: the message is
+     * either part of that transaction or not received.
+     */
+    void onReceived(CorduroyConsumer consumer, Delivery delivery) throws JMSException {
+        synchronized (gate.lock) {
+            try {
+                gate.fence.requireDown();
+            } catch (JMSException e) {
+                deliveries.putBack(consumer, delivery);
+                throw e;
+            }
+            if (!isAutomatic()) {
+                remember(consumer.id(), delivery);
+                consumer.onTaken();
+                return;
+            }
         }
+        acknowledge(consumer, delivery);
     }
 
     /** A listener that acknowledges by returning was called with a message. */
@@ -148,7 +152,7 @@ final class SeenMessages {
                 consumer.addLazy(delivery, LAZY_ACKNOWLEDGMENTS);
             }
         } else {
-            acknowledge(consumer.id(), 1, List.of(delivery.range()));
+            acknowledge(delivery, 1, consumer.isDurable());
         }
     }
 
@@ -157,10 +161,21 @@ final class SeenMessages {
      * Waiting for it cannot take the message back from the application, so a failure is only logged.
      *
      * @param taken how many messages the application has taken with it from what waits
+     * @param durable whether the message would be redelivered if this process exited now. In AUTO_ACKNOWLEDGE only the
+     *     last one may be (Jakarta Messaging 3.1, 6.2.11), so the next one waits for the socket write
      */
-    void acknowledge(int consumerId, int taken, List<LaneRange> ranges) {
+    void acknowledge(Delivery delivery, int taken, boolean durable) {
+        int consumerId = delivery.consumerId();
+        List<LaneRange> ranges = List.of(delivery.range());
         if (!ackSync) {
+            boolean awaitsWrite = durable && ownMode == Session.AUTO_ACKNOWLEDGE && core.isRemote();
+            if (awaitsWrite) {
+                gate.beginWrite();
+            }
             core.post(engine -> {
+                if (awaitsWrite) {
+                    core.whenAcknowledgmentsWritten(delivery.partition(), gate::endWrite);
+                }
                 engine.taken(consumerId, taken);
                 engine.acknowledgeThrough(sessionId, consumerId, false, ranges, Completion.ignored());
             });
@@ -182,8 +197,8 @@ final class SeenMessages {
         try {
             awaitAll(postAll(
                     taken,
-                    (consumerId, ranges, reply) -> core.post(
-                            engine -> engine.acknowledgeThrough(sessionId, consumerId, false, ranges, reply))));
+                    (engine, consumerId, ranges, reply) ->
+                            engine.acknowledgeThrough(sessionId, consumerId, false, ranges, reply)));
         } finally {
             deliveries.loaded.onSettled(taken);
         }
@@ -211,9 +226,7 @@ final class SeenMessages {
         try {
             deliveries.flush();
             awaitAll(postAll(
-                    returning,
-                    (consumerId, ranges, reply) ->
-                            core.post(engine -> engine.release(consumerId, true, ranges, reply))));
+                    returning, (engine, consumerId, ranges, reply) -> engine.release(consumerId, true, ranges, reply)));
             if (!returning.isEmpty()) {
                 drainAll(waiting);
             }
@@ -234,9 +247,7 @@ final class SeenMessages {
                 .forEach(consumer -> drained.add(consumer.id()));
         List<Reply<Nothing>> replies = new ArrayList<>();
         for (int consumerId : drained) {
-            Reply<Nothing> reply = new Reply<>();
-            replies.add(reply);
-            core.post(engine -> engine.drain(consumerId, reply));
+            replies.add(core.request((engine, reply) -> engine.drain(consumerId, reply)));
         }
         awaitAll(replies);
     }
@@ -244,16 +255,15 @@ final class SeenMessages {
     // Commands by consumer
 
     private interface SeenCommand {
-        void post(int consumerId, List<LaneRange> ranges, Reply<Nothing> reply);
+        void run(ClientEngine engine, int consumerId, List<LaneRange> ranges, Completion<Nothing> reply);
     }
 
-    private static List<Reply<Nothing>> postAll(Map<Integer, List<LaneRange>> seen, SeenCommand command) {
+    private List<Reply<Nothing>> postAll(Map<Integer, List<LaneRange>> byConsumer, SeenCommand command)
+            throws JMSException {
         List<Reply<Nothing>> replies = new ArrayList<>();
-        seen.forEach((consumerId, ranges) -> {
-            Reply<Nothing> reply = new Reply<>();
-            replies.add(reply);
-            command.post(consumerId, ranges, reply);
-        });
+        for (Map.Entry<Integer, List<LaneRange>> each : byConsumer.entrySet()) {
+            replies.add(core.request((engine, reply) -> command.run(engine, each.getKey(), each.getValue(), reply)));
+        }
         return replies;
     }
 

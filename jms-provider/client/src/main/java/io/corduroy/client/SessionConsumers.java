@@ -41,6 +41,11 @@ final class SessionConsumers {
         session.requireOpen();
         session.requireNoListener();
         CorduroyDestination ours = connection.consumable(destination);
+        return core.resolvingAgain(ours.destinationName(), () -> openOnce(ours, subscription, selector));
+    }
+
+    private CorduroyConsumer openOnce(
+            CorduroyDestination ours, SubscriptionSpec subscription, @Nullable String selector) throws JMSException {
         DestinationName name = ours.destinationName();
         int consumerId = connection.nextConsumerId();
         String condition = selector == null || selector.isBlank() ? "" : selector;
@@ -51,7 +56,7 @@ final class SessionConsumers {
                 consumerId,
                 ours,
                 condition.isEmpty() ? null : condition,
-                subscription.noLocal(),
+                subscription,
                 options.prefetch());
         ConsumerSpec spec = new ConsumerSpec(
                 consumerId,

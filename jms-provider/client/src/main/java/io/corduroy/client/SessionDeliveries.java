@@ -34,6 +34,7 @@ final class SessionDeliveries implements SessionListening.Source {
     final SeenMessages seen;
     final LoadedMessages loaded;
     final Object lock = gate.lock;
+    final TransactionFence fence = gate.fence;
 
     // Guarded by the lock
     private final List<CorduroyConsumer> consumers = new ArrayList<>();
@@ -145,20 +146,30 @@ final class SessionDeliveries implements SessionListening.Source {
      */
     Optional<Delivery> take(CorduroyConsumer consumer, long timeoutMs) throws JMSException {
         boolean pulls = consumer.prefetch() == 0;
+        boolean prefetched;
         synchronized (lock) {
-            if (pulls && consumer.queue.isEmpty()) {
+            fence.onWork();
+            prefetched = !consumer.queue.isEmpty();
+            if (pulls && !prefetched) {
                 core.post(engine -> engine.pull(consumer.id()));
             }
         }
-        Optional<Delivery> taken = await(consumer, timeoutMs);
-        if (taken.isEmpty() && timeoutMs != 0 && canLook(consumer)) {
-            look(consumer);
-            taken = await(consumer, -1);
+        Optional<Delivery> taken = Optional.empty();
+        try {
+            if (prefetched) {
+                gate.yieldToWrite();
+            }
+            taken = await(consumer, timeoutMs);
+            if (taken.isEmpty() && timeoutMs != 0 && canLook(consumer)) {
+                look(consumer);
+                taken = await(consumer, -1);
+            }
+            return taken;
+        } finally {
+            if (pulls && taken.isEmpty()) {
+                core.post(engine -> engine.endPull(consumer.id()));
+            }
         }
-        if (pulls && taken.isEmpty()) {
-            core.post(engine -> engine.endPull(consumer.id()));
-        }
-        return taken;
     }
 
     /** Returns when the broker has delivered what it can; a consumer that is closed meanwhile gets nothing more. */
@@ -190,6 +201,7 @@ final class SessionDeliveries implements SessionListening.Source {
                     }
                     return Optional.empty();
                 }
+                fence.requireDown();
                 Optional<Delivery> next = pollIfAllowed(consumer);
                 if (next.isPresent()) {
                     return next;
@@ -256,7 +268,7 @@ final class SessionDeliveries implements SessionListening.Source {
     /** Each consumer in its turn. */
     @Override
     public Optional<Runnable> next() {
-        if (!gate.isOpen()) {
+        if (!gate.isOpen() || fence.pausesListeners()) {
             return Optional.empty(); // who is ready stays so
         }
         for (Iterator<CorduroyConsumer> turns = ready.iterator(); turns.hasNext(); ) {
@@ -289,13 +301,23 @@ final class SessionDeliveries implements SessionListening.Source {
     private void listen(CorduroyConsumer consumer, Delivery delivery, MessageListener listener) {
         Optional<Message> message = read(delivery, consumer.destination());
         if (message.isPresent()) {
-            show(consumer, delivery, message.get(), listener);
+            if (!show(consumer, delivery, message.get(), listener)) {
+                return;
+            }
         } else {
             consumer.onTaken();
             seen.giveBackUnread(delivery);
         }
         if (consumer.prefetch() == 0) {
             core.post(engine -> engine.pull(consumer.id()));
+        } else if (hasReady()) {
+            gate.yieldToWrite();
+        }
+    }
+
+    private boolean hasReady() {
+        synchronized (lock) {
+            return !ready.isEmpty();
         }
     }
 
@@ -316,9 +338,18 @@ final class SessionDeliveries implements SessionListening.Source {
         }
     }
 
-    private void show(CorduroyConsumer consumer, Delivery delivery, Message message, MessageListener listener) {
-        seen.remember(consumer.id(), delivery);
-        boolean automatic = seen.isAutomatic();
+    /** Returns false if the session was fenced meanwhile; the message then waits for the next transaction. */
+    private boolean show(CorduroyConsumer consumer, Delivery delivery, Message message, MessageListener listener) {
+        boolean automatic;
+        synchronized (lock) {
+            if (fence.pausesListeners()) {
+                putBack(consumer, delivery);
+                return false;
+            }
+            fence.onWork();
+            seen.remember(consumer.id(), delivery);
+            automatic = seen.isAutomatic();
+        }
         if (!automatic) {
             consumer.onTaken();
         }
@@ -336,5 +367,6 @@ final class SessionDeliveries implements SessionListening.Source {
         if (automatic) {
             seen.onListened(consumer, delivery, returned);
         }
+        return true;
     }
 }

@@ -1,17 +1,23 @@
 package io.corduroy.client;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
  * The lock of a session's receiving half, and whether it hands over messages now: when it is started, and nothing that was
- * given back is still on its way.
+ * given back is still on its way, and its last automatic acknowledgment has been written.
  *
  * <p>The lock is never held while a listener runs or the broker is asked.
  */
 final class SessionGate {
 
+    /** A socket write usually takes less than this, and less than parking and waking a thread. */
+    private static final long WRITE_SPIN_NS = 50_000;
+
     final Object lock = new Object();
+    final TransactionFence fence = new TransactionFence();
+    private final AtomicInteger unwritten = new AtomicInteger();
 
     // Guarded by the lock
     private boolean started;
@@ -53,6 +59,29 @@ final class SessionGate {
         }
     }
 
+    /** The next message waits until an acknowledgment has been written to the socket. */
+    void beginWrite() {
+        unwritten.incrementAndGet();
+    }
+
+    void endWrite() {
+        synchronized (lock) {
+            unwritten.decrementAndGet();
+            lock.notifyAll();
+        }
+    }
+
+    /** Gives a pending write a moment to finish. Call without the lock. */
+    @SuppressWarnings("ThreadPriorityCheck") // the loop that writes may need this processor
+    void yieldToWrite() {
+        if (unwritten.get() > 0) {
+            long startNs = System.nanoTime();
+            while (unwritten.get() > 0 && System.nanoTime() - startNs < WRITE_SPIN_NS) {
+                Thread.yield();
+            }
+        }
+    }
+
     boolean isStarted() {
         synchronized (lock) {
             return started;
@@ -68,7 +97,7 @@ final class SessionGate {
     /** Whether a message may be handed over. */
     boolean isOpen() {
         synchronized (lock) {
-            return started && recovering == 0;
+            return started && recovering == 0 && unwritten.get() == 0;
         }
     }
 

@@ -119,13 +119,16 @@ final class SessionListening {
      * Takes one of several things as soon as the session may hand one over and nobody else is in a listener of it; until
      * {@link #endTurn} the caller is.
      *
-     * @return empty if there is none, or the session is closed
+     * @return empty if there is none, or the session is closed or fenced
      */
     <T> Optional<T> beginTurn(Queue<T> from) {
         boolean interrupted = false;
         try {
             synchronized (gate.lock) {
                 while (!gate.isClosed() && !from.isEmpty() && listening != Thread.currentThread()) {
+                    if (gate.fence.pausesListeners()) {
+                        break;
+                    }
                     if (gate.isOpen() && listening == null && !inCallback) {
                         listening = Thread.currentThread();
                         return Optional.ofNullable(from.poll());
@@ -178,6 +181,7 @@ final class SessionListening {
             } catch (RuntimeException | Error e) {
                 LOG.error("a listener's call failed: session={}", threadName, e);
             } finally {
+                Thread.interrupted(); // an interrupt that one listener leaves behind must not fail the next
                 synchronized (gate.lock) {
                     inCallback = false;
                     listening = null;

@@ -3,10 +3,12 @@ package io.corduroy.client;
 import io.corduroy.client.compression.BodyCompression;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.Route;
 import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
+import io.corduroy.client.message.CorduroyBytesMessage;
 import io.corduroy.client.message.CorduroyMessage;
 import io.corduroy.client.message.ForeignMessages;
 import io.corduroy.client.message.ProviderHeaders;
@@ -14,6 +16,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.message.DuplicateDetection;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.IllegalStateException;
@@ -82,10 +85,9 @@ final class SessionSends {
     private final BodyCompression compression;
     private final ReentrantLock sendLock = new ReentrantLock();
     private volatile boolean closing;
-    private final ConcurrentMap<DestinationName, Route> routes = new ConcurrentHashMap<>();
+    private final SessionRoutes routes = new SessionRoutes();
     private final ConcurrentMap<Integer, Lane> lanes = new ConcurrentHashMap<>();
     private final ArrayDeque<Async> underWay = new ArrayDeque<>(); // guarded by itself
-    private volatile @Nullable Failure earlierFailure;
 
     SessionSends(
             ConnectionCore core, CorduroySession session, int sessionId, boolean transacted, ClientOptions options) {
@@ -123,7 +125,29 @@ final class SessionSends {
      */
     void send(Message message, CorduroyDestination destination, Terms asked, @Nullable CompletionListener listener)
             throws JMSException {
+        session.fence().onWork();
         CorduroyMessage ours = ForeignMessages.toOurs(message, session.allowList(), options.strictPropertyNames());
+        Optional<String> problem = FrameCheck.problemOfText("JMSXGroupID", ours.groupId());
+        if (problem.isPresent()) {
+            throw new JMSException("message not sent: " + problem.get(), ErrorCode.INVALID_ARGUMENT.name());
+        }
+        if (ours instanceof CorduroyBytesMessage bytes && bytes.hasStreamedBody()) {
+            sendOnce(ours, message, destination, asked, listener); // a stream cannot be read twice
+        } else {
+            core.resolvingAgain(destination.destinationName(), () -> {
+                sendOnce(ours, message, destination, asked, listener);
+                return Nothing.NOTHING;
+            });
+        }
+    }
+
+    private void sendOnce(
+            CorduroyMessage ours,
+            Message message,
+            CorduroyDestination destination,
+            Terms asked,
+            @Nullable CompletionListener listener)
+            throws JMSException {
         core.status().awaitBeforeSend(options.reconnectSendTimeoutMs());
         long nowMs = core.wallClockMs();
         Terms terms = asked.delayedBy(ScheduleProperties.delayMs(ours, asked.deliveryDelayMs(), nowMs));
@@ -140,10 +164,13 @@ final class SessionSends {
         sendLock.lock();
         try {
             requireNotClosing();
-            reportEarlierFailure();
+            session.fence().requireDown();
             boolean inTransaction = transacted;
-            waits = listener == null && terms.persistent() && !inTransaction;
             DestinationName name = destination.destinationName();
+            waits = listener == null && !inTransaction && (terms.persistent() || routes.isRejecting(name));
+            if (waits && Thread.currentThread().isInterrupted()) {
+                throw new JMSException("message not sent: the thread is interrupted", "INTERRUPTED");
+            }
             int partition = partitionFor(name, ours.groupId(), encoded);
             Lane lane = laneOf(partition);
             lane.lastSequence++;
@@ -152,11 +179,10 @@ final class SessionSends {
             if (pieces.isPresent()) {
                 pieceCount = sendPieces(pieces.get(), partition, sequence, terms.persistent());
             }
-            window.acquire(encoded.remaining());
+
             identity = lane.identity;
             setHeaders(ours, message, destination, terms, nowMs, identity, sequence);
-            SendCompletion completion = new Releasing(
-                    name, encoded.remaining(), waits ? reply : notWaiting(message, listener, inTransaction));
+
             SendRequest request = new SendRequest(
                     sessionId,
                     name,
@@ -171,14 +197,24 @@ final class SessionSends {
                     ours.groupId(),
                     pieceCount,
                     encoded);
+            window.acquire(encoded.remaining()); // last: nothing may throw between this and the post that releases it
+            SendCompletion completion = new Releasing(
+                    name, encoded.remaining(), waits ? reply : notWaiting(name, message, listener, inTransaction));
             core.post(engine -> engine.send(request, completion));
         } finally {
             sendLock.unlock();
         }
         if (waits) {
             ProducerIdentity told = awaitConfirmation(reply);
+            if (!terms.persistent()) {
+                routes.onAccepted(destination.destinationName());
+            }
             if (!told.equals(identity)) {
-                setHeaders(ours, message, destination, terms, nowMs, told, sequence);
+                try {
+                    setHeaders(ours, message, destination, terms, nowMs, told, sequence);
+                } catch (JMSException | RuntimeException e) {
+                    LOG.warn("a message was sent, but its JMSMessageID could not be updated", e);
+                }
             }
         }
     }
@@ -221,7 +257,7 @@ final class SessionSends {
     private ProducerIdentity awaitConfirmation(Reply<ProducerIdentity> reply) throws JMSException {
         long timeoutMs = options.sendTimeoutMs();
         if (timeoutMs == 0) {
-            return reply.await();
+            return reply.awaitInterruptibly();
         }
         return reply.awaitQuietly(timeoutMs)
                 .orElseThrow(() -> new JMSException(
@@ -251,22 +287,10 @@ final class SessionSends {
         }
     }
 
-    private void reportEarlierFailure() throws JMSException {
-        Failure failure = earlierFailure;
-        if (failure != null) {
-            earlierFailure = null;
-            throw Exceptions.of(new Failure(
-                    failure.kind(),
-                    failure.code(),
-                    "this message was not sent, because an earlier one, for which nobody waited, was refused: "
-                            + failure.text()));
-        }
-    }
-
     private int partitionFor(DestinationName name, String groupId, ByteBuffer encoded) throws JMSException {
         Route known = routes.get(name);
         if (known == null) {
-            known = core.<Route>ask(
+            known = core.<Route>askInterruptibly(
                     (engine, completion) -> engine.route(sessionId, name, session.creates(name), completion));
             routes.put(name, known);
         }
@@ -277,8 +301,8 @@ final class SessionSends {
     private Lane laneOf(int partition) throws JMSException {
         Lane known = lanes.get(partition);
         if (known == null) {
-            ProducerIdentity identity =
-                    core.ask((engine, completion) -> engine.openProducer(sessionId, partition, completion));
+            ProducerIdentity identity = core.askInterruptibly(
+                    (engine, completion) -> engine.openProducer(sessionId, partition, completion));
             known = new Lane(identity);
             lanes.put(partition, known);
         }
@@ -344,15 +368,18 @@ final class SessionSends {
         }
     }
 
-    private SendCompletion notWaiting(Message message, @Nullable CompletionListener listener, boolean inTransaction) {
-        return listener == null ? new Unattended(inTransaction) : attended(new Async(listener, message));
+    private SendCompletion notWaiting(
+            DestinationName name, Message message, @Nullable CompletionListener listener, boolean inTransaction) {
+        return listener == null ? new Unattended(name, inTransaction) : attended(new Async(listener, message));
     }
 
-    /** Nobody is told; a refusal is told to the next send, or, in a transaction, by its commit. */
+    /** A send that has returned already. A rejection fails its transaction's commit; outside one it is logged. */
     private final class Unattended implements SendCompletion {
+        private final DestinationName name;
         private final boolean inTransaction;
 
-        Unattended(boolean inTransaction) {
+        Unattended(DestinationName name, boolean inTransaction) {
+            this.name = name;
             this.inTransaction = inTransaction;
         }
 
@@ -364,8 +391,8 @@ final class SessionSends {
         @Override
         public void onFailed(Failure failure) {
             if (!inTransaction && failure.kind() == Failure.Kind.REFUSED) {
-                LOG.warn("a message for which nobody waited was refused: {}", failure);
-                earlierFailure = failure;
+                LOG.warn("the broker rejected a NON_PERSISTENT message: destination={} reason={}", name, failure);
+                routes.onRejected(name);
             }
         }
     }

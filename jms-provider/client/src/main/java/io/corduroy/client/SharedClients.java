@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets connections that are made alike use the same links, for pools: the option {@code sharedLink}. Who comes while the first one
@@ -36,7 +37,7 @@ final class SharedClients {
                 return connect(key, made, connecting);
             }
             BrokerClient found = await(present);
-            if (found.join()) {
+            if (found != null && found.join()) {
                 return found;
             }
             forget(key, present); // it has failed, or ended just now
@@ -63,7 +64,8 @@ final class SharedClients {
         }
     }
 
-    private static BrokerClient await(CompletableFuture<BrokerClient> present) throws JMSException {
+    /** Null if the connecting thread was interrupted, which must not fail other threads. */
+    private static @Nullable BrokerClient await(CompletableFuture<BrokerClient> present) throws JMSException {
         try {
             return present.get();
         } catch (InterruptedException e) {
@@ -71,6 +73,9 @@ final class SharedClients {
             throw new JMSException("interrupted while connecting", "INTERRUPTED");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof JMSException its) {
+                if ("INTERRUPTED".equals(its.getErrorCode())) {
+                    return null;
+                }
                 throw its;
             }
             throw new IllegalStateException("cannot connect", e.getCause());

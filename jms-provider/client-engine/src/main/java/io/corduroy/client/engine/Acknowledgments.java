@@ -43,7 +43,7 @@ final class Acknowledgments {
             return;
         }
         Map<Integer, List<LaneRange>> shares = ShareSequence.byShare(ranges);
-        Countdown all = Countdown.ofAllAnswers(shares.size(), completion);
+        Completion<Nothing> all = shares.size() == 1 ? completion : Countdown.ofAllAnswers(shares.size(), completion);
         shares.forEach((share, each) -> acknowledgeShare(sessionId, consumerId, share, transacted, each, all));
     }
 
@@ -59,6 +59,12 @@ final class Acknowledgments {
             int through = sessionId == OWN_SESSION ? found.get().spec.sessionId() : sessionId;
             acknowledge(through, found.get(), transacted, ranges, completion);
         } else {
+            if (transacted) { // the messages are redelivered elsewhere, so the rest must not be committed
+                registry.dispossessed(consumerId, share)
+                        .ifPresent(lost -> registry.findSession(
+                                        sessionId == OWN_SESSION ? lost.spec.sessionId() : sessionId)
+                                .ifPresent(session -> session.transaction().onFailedAt(lost.partition(), unknown())));
+            }
             completion.onFailed(unknown());
         }
     }

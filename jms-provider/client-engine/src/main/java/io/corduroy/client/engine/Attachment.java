@@ -142,4 +142,8 @@ final class Attachment {
     boolean hasOpenAnswers() {
         return openAnswers > 0;
     }
+
+    boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
 }

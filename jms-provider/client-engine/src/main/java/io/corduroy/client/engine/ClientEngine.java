@@ -72,7 +72,7 @@ public final class ClientEngine {
         sessions = new Sessions(outbox, wire, registry, openings, acknowledgments);
         commits = new Commits(wire, registry, acknowledgments);
         branches = new Branches(wire, registry, openings, acknowledgments);
-        reader = new FrameReader(life, wire, registry, credits, releases, ends, outbox);
+        reader = new FrameReader(life, wire, registry, openings, credits, releases, ends, outbox);
     }
 
     /** How the names of an instance's temporary destinations begin; others' it finds but never creates. */
@@ -114,6 +114,11 @@ public final class ClientEngine {
     /** Sends what was gathered: call when nothing more is to be done at the moment. */
     public void onTurnEnd() {
         acknowledgments.sendAll();
+    }
+
+    /** Whether requests for a partition are held back until it is attached again. */
+    public boolean hasUnsentRequests(int partition) {
+        return wire.findAttachment(partition).filter(Attachment::hasWaiting).isPresent();
     }
 
     // Links
@@ -206,6 +211,11 @@ public final class ClientEngine {
     /** Forgets what is known of a destination, which was deleted. */
     public void forgetDestination(DestinationName name) {
         registry.forget(name);
+    }
+
+    /** Resolves a destination again at its next use: it may have been deleted and re-created. */
+    public void invalidateDestination(DestinationName name) {
+        registry.invalidate(name);
     }
 
     // Producing

@@ -1,5 +1,6 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 import java.util.Optional;
@@ -49,13 +50,25 @@ final class ConnectionLife {
     }
 
     void open(long nowMs, Completion<Nothing> completion) {
-        opening = Optional.of(completion);
-        uplink.seek(nowMs);
+        if (canGreet(uplink.clientId(), completion)) {
+            opening = Optional.of(completion);
+            uplink.seek(nowMs);
+        }
+    }
+
+    private boolean canGreet(String clientId, Completion<Nothing> completion) {
+        Optional<String> problem = uplink.problemOfHello(clientId);
+        problem.ifPresent(text -> completion.onFailed(Failure.refused(
+                ErrorCode.INVALID_ARGUMENT, "the client identifier, user name or password is too long: " + text)));
+        return problem.isEmpty();
     }
 
     void setClientId(String clientId, long nowMs, Completion<Nothing> completion) {
         if (!wire.attachments().isEmpty()) {
             throw new IllegalStateException("the connection is in use");
+        }
+        if (!canGreet(clientId, completion)) {
+            return;
         }
         formerClientId = Optional.of(uplink.clientId());
         opening = Optional.of(completion);
@@ -91,6 +104,7 @@ final class ConnectionLife {
 
     void onWelcome(ServerFrame.Welcome welcome) {
         registry.onImage(welcome.image());
+        wire.onFrameLimit(welcome.maxFrameBytes());
         uplink.onWelcome();
         if (wire.attachments().isEmpty()) {
             uplink.onHealthy();

@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
@@ -51,6 +52,9 @@ final class ConsumerEnds {
     /** One of its partitions does not have it any more: then it is over on all of them, and its user is told. */
     void onLost(ConsumerState consumer, Failure failure) {
         registry.remove(consumer);
+        if (consumer.hasClaims() && failure.code() != ErrorCode.DESTINATION_UNKNOWN) {
+            registry.onDispossessed(consumer);
+        }
         consumer.window.end();
         closeAll(consumer.id());
         outbox.onConsumerClosed(consumer.id(), failure);

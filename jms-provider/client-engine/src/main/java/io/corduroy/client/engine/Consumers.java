@@ -3,6 +3,7 @@ package io.corduroy.client.engine;
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -43,6 +44,11 @@ final class Consumers {
     }
 
     void open(ConsumerSpec spec, Completion<Nothing> completion) {
+        Optional<String> problem = FrameCheck.problemOfText("the selector", spec.selector());
+        if (problem.isPresent()) {
+            completion.onFailed(Failure.refused(ErrorCode.INVALID_SELECTOR, problem.get()));
+            return;
+        }
         openings.openDestination(
                 spec.destination(),
                 true,

@@ -1,5 +1,6 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -75,6 +76,9 @@ public interface EngineOutbox {
 
     /** The broker has closed a consumer. */
     void onConsumerClosed(int consumerId, Failure failure);
+
+    /** A destination was deleted: routes to it are no longer valid. */
+    default void onDestinationDeleted(DestinationName name) {}
 
     /** A producer has got its number on a partition, or another one after the broker had forgotten it. */
     void onProducerOpened(int sessionId, int partition, ProducerIdentity identity);

@@ -1,5 +1,6 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -11,6 +12,7 @@ final class FrameReader implements ServerFrame.Handler {
     private final ConnectionLife life;
     private final Wire wire;
     private final Registry registry;
+    private final Openings openings;
     private final Credits credits;
     private final Releases releases;
     private final ConsumerEnds ends;
@@ -21,6 +23,7 @@ final class FrameReader implements ServerFrame.Handler {
             ConnectionLife life,
             Wire wire,
             Registry registry,
+            Openings openings,
             Credits credits,
             Releases releases,
             ConsumerEnds ends,
@@ -28,6 +31,7 @@ final class FrameReader implements ServerFrame.Handler {
         this.life = life;
         this.wire = wire;
         this.registry = registry;
+        this.openings = openings;
         this.credits = credits;
         this.releases = releases;
         this.ends = ends;
@@ -102,6 +106,9 @@ final class FrameReader implements ServerFrame.Handler {
         Failure failure = Failure.refused(frame.code(), frame.text());
         registry.producer(frame.partition(), frame.producer())
                 .ifPresent(producer -> producer.onRejected(frame, failure));
+        if (frame.code() == ErrorCode.DESTINATION_UNKNOWN) {
+            openings.openForWaitingSends();
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.Spread;
 import io.corduroy.protocol.frame.ClientFrame;
+import java.util.List;
 import java.util.function.LongFunction;
 
 /** Opens at its partition what is needed there for the first time: the attachment, destinations, producers. */
@@ -140,6 +141,15 @@ final class Openings {
                 resumption.openProducer(producer, () -> pumpAll(producer.partition));
             } else {
                 resumption.openToo(wire.attachment(producer.partition), producer);
+            }
+        }
+    }
+
+    /** A destination was found deleted: sends that were queued while it still seemed open must not wait for ever. */
+    void openForWaitingSends() {
+        for (SessionState session : registry.sessions()) {
+            for (ProducerState producer : List.copyOf(session.producers.values())) {
+                producer.destinationsAwaited().forEach(this::open);
             }
         }
     }

@@ -238,6 +238,13 @@ final class ProducerState {
         return used;
     }
 
+    /** Destinations of the sends that have not been sent yet. */
+    List<DestinationState> destinationsAwaited() {
+        List<DestinationState> awaited = new ArrayList<>();
+        waiting.forEach(send -> addDestination(send, awaited));
+        return awaited;
+    }
+
     private static void addDestination(Outgoing send, List<DestinationState> used) {
         if (send instanceof PendingSend message) {
             used.add(message.destination);

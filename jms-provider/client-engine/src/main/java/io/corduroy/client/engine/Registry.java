@@ -19,8 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** What a connection has open, in orders that do not depend on hashes. */
 final class Registry {
 
-    /** Destinations remembered beyond those in use: an application may meet millions of temporary queues. */
+    /** Destinations remembered beyond those in use. */
     private static final int MAX_REMEMBERED_DESTINATIONS = 10_000;
+
+    /** Of these, temporary destinations of other connections: a service may reply to millions of them. */
+    private static final int MAX_FOREIGN_TEMPORARIES = 256;
 
     private final NavigableMap<Integer, SessionState> sessions = new TreeMap<>();
     /** By number and share; see {@link #key}. */
@@ -30,6 +33,11 @@ final class Registry {
 
     private final Map<ProducerKey, ProducerState> producersByNumber = new LinkedHashMap<>();
     private final Map<Place, DestinationState> destinations = new LinkedHashMap<>(16, 0.75f, true);
+    private final Set<DestinationState> foreignTemporaries = new LinkedHashSet<>();
+
+    /** Consumers that the broker ended while their sessions held messages that still exist; by {@link #key}. */
+    private final NavigableMap<Long, ConsumerState> dispossessed = new TreeMap<>();
+
     private MetadataImage image = new MetadataImage(-1, List.of());
     private boolean flowing;
 
@@ -109,6 +117,7 @@ final class Registry {
 
     void removeSession(SessionState session) {
         sessions.remove(session.id);
+        dispossessed.values().removeIf(consumer -> consumer.spec.sessionId() == session.id);
         consumers.values().removeIf(consumer -> consumer.spec.sessionId() == session.id);
         releasing.removeIf(consumer -> consumer.spec.sessionId() == session.id);
         producersByNumber.values().removeIf(producer -> producer.sessionId == session.id);
@@ -213,6 +222,14 @@ final class Registry {
         return found;
     }
 
+    void onDispossessed(ConsumerState consumer) {
+        dispossessed.put(key(consumer.id(), consumer.share()), consumer);
+    }
+
+    Optional<ConsumerState> dispossessed(int consumerId, int share) {
+        return Optional.ofNullable(dispossessed.get(key(consumerId, share)));
+    }
+
     void remove(ConsumerState consumer) {
         consumers.remove(key(consumer.id(), consumer.share()));
         releasing.remove(consumer);
@@ -251,14 +268,28 @@ final class Registry {
     }
 
     void add(DestinationState destination) {
-        destinations.put(new Place(destination.name, destination.share), destination);
-        if (destinations.size() > MAX_REMEMBERED_DESTINATIONS) {
-            forgetOldest();
+        if (destinations.size() >= MAX_REMEMBERED_DESTINATIONS) {
+            forgetOldest(destinations.values());
         }
+        if (destination.name.kind().isTemporary() && !destination.create) {
+            if (foreignTemporaries.size() >= MAX_FOREIGN_TEMPORARIES) {
+                forgetOldest(foreignTemporaries);
+            }
+            foreignTemporaries.add(destination);
+        }
+        destinations.put(new Place(destination.name, destination.share), destination);
     }
 
     void forget(DestinationName name) {
-        destinations.remove(new Place(name, 0));
+        foreignTemporaries.remove(destinations.remove(new Place(name, 0)));
+    }
+
+    /** Forgets a destination unless it is being resolved, in which case a fresh response is on its way. */
+    void invalidate(DestinationName name) {
+        DestinationState known = findDestination(name, 0);
+        if (known != null && known.waiting.isEmpty() && known.state != DestinationState.State.OPENING) {
+            forget(name);
+        }
     }
 
     /** Who waits for a destination that was to be opened with its partition is told that this will not be. */
@@ -284,10 +315,13 @@ final class Registry {
      * Who uses it keeps the object; only the way to it by name is lost. Our own temporary destinations stay known, and queues
      * that are spread, of which there are few.
      */
-    private void forgetOldest() {
-        for (DestinationState destination : destinations.values()) {
+    private void forgetOldest(Iterable<DestinationState> candidates) {
+        for (DestinationState destination : candidates) {
             boolean own = destination.create && destination.name.kind().isTemporary();
-            if (!own && destination.isOpen() && !destination.isSpread()) {
+            if (!own
+                    && destination.waiting.isEmpty()
+                    && destination.state != DestinationState.State.OPENING
+                    && !destination.isSpread()) {
                 forget(destination.name);
                 return;
             }

@@ -60,7 +60,7 @@ final class Sends {
                     ErrorCode.DESTINATION_UNKNOWN,
                     request.destination() + " was made anew and is spread over other partitions; send again");
             if (request.transacted()) {
-                session.transaction().onDoomed(failure);
+                session.transaction().onFailedAt(request.partition(), failure);
             }
             completion.onFailed(failure);
             return;

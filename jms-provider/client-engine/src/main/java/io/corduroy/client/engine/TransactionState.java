@@ -111,6 +111,12 @@ final class TransactionState {
         }
     }
 
+    /** Work failed before it reached a partition. That still counts as a part, so an XA branch does not pass for read-only. */
+    void onFailedAt(int partition, Failure why) {
+        part(partition);
+        onDoomed(why);
+    }
+
     void onCommitted() {
         state = State.ENDED;
         acknowledged.forEach(each -> each.consumer().onAcknowledgmentDone(each.ranges()));

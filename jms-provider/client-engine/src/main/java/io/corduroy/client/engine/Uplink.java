@@ -2,6 +2,7 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame.Bye;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Hello;
@@ -117,18 +118,25 @@ final class Uplink {
 
     void onOpened() {
         change(State.GREETING, "link " + link + " is open");
-        links.send(
-                link,
-                new Hello(
-                        ProtocolVersion.OLDEST,
-                        ProtocolVersion.NEWEST,
-                        config.instance(),
-                        clientId,
-                        config.user(),
-                        config.password(),
-                        config.heartbeatMs(),
-                        config.resumable(),
-                        config.product()));
+        links.send(link, hello(clientId));
+    }
+
+    /** Why a server could not read the handshake with this client identifier; empty if it can. */
+    Optional<String> problemOfHello(String id) {
+        return FrameCheck.problemOf(hello(id), config.resumable() ? FrameCheck.MAX_HELLO_BYTES : Integer.MAX_VALUE);
+    }
+
+    private Hello hello(String id) {
+        return new Hello(
+                ProtocolVersion.OLDEST,
+                ProtocolVersion.NEWEST,
+                config.instance(),
+                id,
+                config.user(),
+                config.password(),
+                config.heartbeatMs(),
+                config.resumable(),
+                config.product());
     }
 
     void onWelcome() {

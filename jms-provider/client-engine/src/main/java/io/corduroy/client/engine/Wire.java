@@ -3,6 +3,7 @@ package io.corduroy.client.engine;
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Failed;
@@ -21,8 +22,14 @@ final class Wire {
     /** What is asked of the cluster: partition 0, which nobody attaches to. */
     private final RequestTable ofCluster = new RequestTable();
 
+    private int maxFrameBytes = Integer.MAX_VALUE;
+
     Wire(Uplink uplink) {
         this.uplink = uplink;
+    }
+
+    void onFrameLimit(int bytes) {
+        maxFrameBytes = bytes;
     }
 
     /** The attachment of a partition; asks for it if it is new. */
@@ -66,7 +73,11 @@ final class Wire {
     void sendNow(Request request) {
         long id = underWay(request.partition()).add(request);
         Command frame = request.frame(id);
-        if (ProtocolVersion.canSend(frame, uplink.version(request.partition()))) {
+        Optional<String> problem = FrameCheck.problemOf(frame, maxFrameBytes);
+        if (problem.isPresent()) {
+            underWay(request.partition()).remove(id);
+            request.onFailed(Failure.refused(ErrorCode.INVALID_ARGUMENT, "request not sent: " + problem.get()));
+        } else if (ProtocolVersion.canSend(frame, uplink.version(request.partition()))) {
             uplink.send(frame);
         } else {
             underWay(request.partition()).remove(id);
