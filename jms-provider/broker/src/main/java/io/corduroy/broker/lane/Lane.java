@@ -22,26 +22,11 @@ public final class Lane {
     /** Where retention begins in a lane that does not retain. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    private static final int MAX_PASSED_CHUNKS = 512;
-
-    private final LaneMemory memory;
-    private final int chunkShift;
-    private @Nullable ChunkSummary[] chunks = {};
-    /** Nothing is before. */
-    private int start;
-
-    private int length;
-    private long firstChunk;
-    private long nextSequence;
-    private long liveCount;
-    private long retainedFrom = NEVER;
-    private long retainedCount;
-    private long retainedBytes;
-    private long unmeasuredCount;
-    /** No retained entry below is unmeasured. */
-    private long unmeasuredFrom;
-
-    private boolean paged;
+final ChunkTable chunks;
+private final RetainedTotals totals = new RetainedTotals();
+private long nextSequence;
+private long liveCount;
+private long retainedFrom = NEVER;
 
     /** An empty lane that is in memory as a whole. */
     public Lane() {
@@ -50,8 +35,9 @@ public final class Lane {
 
     /** An empty lane that shares its memory with others. */
     public Lane(LaneMemory memory) {
-        this.memory = memory;
-        this.chunkShift = memory.chunkShift();
+this(new ChunkTable(memory)); }
+
+private Lane(ChunkTable chunks) { this.chunks = chunks;
     }
 
     /**
@@ -83,34 +69,22 @@ public final class Lane {
         Chunk chunk = chunkWith(sequence);
         if (chunk != null) {
             chunk.setArrival(lengthBytes, cameMs);
-            unmeasuredCount += lengthBytes == 0 ? 1 : 0;
-            if (needers == 0) {
-                onRetained(chunk.lengthBytes((int) (sequence - chunk.firstSequence)));
-            }
+            totals.onAppended(chunk.lengthBytes((int) (sequence - chunk.firstSequence)), needers);
         }
         return sequence;
-    }
-
-    private void onRetained(long lengthBytes) {
-        retainedCount++;
-        retainedBytes += lengthBytes;
     }
 
     private long appendUnretained(long position, int recordIndex, int needers, long expirationMs) {
         long sequence = nextSequence++;
         if (needers == 0 && liveCount == 0) {
-            clear();
+            chunks.clear();
             return sequence;
         }
-        Chunk chunk = chunkForAppend(sequence);
-        chunk.add(position, recordIndex, needers, expirationMs);
-        if (isFull(chunk)) {
-            memory.onFull(chunk);
-        }
+        chunks.append(sequence, position, recordIndex, needers, expirationMs);
         if (needers > 0) {
             liveCount++;
         } else {
-            dropIfDead(sequence);
+            chunks.dropIfDead(sequence);
         }
         return sequence;
     }
@@ -134,61 +108,25 @@ public final class Lane {
 
     /** The first sequence of the next chunk. */
     long endOfChunk(long sequence) {
-        return ((sequence >>> chunkShift) + 1) << chunkShift;
-    }
-
-    private boolean isFull(ChunkSummary chunk) {
-        return chunk.count > 0 && chunk.firstSequence + chunk.count == endOfChunk(chunk.firstSequence);
-    }
-
-    /** The index for the chunk of a sequence that is not before any other. */
-    private int makeRoomFor(long sequence) {
-        long number = sequence >>> chunkShift;
-        if (length == 0) {
-            firstChunk = number;
-        }
-        int at = (int) (number - firstChunk);
-        if (at >= chunks.length) {
-            chunks = Arrays.copyOf(chunks, Math.max(at + 1, 2 * chunks.length));
-        }
-        length = Math.max(length, at + 1);
-        return at;
-    }
-
-    private Chunk chunkForAppend(long sequence) {
-        int at = makeRoomFor(sequence);
-        if (chunks[at] == null) {
-            chunks[at] = new Chunk(sequence);
-        }
-        return (Chunk) chunks[at]; // it is not full, so it is on no page
-    }
-
-    private @Nullable ChunkSummary summary(long sequence) {
-        long at = (sequence >>> chunkShift) - firstChunk;
-        return at >= start && at < length ? chunks[(int) at] : null;
+return chunks.endOfChunk(sequence);
     }
 
     /** The chunk of a sequence, null if it is gone or not yet there. */
     @Nullable
     Chunk chunk(long sequence) {
-        ChunkSummary found = summary(sequence);
-        return found instanceof Page page ? pageIn(page) : (Chunk) found;
+return chunks.chunk(sequence);
     }
 
     /** The same, or null if the subscription of a slot surely needs nothing in it. */
     @Nullable
     Chunk chunkFor(int slot, long sequence) {
-        return summary(sequence) instanceof Page page && page.isFinished(slot) ? null : chunk(sequence);
+        return chunks.summary(sequence) instanceof Page page && page.isFinished(slot) ? null : chunk(sequence);
     }
 
     /** The chunk that holds an entry, or null if it is gone or not yet there. */
     @Nullable
     Chunk chunkWith(long sequence) {
-        Chunk chunk = chunk(sequence);
-        if (chunk == null || sequence < chunk.firstSequence || sequence >= chunk.firstSequence + chunk.count) {
-            return null;
-        }
-        return chunk;
+return chunks.chunkWith(sequence);
     }
 
     /**
@@ -204,7 +142,7 @@ public final class Lane {
         int i = (int) (sequence - chunk.firstSequence);
         if (!chunk.release(i)) {
             if (sequence >= retainedFrom && chunk.references(i) == 1) {
-                onRetained(chunk.lengthBytes(i));
+                totals.onRetained(chunk.lengthBytes(i));
             }
             return NONE;
         }
@@ -214,9 +152,9 @@ public final class Lane {
         liveCount--;
         long position = chunk.position(i);
         if (liveCount == 0) {
-            clear();
+            chunks.clear();
         } else {
-            dropIfDead(sequence);
+            chunks.dropIfDead(sequence);
         }
         return position;
     }
@@ -246,11 +184,7 @@ public final class Lane {
             throw new IllegalStateException("entry " + sequence + " is let go and was not retained");
         }
         int i = (int) (sequence - chunk.firstSequence);
-        if (chunk.references(i) == 1) {
-            retainedCount--;
-            retainedBytes -= chunk.lengthBytes(i);
-        }
-        unmeasuredCount -= chunk.lengthBytes(i) == 0 ? 1 : 0;
+        totals.onLetGo(chunk.lengthBytes(i), chunk.references(i));
         retainedFrom++;
         return release(sequence);
     }
@@ -280,17 +214,17 @@ public final class Lane {
 
     /** How many entries are there only because they are retained. */
     public long retainedCount() {
-        return retainedCount;
+        return totals.retainedCount;
     }
 
     /** How long the records of these are together, as far as that is known. */
     public long retainedBytes() {
-        return retainedBytes;
+        return totals.retainedBytes;
     }
 
     /** How many entries subscriptions need. */
     public long waitingCount() {
-        return liveCount - retainedCount;
+        return liveCount - totals.retainedCount;
     }
 
     /** How long the record of a retained entry is, with its pieces; 0 if that is not known, or it is not retained. */
@@ -307,7 +241,7 @@ public final class Lane {
 
     /** How many retained entries came without their length. */
     public long unmeasuredCount() {
-        return unmeasuredCount;
+        return totals.unmeasuredCount;
     }
 
     /**
@@ -316,105 +250,24 @@ public final class Lane {
      * @return its sequence, or −1
      */
     public long nextUnmeasured(long from) {
-        if (unmeasuredCount == 0) {
-            return -1;
-        }
-        long lowest = Math.max(retainedFrom, unmeasuredFrom);
-        long sequence = Math.max(from, lowest);
-        while (sequence < nextSequence && lengthOf(sequence) > 0) {
-            sequence++;
-        }
-        if (from <= lowest) {
-            unmeasuredFrom = sequence;
-        }
-        return sequence < nextSequence ? sequence : -1;
+return totals.nextUnmeasured(this, from);
     }
 
     /** Tells the length of a retained entry that came without; nothing happens if it is not retained, or known. */
     public void measure(long sequence, long lengthBytes) {
-        Chunk chunk = isRetained(sequence) ? chunkWith(sequence) : null;
-        if (chunk == null) {
-            return;
-        }
-        int i = (int) (sequence - chunk.firstSequence);
-        if (chunk.lengthBytes(i) == 0 && lengthBytes > 0) {
-            chunk.setLength(i, lengthBytes);
-            unmeasuredCount--;
-            retainedBytes += chunk.references(i) == 1 ? chunk.lengthBytes(i) : 0;
-        }
-    }
-
-    private void dropIfDead(long sequence) {
-        Chunk chunk = chunk(sequence);
-        if (chunk == null || chunk.live > 0 || !isFull(chunk)) {
-            return;
-        }
-        memory.onGone(chunk);
-        chunks[(int) ((sequence >>> chunkShift) - firstChunk)] = null;
-        while (start < length && chunks[start] == null) {
-            start++;
-        }
-        if (start > length / 2) { // so that no chunk is moved more than once for one that went
-            System.arraycopy(chunks, start, chunks, 0, length - start);
-            Arrays.fill(chunks, length - start, length, null);
-            firstChunk += start;
-            length -= start;
-            start = 0;
-        }
-    }
-
-    /** Nothing is needed: an idle lane costs next to nothing. */
-    private void clear() {
-        for (int at = start; at < length; at++) {
-            if (chunks[at] instanceof Chunk chunk) {
-                memory.onGone(chunk);
-            }
-            chunks[at] = null;
-        }
-        start = 0;
-        length = 0;
-        paged = false;
-        if (chunks.length > 16) {
-            chunks = new ChunkSummary[0];
-        }
+totals.measure(this, sequence, lengthBytes);
     }
 
     // Paging
 
-    private Chunk pageIn(Page page) {
-        Chunk chunk = memory.read(page);
-        chunk.lowestExpirationMs = page.lowestExpirationMs;
-        chunk.onKept(page, chunk.changes());
-        chunks[(int) ((page.firstSequence >>> chunkShift) - firstChunk)] = chunk;
-        memory.onFull(chunk);
-        memory.onPaged(this, chunk);
-        return chunk;
-    }
-
-    /** Whether a chunk is in memory that might as well be on its page alone. */
-    boolean isPagedChunkInMemory(long sequence) {
-        return summary(sequence) instanceof Chunk chunk && chunk.page() != null;
-    }
-
-    /** Leaves such a chunk to its page; false if something of it is taken, and it has to stay. */
-    boolean pageOut(long sequence) {
-        if (!(summary(sequence) instanceof Chunk chunk) || chunk.hasTaken()) {
-            return false;
-        }
-        memory.onGone(chunk);
-        chunks[(int) ((sequence >>> chunkShift) - firstChunk)] = chunk.page();
-        return true;
-    }
-
     /** Whether an entry lies on a page, and so is needed for good: by a durable subscription, or because it is retained. */
     public boolean isOnPage(long sequence) {
-        return summary(sequence) instanceof Page;
+        return chunks.summary(sequence) instanceof Page;
     }
 
     /** Whether a checkpoint is to keep its full chunks: some are on pages, or there is too much in memory. */
     public boolean isToBePaged() {
-        paged |= memory.isExceeded() && length - start > 1;
-        return paged;
+return chunks.isToBePaged();
     }
 
     /**
@@ -423,44 +276,19 @@ public final class Lane {
      * @param volatileNeeds progress of subscriptions that will be gone after a restart
      */
     public LaneImage image(List<LaneProgress> volatileNeeds) {
-        LaneImage image = new LaneImage(this, volatileNeeds, length - start);
-        for (int at = start; at < length; at++) {
-            ChunkSummary each = chunks[at];
-            if (each instanceof Chunk chunk) {
-                image.add(chunk, isFull(chunk));
-            } else if (each instanceof Page page) {
-                image.add(page);
-            }
-        }
-        return image;
-    }
-
-    /** A checkpoint keeps a chunk as it was after so many changes. */
-    void onKept(Chunk chunk, Page page, int afterChanges) {
-        chunk.onKept(page, afterChanges);
-        if (chunk.page() == page && summary(chunk.firstSequence) == chunk) {
-            memory.onPaged(this, chunk);
-        }
+LaneImage image = new LaneImage(this, volatileNeeds, chunks.span()); chunks.forEach(each -> { if (each instanceof Chunk chunk) { image.add(chunk, chunks.isFull(chunk)); } else { image.add((Page) each); } }); return image;
     }
 
     /** Restores the next chunk from what a {@link LaneImage} wrote of it. */
     public void restore(boolean onPage, ByteBuffer in) {
-        paged = true;
-        ChunkSummary chunk = onPage ? Page.read(in) : ChunkCodec.read(in);
-        int at = makeRoomFor(chunk.firstSequence); // which may replace the array
-        chunks[at] = chunk;
-        liveCount += chunk.live;
-        nextSequence = chunk.firstSequence + chunk.count;
-        if (chunk instanceof Chunk inMemory && isFull(chunk)) {
-            memory.onFull(inMemory);
-        }
+ChunkSummary chunk = onPage ? Page.read(in) : ChunkCodec.read(in); chunks.restore(chunk); liveCount += chunk.live; nextSequence = chunk.firstSequence + chunk.count;
     }
 
     /** Restores what is counted of retained entries, after the chunks. */
     public void restoreRetained(long count, long bytes, long unmeasured) {
-        retainedCount = count;
-        retainedBytes = bytes;
-        unmeasuredCount = unmeasured;
+        totals.retainedCount = count;
+        totals.retainedBytes = bytes;
+        totals.unmeasuredCount = unmeasured;
     }
 
     /**
@@ -483,13 +311,7 @@ public final class Lane {
 
     /** The lowest entry that may still be needed, or the next sequence. */
     long firstSequence() {
-        for (int at = start; at < length; at++) {
-            ChunkSummary chunk = chunks[at];
-            if (chunk != null) {
-                return chunk.firstSequence;
-            }
-        }
-        return nextSequence;
+ChunkSummary first = chunks.first(); return first == null ? nextSequence : first.firstSequence;
     }
 
     /**
@@ -498,19 +320,7 @@ public final class Lane {
      * @return its sequence, or −1
      */
     public long nextLive(long from) {
-        long sequence = Math.max(from, firstSequence());
-        while (sequence < nextSequence) {
-            Chunk chunk = chunk(sequence);
-            if (chunk != null) {
-                for (int i = (int) Math.max(0, sequence - chunk.firstSequence); i < chunk.count; i++) {
-                    if (chunk.references(i) > 0) {
-                        return chunk.firstSequence + i;
-                    }
-                }
-            }
-            sequence = endOfChunk(sequence);
-        }
-        return -1;
+return LaneSearch.nextLive(this, from);
     }
 
     /** Told where entries are that somebody needs. */
@@ -526,18 +336,7 @@ public final class Lane {
 
     /** Visits where everything is that somebody needs, chunk by chunk. */
     public void visitNeeds(NeedVisitor visitor) {
-        for (int at = start; at < length; at++) {
-            ChunkSummary each = chunks[at];
-            if (each == null || each.live == 0 || visitor.visit(each.lowestPosition, each.highestPosition, each.live)) {
-                continue;
-            }
-            Chunk chunk = each instanceof Page page ? memory.read(page) : (Chunk) each;
-            for (int i = 0; i < chunk.count; i++) {
-                if (chunk.references(i) > 0) {
-                    visitor.visit(chunk.position(i), chunk.position(i), 1);
-                }
-            }
-        }
+LaneSearch.visitNeeds(chunks, visitor);
     }
 
     /**
@@ -598,19 +397,7 @@ public final class Lane {
      * @return its sequence, or −1
      */
     public long nextExpired(long from, long nowMs) {
-        long sequence = Math.max(from, firstSequence());
-        while (sequence < nextSequence) {
-            ChunkSummary summary = summary(sequence);
-            Chunk chunk = summary == null || summary.lowestExpirationMs > nowMs ? null : chunk(sequence);
-            if (chunk != null) {
-                int i = chunk.nextExpired((int) Math.max(0, sequence - chunk.firstSequence), nowMs, retainedFrom);
-                if (i >= 0) {
-                    return chunk.firstSequence + i;
-                }
-            }
-            sequence = endOfChunk(sequence);
-        }
-        return -1;
+return LaneSearch.nextExpired(this, from, nowMs);
     }
 
     /**
@@ -643,18 +430,7 @@ public final class Lane {
      * @return a lane that nobody changes
      */
     public Lane frozen() {
-        Lane copy = new Lane(memory.withoutBound());
-        copy.chunks = new ChunkSummary[length];
-        for (int at = start; at < length; at++) {
-            copy.chunks[at] = chunks[at] instanceof Chunk chunk ? chunk.frozen() : chunks[at];
-        }
-        copy.start = start;
-        copy.length = length;
-        copy.firstChunk = firstChunk;
-        copy.nextSequence = nextSequence;
-        copy.liveCount = liveCount;
-        copy.retainedFrom = retainedFrom;
-        return copy;
+Lane copy = new Lane(chunks.frozen()); copy.nextSequence = nextSequence; copy.liveCount = liveCount; copy.retainedFrom = retainedFrom; return copy;
     }
 
     /** Told of entries that were looked for. */
@@ -674,35 +450,14 @@ public final class Lane {
      * @return where to go on, −1 at the end
      */
     public long visitBetween(long fromSequence, long lowPosition, long highPosition, EntryVisitor visitor) {
-        long sequence = Math.max(fromSequence, firstSequence());
-        for (int passed = 0; sequence < nextSequence; passed++) {
-            if (passed == MAX_PASSED_CHUNKS) {
-                return sequence;
-            }
-            ChunkSummary summary = summary(sequence);
-            Chunk chunk = summary == null || summary.isOutside(lowPosition, highPosition) ? null : chunk(sequence);
-            sequence = endOfChunk(sequence);
-            if (chunk != null) {
-                chunk.tightenBounds();
-                for (int i = 0; i < chunk.count; i++) {
-                    long position = chunk.position(i);
-                    if (chunk.references(i) > 0 && position >= lowPosition && position < highPosition) {
-                        visitor.visit(chunk.firstSequence + i, position, chunk.recordIndex(i));
-                    }
-                }
-                return sequence;
-            }
-        }
-        return -1;
+return LaneSearch.visitBetween(this, fromSequence, lowPosition, highPosition, visitor);
     }
 
     /** Forgets what a subscription did here, when it is deleted. */
     void clearMarks(int slot) {
-        for (int at = start; at < length; at++) {
-            if (chunks[at] instanceof Chunk chunk) {
-                chunk.clearMarks(slot); // what stays on pages lies before the next subscription that gets the slot
-            }
-        }
+chunks.forEach(each -> { if (each instanceof Chunk chunk) {
+chunk.clearMarks(slot); // what stays on pages lies before the next subscription that gets the slot
+} });
     }
 
     /**
@@ -711,26 +466,7 @@ public final class Lane {
      * @throws IllegalStateException if the running counts disagree
      */
     public void assertInvariants() {
-        long count = 0;
-        long bytes = 0;
-        long unmeasured = 0;
-        for (long s = Math.max(retainedFrom, firstSequence()); s < nextSequence; s++) {
-            if (referencesOf(s) == 0) {
-                throw new IllegalStateException("entry " + s + " is gone, but retained from " + retainedFrom);
-            }
-            unmeasured += lengthOf(s) == 0 ? 1 : 0;
-            if (referencesOf(s) == 1) {
-                count++;
-                bytes += lengthOf(s);
-            }
-        }
-        if (count != retainedCount
-                || bytes != retainedBytes
-                || unmeasured != unmeasuredCount
-                || (hasRetained() && retainedFrom < firstSequence())) {
-            throw new IllegalStateException("counted " + count + " entries of " + bytes + " bytes retained from "
-                    + retainedFrom + ", expected " + retainedCount + " of " + retainedBytes);
-        }
+totals.assertInvariants(this);
     }
 
     /**
@@ -739,11 +475,6 @@ public final class Lane {
      * @return an estimate that counts arrays and headers
      */
     public long footprintBytes() {
-        long bytes = 128 + 4L * chunks.length;
-        for (int at = start; at < length; at++) {
-            ChunkSummary each = chunks[at];
-            bytes += each == null ? 0 : each instanceof Chunk chunk ? chunk.footprintBytes() : Page.FOOTPRINT_BYTES;
-        }
-        return bytes;
+return chunks.footprintBytes();
     }
 }

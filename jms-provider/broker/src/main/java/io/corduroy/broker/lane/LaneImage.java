@@ -236,7 +236,7 @@ public final class LaneImage {
         for (int i = fresh.size() - 1; i >= 0; i--) { // what is consumed next stays longest
             Fresh each = fresh.get(i);
             if (each.page != null) {
-                lane.onKept(each.original, each.page, each.changes);
+                lane.chunks.onKept(each.original, each.page, each.changes);
             }
         }
     }

@@ -35,7 +35,7 @@ public final class LaneMemory {
     }
 
     /** A chunk that was kept once, or read again; by now it may have changed or gone. */
-    private record Candidate(Lane lane, long firstSequence) {}
+    private record Candidate(ChunkTable chunks, long firstSequence) {}
 
     /**
      * A bound for the lanes of a partition.
@@ -112,15 +112,15 @@ public final class LaneMemory {
     }
 
     /** A chunk is in memory and on a page. */
-    void onPaged(Lane lane, Chunk chunk) {
+    void onPaged(ChunkTable chunks, Chunk chunk) {
         if (allowedBytes != UNBOUNDED) {
-            candidates.add(new Candidate(lane, chunk.firstSequence));
+            candidates.add(new Candidate(chunks, chunk.firstSequence));
         }
     }
 
     /** A checkpoint has succeeded, and all that it kept was told. */
     public void onCheckpointed() {
-        candidates.removeIf(each -> !each.lane.isPagedChunkInMemory(each.firstSequence));
+        candidates.removeIf(each -> !each.chunks.isPagedChunkInMemory(each.firstSequence));
         trim();
         keptBytes = usedBytes;
     }
@@ -129,7 +129,7 @@ public final class LaneMemory {
     public void trim() {
         for (int left = Math.min(LOOKS, candidates.size()); left > 0 && isExceeded(); left--) {
             Candidate next = candidates.remove();
-            if (next.lane.isPagedChunkInMemory(next.firstSequence) && !next.lane.pageOut(next.firstSequence)) {
+            if (next.chunks.isPagedChunkInMemory(next.firstSequence) && !next.chunks.pageOut(next.firstSequence)) {
                 candidates.add(next); // something of it is taken
             }
         }

@@ -1,0 +1,179 @@
+package io.corduroy.broker.lane;
+
+import java.util.Arrays;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The chunks of one lane by sequence: adds them, drops the dead ones, and pages them in and out. */
+final class ChunkTable {
+private final LaneMemory memory;
+private final int chunkShift;
+private @Nullable ChunkSummary[] chunks = {};
+/** No chunk has a lower index. */
+private int start;
+
+private int length;
+private long firstChunk;
+private boolean paged;
+
+ChunkTable(LaneMemory memory) { this.memory = memory; this.chunkShift = memory.chunkShift(); }
+
+    /** The first sequence of the next chunk. */
+    long endOfChunk(long sequence) {
+        return ((sequence >>> chunkShift) + 1) << chunkShift;
+    }
+
+    boolean isFull(ChunkSummary chunk) {
+        return chunk.count > 0 && chunk.firstSequence + chunk.count == endOfChunk(chunk.firstSequence);
+    }
+
+    /** The index for the chunk of a sequence that is not before any other. */
+    private int makeRoomFor(long sequence) {
+        long number = sequence >>> chunkShift;
+        if (length == 0) {
+            firstChunk = number;
+        }
+        int at = (int) (number - firstChunk);
+        if (at >= chunks.length) {
+            chunks = Arrays.copyOf(chunks, Math.max(at + 1, 2 * chunks.length));
+        }
+        length = Math.max(length, at + 1);
+        return at;
+    }
+
+    private Chunk chunkForAppend(long sequence) {
+        int at = makeRoomFor(sequence);
+        if (chunks[at] == null) {
+            chunks[at] = new Chunk(sequence);
+        }
+        return (Chunk) chunks[at]; // it is not full, so it is on no page
+    }
+
+    @Nullable ChunkSummary summary(long sequence) {
+        long at = (sequence >>> chunkShift) - firstChunk;
+        return at >= start && at < length ? chunks[(int) at] : null;
+    }
+
+    /** The chunk of a sequence, null if it is gone or not yet there. */
+    @Nullable
+    Chunk chunk(long sequence) {
+        ChunkSummary found = summary(sequence);
+        return found instanceof Page page ? pageIn(page) : (Chunk) found;
+    }
+
+    /** The chunk that holds an entry, or null if it is gone or not yet there. */
+    @Nullable
+    Chunk chunkWith(long sequence) {
+        Chunk chunk = chunk(sequence);
+        if (chunk == null || sequence < chunk.firstSequence || sequence >= chunk.firstSequence + chunk.count) {
+            return null;
+        }
+        return chunk;
+    }
+
+    void dropIfDead(long sequence) {
+        Chunk chunk = chunk(sequence);
+        if (chunk == null || chunk.live > 0 || !isFull(chunk)) {
+            return;
+        }
+        memory.onGone(chunk);
+        chunks[(int) ((sequence >>> chunkShift) - firstChunk)] = null;
+        while (start < length && chunks[start] == null) {
+            start++;
+        }
+        if (start > length / 2) { // so that no chunk is moved more than once for one that went
+            System.arraycopy(chunks, start, chunks, 0, length - start);
+            Arrays.fill(chunks, length - start, length, null);
+            firstChunk += start;
+            length -= start;
+            start = 0;
+        }
+    }
+
+    /** Nothing is needed: an idle lane costs next to nothing. */
+    void clear() {
+        for (int at = start; at < length; at++) {
+            if (chunks[at] instanceof Chunk chunk) {
+                memory.onGone(chunk);
+            }
+            chunks[at] = null;
+        }
+        start = 0;
+        length = 0;
+        paged = false;
+        if (chunks.length > 16) {
+            chunks = new ChunkSummary[0];
+        }
+    }
+
+    private Chunk pageIn(Page page) {
+        Chunk chunk = memory.read(page);
+        chunk.lowestExpirationMs = page.lowestExpirationMs;
+        chunk.onKept(page, chunk.changes());
+        chunks[(int) ((page.firstSequence >>> chunkShift) - firstChunk)] = chunk;
+        memory.onFull(chunk);
+        memory.onPaged(this, chunk);
+        return chunk;
+    }
+
+    /** Whether a chunk is in memory that might as well be on its page alone. */
+    boolean isPagedChunkInMemory(long sequence) {
+        return summary(sequence) instanceof Chunk chunk && chunk.page() != null;
+    }
+
+    /** Leaves such a chunk to its page; false if something of it is taken, and it has to stay. */
+    boolean pageOut(long sequence) {
+        if (!(summary(sequence) instanceof Chunk chunk) || chunk.hasTaken()) {
+            return false;
+        }
+        memory.onGone(chunk);
+        chunks[(int) ((sequence >>> chunkShift) - firstChunk)] = chunk.page();
+        return true;
+    }
+
+    /** Whether a checkpoint is to keep its full chunks: some are on pages, or there is too much in memory. */
+    boolean isToBePaged() {
+        paged |= memory.isExceeded() && length - start > 1;
+        return paged;
+    }
+
+    /** A checkpoint keeps a chunk as it was after so many changes. */
+    void onKept(Chunk chunk, Page page, int afterChanges) {
+        chunk.onKept(page, afterChanges);
+        if (chunk.page() == page && summary(chunk.firstSequence) == chunk) {
+            memory.onPaged(this, chunk);
+        }
+    }
+
+    long footprintBytes() {
+        long bytes = 176 + 4L * chunks.length;
+        for (int at = start; at < length; at++) {
+            ChunkSummary each = chunks[at];
+            bytes += each == null ? 0 : each instanceof Chunk chunk ? chunk.footprintBytes() : Page.FOOTPRINT_BYTES;
+        }
+        return bytes;
+    }
+
+/** Appends the entry that follows the last one. */
+void append(long sequence, long position, int recordIndex, int needers, long expirationMs) {
+Chunk chunk = chunkForAppend(sequence); chunk.add(position, recordIndex, needers, expirationMs); if (isFull(chunk)) { memory.onFull(chunk); } }
+
+void restore(ChunkSummary chunk) { paged = true;
+int at = makeRoomFor(chunk.firstSequence); // which may replace the array
+chunks[at] = chunk; if (chunk instanceof Chunk inMemory && isFull(chunk)) { memory.onFull(inMemory); } }
+
+/** The entries of a chunk, without keeping them in memory. */
+Chunk peek(ChunkSummary summary) { return summary instanceof Page page ? memory.read(page) : (Chunk) summary; }
+
+@Nullable ChunkSummary first() { for (int at = start; at < length; at++) { if (chunks[at] != null) { return chunks[at]; } } return null; }
+
+/** How many chunks there are at most. */
+int span() { return length - start; }
+
+void forEach(Consumer<ChunkSummary> visitor) { for (int at = start; at < length; at++) { ChunkSummary each = chunks[at]; if (each != null) { visitor.accept(each); } } }
+
+/** A copy that another thread may read while this one changes. */
+ChunkTable frozen() { ChunkTable copy = new ChunkTable(memory.withoutBound()); copy.chunks = new ChunkSummary[length];
+for (int at = start; at < length; at++) { copy.chunks[at] = chunks[at] instanceof Chunk chunk ? chunk.frozen() : chunks[at]; }
+copy.start = start; copy.length = length; copy.firstChunk = firstChunk; return copy; }
+}

@@ -1,0 +1,74 @@
+package io.corduroy.broker.lane;
+
+import java.util.Arrays;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Running totals of the entries that a lane keeps only for retention, and of those whose length is not known. */
+final class RetainedTotals {
+long retainedCount;
+long retainedBytes;
+long unmeasuredCount;
+/** No retained entry below is unmeasured. */
+private long unmeasuredFrom;
+
+void onAppended(long lengthBytes, int needers) { unmeasuredCount += lengthBytes == 0 ? 1 : 0; if (needers == 0) { onRetained(lengthBytes); } }
+
+void onLetGo(long lengthBytes, int references) { if (references == 1) { retainedCount--; retainedBytes -= lengthBytes; } unmeasuredCount -= lengthBytes == 0 ? 1 : 0; }
+
+    void onRetained(long lengthBytes) {
+        retainedCount++;
+        retainedBytes += lengthBytes;
+    }
+
+    long nextUnmeasured(Lane lane, long from) {
+        if (unmeasuredCount == 0) {
+            return -1;
+        }
+        long lowest = Math.max(lane.retainedFrom(), unmeasuredFrom);
+        long sequence = Math.max(from, lowest);
+        while (sequence < lane.nextSequence() && lane.lengthOf(sequence) > 0) {
+            sequence++;
+        }
+        if (from <= lowest) {
+            unmeasuredFrom = sequence;
+        }
+        return sequence < lane.nextSequence() ? sequence : -1;
+    }
+
+    void measure(Lane lane, long sequence, long lengthBytes) {
+        Chunk chunk = lane.isRetained(sequence) ? lane.chunkWith(sequence) : null;
+        if (chunk == null) {
+            return;
+        }
+        int i = (int) (sequence - chunk.firstSequence);
+        if (chunk.lengthBytes(i) == 0 && lengthBytes > 0) {
+            chunk.setLength(i, lengthBytes);
+            unmeasuredCount--;
+            retainedBytes += chunk.references(i) == 1 ? chunk.lengthBytes(i) : 0;
+        }
+    }
+
+    void assertInvariants(Lane lane) {
+        long count = 0;
+        long bytes = 0;
+        long unmeasured = 0;
+        for (long s = Math.max(lane.retainedFrom(), lane.firstSequence()); s < lane.nextSequence(); s++) {
+            if (lane.referencesOf(s) == 0) {
+                throw new IllegalStateException("entry " + s + " is gone, but retained from " + lane.retainedFrom());
+            }
+            unmeasured += lane.lengthOf(s) == 0 ? 1 : 0;
+            if (lane.referencesOf(s) == 1) {
+                count++;
+                bytes += lane.lengthOf(s);
+            }
+        }
+        if (count != retainedCount
+                || bytes != retainedBytes
+                || unmeasured != unmeasuredCount
+                || (lane.hasRetained() && lane.retainedFrom() < lane.firstSequence())) {
+            throw new IllegalStateException("counted " + count + " entries of " + bytes + " bytes retained from "
+                    + lane.retainedFrom() + ", expected " + retainedCount + " of " + retainedBytes);
+        }
+    }
+}
