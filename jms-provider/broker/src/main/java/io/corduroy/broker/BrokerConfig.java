@@ -24,6 +24,7 @@ import java.util.function.Function;
  * @param entriesPerChunk so many messages of a backlog go to the disk and come back together; a power of two up to 4,096
  * @param newDestinations the settings that a destination is created with; they go into its record, so that every replica
  *     and every later start agree on them
+ * @param memoryBytes the partition's share of the heap; the limits on everything that clients can grow derive from it
  */
 public record BrokerConfig(
         Durability durability,
@@ -37,9 +38,41 @@ public record BrokerConfig(
         long relocationBytesPerSecond,
         long laneMemoryBytes,
         int entriesPerChunk,
-        Function<DestinationName, DestinationSettings> newDestinations) {
+        Function<DestinationName, DestinationSettings> newDestinations,
+        long memoryBytes) {
 
     private static final int RECORD_HEAD_BYTES = 512;
+    private static final long DEFAULT_MEMORY_BYTES = 1L << 30;
+
+    /** A configuration for a partition that has 1 GiB of heap. */
+    public BrokerConfig(
+            Durability durability,
+            boolean autoCreate,
+            int maxMessageBytes,
+            long maxBodyBytes,
+            long maxPendingBytes,
+            long graceMs,
+            int readAheadBytes,
+            long checkpointBytes,
+            long relocationBytesPerSecond,
+            long laneMemoryBytes,
+            int entriesPerChunk,
+            Function<DestinationName, DestinationSettings> newDestinations) {
+        this(
+                durability,
+                autoCreate,
+                maxMessageBytes,
+                maxBodyBytes,
+                maxPendingBytes,
+                graceMs,
+                readAheadBytes,
+                checkpointBytes,
+                relocationBytesPerSecond,
+                laneMemoryBytes,
+                entriesPerChunk,
+                newDestinations,
+                DEFAULT_MEMORY_BYTES);
+    }
 
     /** What is in force if nothing is set; it fits to {@link LogConfig#durable()}. */
     public static BrokerConfig defaults() {
@@ -95,6 +128,7 @@ public record BrokerConfig(
         private long relocationBytesPerSecond;
         private long laneMemoryBytes;
         private int entriesPerChunk;
+        private long memoryBytes;
         private Function<DestinationName, DestinationSettings> newDestinations;
 
         private Builder(BrokerConfig from) {
@@ -109,6 +143,7 @@ public record BrokerConfig(
             relocationBytesPerSecond = from.relocationBytesPerSecond;
             laneMemoryBytes = from.laneMemoryBytes;
             entriesPerChunk = from.entriesPerChunk;
+            memoryBytes = from.memoryBytes;
             newDestinations = from.newDestinations;
         }
 
@@ -172,6 +207,11 @@ public record BrokerConfig(
             return this;
         }
 
+        public Builder memoryBytes(long value) {
+            memoryBytes = value;
+            return this;
+        }
+
         /** The configuration as it is now. */
         public BrokerConfig build() {
             return new BrokerConfig(
@@ -186,7 +226,8 @@ public record BrokerConfig(
                     relocationBytesPerSecond,
                     laneMemoryBytes,
                     entriesPerChunk,
-                    newDestinations);
+                    newDestinations,
+                    memoryBytes);
         }
     }
 }

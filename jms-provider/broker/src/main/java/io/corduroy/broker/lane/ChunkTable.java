@@ -6,17 +6,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The chunks of one lane by sequence: adds them, drops the dead ones, and pages them in and out. */
 final class ChunkTable {
-private final LaneMemory memory;
-private final int chunkShift;
-private @Nullable ChunkSummary[] chunks = {};
-/** No chunk has a lower index. */
-private int start;
+    private final LaneMemory memory;
+    private final int chunkShift;
+    private @Nullable ChunkSummary[] chunks = {};
+    /** No chunk has a lower index. */
+    private int start;
 
-private int length;
-private long firstChunk;
-private boolean paged;
+    private int length;
+    private long firstChunk;
+    private boolean paged;
 
-ChunkTable(LaneMemory memory) { this.memory = memory; this.chunkShift = memory.chunkShift(); }
+    ChunkTable(LaneMemory memory) {
+        this.memory = memory;
+        this.chunkShift = memory.chunkShift();
+    }
 
     /** The first sequence of the next chunk. */
     long endOfChunk(long sequence) {
@@ -49,7 +52,8 @@ ChunkTable(LaneMemory memory) { this.memory = memory; this.chunkShift = memory.c
         return (Chunk) chunks[at]; // it is not full, so it is on no page
     }
 
-    @Nullable ChunkSummary summary(long sequence) {
+    @Nullable
+    ChunkSummary summary(long sequence) {
         long at = (sequence >>> chunkShift) - firstChunk;
         return at >= start && at < length ? chunks[(int) at] : null;
     }
@@ -154,26 +158,63 @@ ChunkTable(LaneMemory memory) { this.memory = memory; this.chunkShift = memory.c
         return bytes;
     }
 
-/** Appends the entry that follows the last one. */
-void append(long sequence, long position, int recordIndex, int needers, long expirationMs) {
-Chunk chunk = chunkForAppend(sequence); chunk.add(position, recordIndex, needers, expirationMs); if (isFull(chunk)) { memory.onFull(chunk); } }
+    /** Appends the entry that follows the last one. */
+    void append(long sequence, long position, int recordIndex, int needers, long expirationMs) {
+        Chunk chunk = chunkForAppend(sequence);
+        chunk.add(position, recordIndex, needers, expirationMs);
+        if (isFull(chunk)) {
+            memory.onFull(chunk);
+        }
+    }
 
-void restore(ChunkSummary chunk) { paged = true;
-int at = makeRoomFor(chunk.firstSequence); // which may replace the array
-chunks[at] = chunk; if (chunk instanceof Chunk inMemory && isFull(chunk)) { memory.onFull(inMemory); } }
+    void restore(ChunkSummary chunk) {
+        paged = true;
+        int at = makeRoomFor(chunk.firstSequence); // which may replace the array
+        chunks[at] = chunk;
+        if (chunk instanceof Chunk inMemory && isFull(chunk)) {
+            memory.onFull(inMemory);
+        }
+    }
 
-/** The entries of a chunk, without keeping them in memory. */
-Chunk peek(ChunkSummary summary) { return summary instanceof Page page ? memory.read(page) : (Chunk) summary; }
+    /** The entries of a chunk, without keeping them in memory. */
+    Chunk peek(ChunkSummary summary) {
+        return summary instanceof Page page ? memory.read(page) : (Chunk) summary;
+    }
 
-@Nullable ChunkSummary first() { for (int at = start; at < length; at++) { if (chunks[at] != null) { return chunks[at]; } } return null; }
+    @Nullable
+    ChunkSummary first() {
+        for (int at = start; at < length; at++) {
+            if (chunks[at] != null) {
+                return chunks[at];
+            }
+        }
+        return null;
+    }
 
-/** How many chunks there are at most. */
-int span() { return length - start; }
+    /** How many chunks there are at most. */
+    int span() {
+        return length - start;
+    }
 
-void forEach(Consumer<ChunkSummary> visitor) { for (int at = start; at < length; at++) { ChunkSummary each = chunks[at]; if (each != null) { visitor.accept(each); } } }
+    void forEach(Consumer<ChunkSummary> visitor) {
+        for (int at = start; at < length; at++) {
+            ChunkSummary each = chunks[at];
+            if (each != null) {
+                visitor.accept(each);
+            }
+        }
+    }
 
-/** A copy that another thread may read while this one changes. */
-ChunkTable frozen() { ChunkTable copy = new ChunkTable(memory.withoutBound()); copy.chunks = new ChunkSummary[length];
-for (int at = start; at < length; at++) { copy.chunks[at] = chunks[at] instanceof Chunk chunk ? chunk.frozen() : chunks[at]; }
-copy.start = start; copy.length = length; copy.firstChunk = firstChunk; return copy; }
+    /** A copy that another thread may read while this one changes. */
+    ChunkTable frozen() {
+        ChunkTable copy = new ChunkTable(memory.withoutBound());
+        copy.chunks = new ChunkSummary[length];
+        for (int at = start; at < length; at++) {
+            copy.chunks[at] = chunks[at] instanceof Chunk chunk ? chunk.frozen() : chunks[at];
+        }
+        copy.start = start;
+        copy.length = length;
+        copy.firstChunk = firstChunk;
+        return copy;
+    }
 }

@@ -1,7 +1,6 @@
 package io.corduroy.broker.lane;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +21,11 @@ public final class Lane {
     /** Where retention begins in a lane that does not retain. */
     public static final long NEVER = Long.MAX_VALUE;
 
-final ChunkTable chunks;
-private final RetainedTotals totals = new RetainedTotals();
-private long nextSequence;
-private long liveCount;
-private long retainedFrom = NEVER;
+    final ChunkTable chunks;
+    private final RetainedTotals totals = new RetainedTotals();
+    private long nextSequence;
+    private long liveCount;
+    private long retainedFrom = NEVER;
 
     /** An empty lane that is in memory as a whole. */
     public Lane() {
@@ -35,9 +34,11 @@ private long retainedFrom = NEVER;
 
     /** An empty lane that shares its memory with others. */
     public Lane(LaneMemory memory) {
-this(new ChunkTable(memory)); }
+        this(new ChunkTable(memory));
+    }
 
-private Lane(ChunkTable chunks) { this.chunks = chunks;
+    private Lane(ChunkTable chunks) {
+        this.chunks = chunks;
     }
 
     /**
@@ -108,13 +109,13 @@ private Lane(ChunkTable chunks) { this.chunks = chunks;
 
     /** The first sequence of the next chunk. */
     long endOfChunk(long sequence) {
-return chunks.endOfChunk(sequence);
+        return chunks.endOfChunk(sequence);
     }
 
     /** The chunk of a sequence, null if it is gone or not yet there. */
     @Nullable
     Chunk chunk(long sequence) {
-return chunks.chunk(sequence);
+        return chunks.chunk(sequence);
     }
 
     /** The same, or null if the subscription of a slot surely needs nothing in it. */
@@ -126,7 +127,7 @@ return chunks.chunk(sequence);
     /** The chunk that holds an entry, or null if it is gone or not yet there. */
     @Nullable
     Chunk chunkWith(long sequence) {
-return chunks.chunkWith(sequence);
+        return chunks.chunkWith(sequence);
     }
 
     /**
@@ -250,12 +251,12 @@ return chunks.chunkWith(sequence);
      * @return its sequence, or −1
      */
     public long nextUnmeasured(long from) {
-return totals.nextUnmeasured(this, from);
+        return totals.nextUnmeasured(this, from);
     }
 
     /** Tells the length of a retained entry that came without; nothing happens if it is not retained, or known. */
     public void measure(long sequence, long lengthBytes) {
-totals.measure(this, sequence, lengthBytes);
+        totals.measure(this, sequence, lengthBytes);
     }
 
     // Paging
@@ -267,7 +268,7 @@ totals.measure(this, sequence, lengthBytes);
 
     /** Whether a checkpoint is to keep its full chunks: some are on pages, or there is too much in memory. */
     public boolean isToBePaged() {
-return chunks.isToBePaged();
+        return chunks.isToBePaged();
     }
 
     /**
@@ -276,12 +277,23 @@ return chunks.isToBePaged();
      * @param volatileNeeds progress of subscriptions that will be gone after a restart
      */
     public LaneImage image(List<LaneProgress> volatileNeeds) {
-LaneImage image = new LaneImage(this, volatileNeeds, chunks.span()); chunks.forEach(each -> { if (each instanceof Chunk chunk) { image.add(chunk, chunks.isFull(chunk)); } else { image.add((Page) each); } }); return image;
+        LaneImage image = new LaneImage(this, volatileNeeds, chunks.span());
+        chunks.forEach(each -> {
+            if (each instanceof Chunk chunk) {
+                image.add(chunk, chunks.isFull(chunk));
+            } else {
+                image.add((Page) each);
+            }
+        });
+        return image;
     }
 
     /** Restores the next chunk from what a {@link LaneImage} wrote of it. */
     public void restore(boolean onPage, ByteBuffer in) {
-ChunkSummary chunk = onPage ? Page.read(in) : ChunkCodec.read(in); chunks.restore(chunk); liveCount += chunk.live; nextSequence = chunk.firstSequence + chunk.count;
+        ChunkSummary chunk = onPage ? Page.read(in) : ChunkCodec.read(in);
+        chunks.restore(chunk);
+        liveCount += chunk.live;
+        nextSequence = chunk.firstSequence + chunk.count;
     }
 
     /** Restores what is counted of retained entries, after the chunks. */
@@ -311,7 +323,8 @@ ChunkSummary chunk = onPage ? Page.read(in) : ChunkCodec.read(in); chunks.restor
 
     /** The lowest entry that may still be needed, or the next sequence. */
     long firstSequence() {
-ChunkSummary first = chunks.first(); return first == null ? nextSequence : first.firstSequence;
+        ChunkSummary first = chunks.first();
+        return first == null ? nextSequence : first.firstSequence;
     }
 
     /**
@@ -320,7 +333,7 @@ ChunkSummary first = chunks.first(); return first == null ? nextSequence : first
      * @return its sequence, or −1
      */
     public long nextLive(long from) {
-return LaneSearch.nextLive(this, from);
+        return LaneSearch.nextLive(this, from);
     }
 
     /** Told where entries are that somebody needs. */
@@ -336,7 +349,7 @@ return LaneSearch.nextLive(this, from);
 
     /** Visits where everything is that somebody needs, chunk by chunk. */
     public void visitNeeds(NeedVisitor visitor) {
-LaneSearch.visitNeeds(chunks, visitor);
+        LaneSearch.visitNeeds(chunks, visitor);
     }
 
     /**
@@ -397,7 +410,7 @@ LaneSearch.visitNeeds(chunks, visitor);
      * @return its sequence, or −1
      */
     public long nextExpired(long from, long nowMs) {
-return LaneSearch.nextExpired(this, from, nowMs);
+        return LaneSearch.nextExpired(this, from, nowMs);
     }
 
     /**
@@ -430,7 +443,11 @@ return LaneSearch.nextExpired(this, from, nowMs);
      * @return a lane that nobody changes
      */
     public Lane frozen() {
-Lane copy = new Lane(chunks.frozen()); copy.nextSequence = nextSequence; copy.liveCount = liveCount; copy.retainedFrom = retainedFrom; return copy;
+        Lane copy = new Lane(chunks.frozen());
+        copy.nextSequence = nextSequence;
+        copy.liveCount = liveCount;
+        copy.retainedFrom = retainedFrom;
+        return copy;
     }
 
     /** Told of entries that were looked for. */
@@ -450,14 +467,16 @@ Lane copy = new Lane(chunks.frozen()); copy.nextSequence = nextSequence; copy.li
      * @return where to go on, −1 at the end
      */
     public long visitBetween(long fromSequence, long lowPosition, long highPosition, EntryVisitor visitor) {
-return LaneSearch.visitBetween(this, fromSequence, lowPosition, highPosition, visitor);
+        return LaneSearch.visitBetween(this, fromSequence, lowPosition, highPosition, visitor);
     }
 
     /** Forgets what a subscription did here, when it is deleted. */
     void clearMarks(int slot) {
-chunks.forEach(each -> { if (each instanceof Chunk chunk) {
-chunk.clearMarks(slot); // what stays on pages lies before the next subscription that gets the slot
-} });
+        chunks.forEach(each -> {
+            if (each instanceof Chunk chunk) {
+                chunk.clearMarks(slot); // what stays on pages lies before the next subscription that gets the slot
+            }
+        });
     }
 
     /**
@@ -466,7 +485,7 @@ chunk.clearMarks(slot); // what stays on pages lies before the next subscription
      * @throws IllegalStateException if the running counts disagree
      */
     public void assertInvariants() {
-totals.assertInvariants(this);
+        totals.assertInvariants(this);
     }
 
     /**
@@ -475,6 +494,6 @@ totals.assertInvariants(this);
      * @return an estimate that counts arrays and headers
      */
     public long footprintBytes() {
-return chunks.footprintBytes();
+        return chunks.footprintBytes();
     }
 }

@@ -1,14 +1,10 @@
 package io.corduroy.broker.lane;
 
-import java.util.Arrays;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-
 /** Scans over a lane that use the summaries of pages to avoid reading them; {@link Lane} documents the results. */
 final class LaneSearch {
-private static final int MAX_PASSED_CHUNKS = 512;
+    private static final int MAX_PASSED_CHUNKS = 512;
 
-private LaneSearch() {}
+    private LaneSearch() {}
 
     static long nextLive(Lane lane, long from) {
         long sequence = Math.max(from, lane.firstSequence());
@@ -32,7 +28,8 @@ private LaneSearch() {}
             ChunkSummary summary = lane.chunks.summary(sequence);
             Chunk chunk = summary == null || summary.lowestExpirationMs > nowMs ? null : lane.chunk(sequence);
             if (chunk != null) {
-                int i = chunk.nextExpired((int) Math.max(0, sequence - chunk.firstSequence), nowMs, lane.retainedFrom());
+                int i = chunk.nextExpired(
+                        (int) Math.max(0, sequence - chunk.firstSequence), nowMs, lane.retainedFrom());
                 if (i >= 0) {
                     return chunk.firstSequence + i;
                 }
@@ -42,7 +39,8 @@ private LaneSearch() {}
         return -1;
     }
 
-    static long visitBetween(Lane lane, long fromSequence, long lowPosition, long highPosition, Lane.EntryVisitor visitor) {
+    static long visitBetween(
+            Lane lane, long fromSequence, long lowPosition, long highPosition, Lane.EntryVisitor visitor) {
         long sequence = Math.max(fromSequence, lane.firstSequence());
         for (int passed = 0; sequence < lane.nextSequence(); passed++) {
             if (passed == MAX_PASSED_CHUNKS) {
@@ -65,8 +63,17 @@ private LaneSearch() {}
         return -1;
     }
 
-static void visitNeeds(ChunkTable chunks, Lane.NeedVisitor visitor) { chunks.forEach(each -> {
-if (each.live == 0 || visitor.visit(each.lowestPosition, each.highestPosition, each.live)) { return; }
-Chunk chunk = chunks.peek(each);
-for (int i = 0; i < chunk.count; i++) { if (chunk.references(i) > 0) { visitor.visit(chunk.position(i), chunk.position(i), 1); } } }); }
+    static void visitNeeds(ChunkTable chunks, Lane.NeedVisitor visitor) {
+        chunks.forEach(each -> {
+            if (each.live == 0 || visitor.visit(each.lowestPosition, each.highestPosition, each.live)) {
+                return;
+            }
+            Chunk chunk = chunks.peek(each);
+            for (int i = 0; i < chunk.count; i++) {
+                if (chunk.references(i) > 0) {
+                    visitor.visit(chunk.position(i), chunk.position(i), 1);
+                }
+            }
+        });
+    }
 }

@@ -1,20 +1,27 @@
 package io.corduroy.broker.lane;
 
-import java.util.Arrays;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-
 /** Running totals of the entries that a lane keeps only for retention, and of those whose length is not known. */
 final class RetainedTotals {
-long retainedCount;
-long retainedBytes;
-long unmeasuredCount;
-/** No retained entry below is unmeasured. */
-private long unmeasuredFrom;
+    long retainedCount;
+    long retainedBytes;
+    long unmeasuredCount;
+    /** No retained entry below is unmeasured. */
+    private long unmeasuredFrom;
 
-void onAppended(long lengthBytes, int needers) { unmeasuredCount += lengthBytes == 0 ? 1 : 0; if (needers == 0) { onRetained(lengthBytes); } }
+    void onAppended(long lengthBytes, int needers) {
+        unmeasuredCount += lengthBytes == 0 ? 1 : 0;
+        if (needers == 0) {
+            onRetained(lengthBytes);
+        }
+    }
 
-void onLetGo(long lengthBytes, int references) { if (references == 1) { retainedCount--; retainedBytes -= lengthBytes; } unmeasuredCount -= lengthBytes == 0 ? 1 : 0; }
+    void onLetGo(long lengthBytes, int references) {
+        if (references == 1) {
+            retainedCount--;
+            retainedBytes -= lengthBytes;
+        }
+        unmeasuredCount -= lengthBytes == 0 ? 1 : 0;
+    }
 
     void onRetained(long lengthBytes) {
         retainedCount++;
