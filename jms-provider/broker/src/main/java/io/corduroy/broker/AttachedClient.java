@@ -9,6 +9,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.DuplicateDetection;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -111,8 +112,19 @@ final class AttachedClient {
         @Override
         public void send(ServerFrame frame) {
             if (open) {
-                shell.send(instance, ProtocolVersion.fit(frame, protocolVersion));
+                shell.send(instance, ProtocolVersion.fit(markMoved(frame), protocolVersion));
             }
+        }
+
+        private ServerFrame markMoved(ServerFrame frame) {
+            return frame instanceof ServerFrame.Deliver moved && moved.origin().isElsewhere() && !isInternal()
+                    ? moved.with(moved.origin(), DuplicateDetection.markMoved(moved.message(), moved.origin()))
+                    : frame;
+        }
+
+        /** Whether the client is run by a server. */
+        boolean isInternal() {
+            return instance.isInternal();
         }
 
         void done(long requestId) {

@@ -9,6 +9,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The effects of a partition. The real shell hands tasks to threads, the simulated one to its heap of events; either
@@ -39,6 +40,11 @@ public interface PartitionShell {
 
     /** The partition that a destination is placed on; never changes. */
     int partitionOf(DestinationName destination);
+
+    /** Carries messages to other partitions; empty if this shell cannot. */
+    default Optional<Forwarder> forwarder() {
+        return Optional.empty();
+    }
 
     /** The cluster level of a partition without replicas; see {@link Replication#level} for the others. */
     default int standaloneLevel() {

@@ -10,6 +10,17 @@ import java.util.UUID;
  * @param low lower 64 bits
  */
 public record ClientInstanceId(long high, long low) implements Comparable<ClientInstanceId> {
+    private static final long INTERNAL = 0x436f726475726f79L;
+
+    /** The identity of a client that a server runs itself. Servers refuse it from any other source. */
+    public static ClientInstanceId internal(long random) {
+        return new ClientInstanceId(INTERNAL, random);
+    }
+
+    /** Whether a server runs this client itself, for administration or forwarding. */
+    public boolean isInternal() {
+        return high == INTERNAL;
+    }
 
     @Override
     public int compareTo(ClientInstanceId other) {

@@ -41,6 +41,9 @@ public record DestinationName(Kind kind, String name) implements Comparable<Dest
     /** Longest name accepted anywhere, in characters. */
     public static final int MAX_NAME_LENGTH = 1_024;
 
+    /** Prefix of the queues that hold messages on their way to a queue on another partition. */
+    public static final String OUTBOX_PREFIX = "corduroy.outbox.";
+
     @Override
     public int compareTo(DestinationName other) {
         int byKind = kind.compareTo(other.kind);
@@ -50,5 +53,10 @@ public record DestinationName(Kind kind, String name) implements Comparable<Dest
     @Override
     public String toString() {
         return (kind.isQueue() ? "queue \"" : "topic \"") + name + '"';
+    }
+
+    /** Whether this is a queue that the server forwards from; see {@link #OUTBOX_PREFIX}. */
+    public boolean isOutbox() {
+        return kind == Kind.QUEUE && name.startsWith(OUTBOX_PREFIX);
     }
 }

@@ -1,13 +1,21 @@
 package io.corduroy.protocol;
 
+import java.util.Optional;
+
 /**
  * Where a message was before it was moved to the queue that it is delivered from, and why it was moved.
  *
  * @param destination as {@link #textOf} writes it; empty if that destination has been deleted since
  * @param reason {@code DELIVERIES_USED_UP}, {@code EXPIRED} or {@code COMMAND}; later versions may know others. Empty if the
  *     message was not moved
+ * @param identity the JMSMessageID of a message that was forwarded from another partition; from protocol version 2
  */
-public record Origin(String destination, String reason) {
+public record Origin(String destination, String reason, Optional<MessageIdentity> identity) {
+    /** Of a message that has not left its partition. */
+    public Origin(String destination, String reason) {
+        this(destination, reason, Optional.empty());
+    }
+
     /** Of a message that is where it was sent to. */
     public static final Origin HERE = new Origin("", "");
 

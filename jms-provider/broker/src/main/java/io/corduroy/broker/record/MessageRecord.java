@@ -1,8 +1,12 @@
 package io.corduroy.broker.record;
 
+import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /** A MESSAGE record, read or to be written; one object is used for many, so that none is allocated per message. */
 public final class MessageRecord {
@@ -19,6 +23,7 @@ public final class MessageRecord {
     private static final int GROUP = 1 << 2;
     private static final int PIECES = 1 << 3;
     private static final int DUPLICATE_ID = 1 << 4;
+    private static final int FORWARDED = 1 << 5;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private int flags;
@@ -32,6 +37,7 @@ public final class MessageRecord {
     private String groupId = "";
     private int pieces;
     private boolean hasDuplicateId;
+    private Origin origin = Origin.HERE;
     private ByteBuffer message = NOTHING;
     private int recordBytes;
 
@@ -44,7 +50,16 @@ public final class MessageRecord {
      * @return bytes
      */
     public static int headBound(Send send) {
-        return MAX_HEAD_BYTES + 3 * send.groupId().length();
+        return MAX_HEAD_BYTES + 3 * send.groupId().length() + originBound(send);
+    }
+
+    /** Upper bound of the bytes that the origin of a forwarded message adds to the head. */
+    public static int originBound(Send send) {
+        Origin from = send.origin();
+        return send.isForwarded()
+                ? 5 * Varints.MAX_BYTES
+                        + 3 * (from.destination().length() + from.reason().length())
+                : 0;
     }
 
     /**
@@ -67,6 +82,7 @@ public final class MessageRecord {
                 | (send.deliveryDelayMs() > 0 ? DELIVERY_DELAY : 0)
                 | (send.groupId().isEmpty() ? 0 : GROUP)
                 | (send.pieces() > 0 ? PIECES : 0)
+                | (send.isForwarded() ? FORWARDED : 0)
                 | (hasDuplicateId ? DUPLICATE_ID : 0);
         out.put((byte) RecordType.MESSAGE);
         out.put((byte) (send.priority()
@@ -102,6 +118,14 @@ public final class MessageRecord {
         if ((extras & PIECES) != 0) {
             Varints.put(out, send.pieces());
         }
+        if ((extras & FORWARDED) != 0) {
+            MessageIdentity identity = send.origin().identity().orElseThrow();
+            Varints.putString(out, send.origin().destination());
+            Varints.putString(out, send.origin().reason());
+            out.putLong(identity.logId());
+            Varints.put(out, identity.producer());
+            Varints.put(out, identity.sequence());
+        }
     }
 
     /**
@@ -129,7 +153,28 @@ public final class MessageRecord {
         groupId = (extras & GROUP) != 0 ? Varints.getString(record) : "";
         pieces = (extras & PIECES) != 0 ? Varints.getInt(record) : 0;
         hasDuplicateId = (extras & DUPLICATE_ID) != 0;
+        origin = (extras & FORWARDED) != 0 ? readOrigin(record) : Origin.HERE;
         message = record;
+    }
+
+    private static Origin readOrigin(ByteBuffer in) {
+        String sentTo = Varints.getString(in);
+        String reason = Varints.getString(in);
+        if (in.remaining() < Long.BYTES) {
+            throw new MalformedRecordException("a truncated message identity");
+        }
+        return new Origin(
+                sentTo, reason, Optional.of(new MessageIdentity(in.getLong(), Varints.get(in), Varints.get(in))));
+    }
+
+    /** Where a message that was forwarded from another partition comes from; {@link Origin#HERE} for any other. */
+    public Origin origin() {
+        return origin;
+    }
+
+    /** The JMSMessageID, for a record in the log of the given ID. */
+    public MessageIdentity identity(long logId) {
+        return origin.identity().orElseGet(() -> new MessageIdentity(logId, producer, sequence));
     }
 
     public int priority() {
@@ -171,18 +216,19 @@ public final class MessageRecord {
         return timeToLiveMs;
     }
 
+    /** How long the message is held back here: 0 if it was forwarded, because its delay has passed. */
     public long deliveryDelayMs() {
-        return deliveryDelayMs;
+        return origin.identity().isPresent() ? 0 : deliveryDelayMs;
     }
 
     /** JMSExpiration: 0 for never. */
     public long expirationMs() {
-        return timeToLiveMs == 0 ? 0 : timestampMs + timeToLiveMs;
+        return Times.expirationMs(timestampMs, timeToLiveMs);
     }
 
     /** JMSDeliveryTime. */
     public long deliveryTimeMs() {
-        return timestampMs + deliveryDelayMs;
+        return Times.plus(timestampMs, deliveryDelayMs);
     }
 
     public String groupId() {

@@ -38,6 +38,7 @@ public final class RecordType {
 
     // Cluster level 2
     public static final int LEVEL_RAISED = 34;
+    public static final int DESTINATION_REPLACED = 35;
     public static final int CONSUMER_REGISTERED = 40;
     public static final int DISPATCH_MARK_LOWERED = 41;
     public static final int REDELIVERY_MARK_LOWERED = 42;

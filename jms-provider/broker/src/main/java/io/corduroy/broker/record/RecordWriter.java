@@ -36,6 +36,9 @@ public final class RecordWriter {
     /** A MESSAGE record without the message's bytes. */
     public ByteBuffer messageHead(
             Send send, long transaction, boolean repeated, boolean hasDuplicateId, long baseTimestampMs) {
+        if (send.isForwarded() && level.getAsInt() < ClusterLevel.L2) {
+            throw new IllegalStateException(ClusterLevel.required("a forwarded message", ClusterLevel.L2));
+        }
         ByteBuffer out = room(MessageRecord.headBound(send));
         MessageRecord.putHead(out, send, transaction, repeated, hasDuplicateId, baseTimestampMs);
         return out.flip();
@@ -125,6 +128,17 @@ public final class RecordWriter {
         Varints.put(out, subscription);
         putName(out, target);
         putRanges(out, ranges);
+        return out.flip();
+    }
+
+    /** Deletes a destination and creates one of the same name in one step. */
+    public ByteBuffer destinationReplaced(int destination, DestinationName name, Map<String, String> settings) {
+        ByteBuffer out =
+                begin(RecordType.DESTINATION_REPLACED, name.name().length() + SettingsText.characters(settings));
+        Varints.put(out, destination);
+        putName(out, name);
+        Varints.put(out, 0);
+        putSettings(out, settings);
         return out.flip();
     }
 

@@ -51,6 +51,8 @@
  *
  * From cluster level 2:
  * 34 LEVEL_RAISED          level:v (precedes every record of that level)
+ * 35 DESTINATION_REPLACED  destination:v, then as DESTINATION_CREATED (deletes and creates in one step)
+ *  1 MESSAGE               extras bit 5, forwarded: destination:s  reason:s  logId:8  producer:v  sequence:v (last in the head)
  * 40 CONSUMER_REGISTERED   subscription:v  client:v (precedes the first delivery to that client)
  * 41 DISPATCH_MARK_LOWERED subscription:v  lane:v  sequence:v (nothing is in flight from there on)
  * 42 REDELIVERY_MARK_LOWERED subscription:v  lane:v  sequence:v (deliveries from there on are accounted for)

@@ -24,6 +24,9 @@ public final class Origins {
      * @return {@link Origin#HERE} if it is where it was sent to
      */
     public Origin of(Destination destination, Lane lane, long sequence, MessageRecord message) {
+        if (message.origin().identity().isPresent()) {
+            return ofForwarded(destination, lane.moveReasonOf(sequence), message.origin());
+        }
         if (message.destination() == destination.id()) {
             return Origin.HERE;
         }
@@ -32,5 +35,15 @@ public final class Origins {
         return new Origin(
                 sentTo == null ? "" : Origin.textOf(sentTo.name()),
                 (reason == 0 ? MoveReason.COMMAND : MoveReason.of(reason - 1)).name());
+    }
+
+    private static Origin ofForwarded(Destination destination, int laterReason, Origin recorded) {
+        if (recorded.destination().equals(Origin.textOf(destination.name()))) {
+            return new Origin("", "", recorded.identity());
+        }
+        return laterReason == 0
+                ? recorded
+                : new Origin(
+                        recorded.destination(), MoveReason.of(laterReason - 1).name(), recorded.identity());
     }
 }

@@ -12,6 +12,9 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +142,10 @@ public final class PartitionState {
             case RecordType.DESTINATION_CREATED -> destinations.applyCreated(record);
             case RecordType.DESTINATION_ALTERED -> destinations.applyAltered(record);
             case RecordType.DESTINATION_DELETED -> destinations.applyDeleted(Varints.get(record));
+            case RecordType.DESTINATION_REPLACED -> {
+                destinations.applyDeleted(Varints.get(record));
+                destinations.applyCreated(record);
+            }
             case RecordType.SUBSCRIPTION_CREATED -> destinations.applySubscriptionCreated(record);
             case RecordType.SUBSCRIPTION_DELETED -> destinations.applySubscriptionDeleted(Varints.get(record));
             case RecordType.DISPATCH_MARK -> consumption.applyDispatchMark(record);
@@ -306,6 +313,16 @@ public final class PartitionState {
     /** Transactions that are not decided. */
     public NumberMap<Transaction> transactions() {
         return transactions.open;
+    }
+
+    /** Whether an undecided transaction has sent to a destination. */
+    public boolean hasUncommittedSends(Destination destination) {
+        List<Transaction.Sends> all = new ArrayList<>();
+        transactions.open.forEach(transaction -> all.add(transaction.durableSends()));
+        transactions.transientSends.forEach(all::add);
+        return all.stream()
+                .flatMapToInt(sends -> Arrays.stream(sends.destinations, 0, sends.count))
+                .anyMatch(id -> id == destination.id());
     }
 
     public long nextTransaction() {

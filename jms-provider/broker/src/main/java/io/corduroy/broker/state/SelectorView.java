@@ -1,7 +1,6 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
@@ -50,7 +49,7 @@ public final class SelectorView implements MessageView {
                 case "JMSDeliveryMode" -> record.persistent() ? "PERSISTENT" : "NON_PERSISTENT";
                 case "JMSPriority" -> record.priority();
                 case "JMSTimestamp" -> record.timestampMs();
-                case "JMSMessageID" -> new MessageIdentity(logId, record.producer(), record.sequence()).toString();
+                case "JMSMessageID" -> record.identity(logId).toString();
                 case "JMSCorrelationID" -> encoded.correlationId().orElse(null);
                 case "JMSType" -> encoded.type().orElse(null);
                 case "JMSXGroupID" -> encoded.groupId().orElse(null);

@@ -7,6 +7,8 @@ import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Records are written as they always were; the file grows by new records, its lines never change. */
@@ -65,6 +68,12 @@ class RecordGoldenTest {
                 1, 7, 300, 5, 0, true, false, 4, 1_700_000_000_005L, 60_000, 0, "g", 2, ByteBuffer.allocate(0));
         add("MESSAGE head", write.messageHead(send, 0, false, false, 1_700_000_000_000L));
         add("MESSAGE head with a duplicate id", write.messageHead(send, 300, true, true, 1_700_000_000_000L));
+
+        add("LEVEL_RAISED", write.levelRaised(2));
+        add("DESTINATION_REPLACED", write.destinationReplaced(7, ORDERS, Map.of("partitions", "3")));
+        Origin origin = new Origin("queue://a", "EXPIRED", Optional.of(new MessageIdentity(-2, 3, 300)));
+        Send forwarded = new Send(1, 7, 300, 5, 0, true, false, 4, 5, 0, 0, "", 0, origin, ByteBuffer.allocate(0));
+        add("MESSAGE head forwarded", write.messageHead(forwarded, 0, false, false, 0));
 
         assertThat(written).containsExactlyEntriesOf(golden());
     }

@@ -106,6 +106,7 @@ final class PendingSend implements Outgoing {
                 request.deliveryDelayMs(),
                 request.groupId(),
                 request.pieces(),
+                request.origin(),
                 request.message());
     }
 }

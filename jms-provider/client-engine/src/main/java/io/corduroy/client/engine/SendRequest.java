@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Origin;
 import java.nio.ByteBuffer;
 
 /**
@@ -20,6 +21,7 @@ import java.nio.ByteBuffer;
  * @param groupId JMSXGroupID, empty if none
  * @param pieces how many pieces were sent before, 0 for a message that is whole
  * @param message its bytes, which must not change any more
+ * @param origin {@link Origin#HERE}, unless a server forwards the message from another partition
  */
 public record SendRequest(
         int sessionId,
@@ -34,4 +36,37 @@ public record SendRequest(
         long deliveryDelayMs,
         String groupId,
         int pieces,
-        ByteBuffer message) {}
+        Origin origin,
+        ByteBuffer message) {
+    /** A new message. */
+    public SendRequest(
+            int sessionId,
+            DestinationName destination,
+            int partition,
+            long sequence,
+            boolean transacted,
+            boolean persistent,
+            int priority,
+            long timestampMs,
+            long timeToLiveMs,
+            long deliveryDelayMs,
+            String groupId,
+            int pieces,
+            ByteBuffer message) {
+        this(
+                sessionId,
+                destination,
+                partition,
+                sequence,
+                transacted,
+                persistent,
+                priority,
+                timestampMs,
+                timeToLiveMs,
+                deliveryDelayMs,
+                groupId,
+                pieces,
+                Origin.HERE,
+                message);
+    }
+}

@@ -1,6 +1,7 @@
 package io.corduroy.protocol.codec;
 
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.transport.MalformedFrameException;
 
@@ -9,6 +10,8 @@ import io.corduroy.transport.MalformedFrameException;
  * bytes: Java evaluates them from left to right.
  */
 final class ClientFrameReader {
+    /** In the priority byte of a Send: an origin precedes the message. */
+    static final int FORWARDED = 1 << 6;
 
     /** "CDRY": tells a client of ours from a stranger whose bytes happen to look like a frame. */
     static final int MAGIC = 0x43445259;
@@ -71,7 +74,7 @@ final class ClientFrameReader {
         int destinationId = in.number("destinationId");
         long transaction = in.longNumber("transaction");
         int priorityAndMode = in.octet("priority");
-        int priority = (priorityAndMode & ~REPEATED) >> 1;
+        int priority = (priorityAndMode & ~(REPEATED | FORWARDED)) >> 1;
         if (priority > HIGHEST_PRIORITY) {
             throw new MalformedFrameException("priority is " + priority + ", at most 9 is allowed");
         }
@@ -89,6 +92,7 @@ final class ClientFrameReader {
                 in.longNumber("deliveryDelayMs"),
                 in.string("groupId", Limits.TEXT_BYTES),
                 in.number("pieces"),
+                (priorityAndMode & FORWARDED) == 0 ? Origin.HERE : in.origin(),
                 in.payload());
     }
 

@@ -70,13 +70,17 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
                 .number("transaction", command.transaction())
                 .octet((command.priority() << 1)
                         | (command.persistent() ? 1 : 0)
+                        | (command.isForwarded() ? ClientFrameReader.FORWARDED : 0)
                         | (command.repeated() ? ClientFrameReader.REPEATED : 0))
                 .signed(command.timestampMs())
                 .number("timeToLiveMs", command.timeToLiveMs())
                 .number("deliveryDelayMs", command.deliveryDelayMs())
                 .string("groupId", command.groupId(), Limits.TEXT_BYTES)
-                .number("pieces", command.pieces())
-                .payload(command.message());
+                .number("pieces", command.pieces());
+        if (command.isForwarded()) {
+            out.origin(command.origin());
+        }
+        out.payload(command.message());
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -22,10 +23,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads the fields of one frame and trusts none: a field that is wrong is named in a {@link MalformedFrameException}. */
 final class FieldReader {
+    // Flags of an origin
+    static final int MOVED = 1;
+    static final int FORWARDED = 2;
 
     private static final int SHORTEST_RANGE_BYTES = 3;
     private static final int SHORTEST_PARTITION_BYTES = 12;
@@ -120,15 +125,22 @@ final class FieldReader {
     }
 
     Origin origin() throws MalformedFrameException {
-        if (!bool("moved")) {
+        int flags = number("moved", MOVED | FORWARDED);
+        if (flags == 0) {
             return Origin.HERE;
+        }
+        Optional<MessageIdentity> identity = (flags & FORWARDED) == 0
+                ? Optional.empty()
+                : Optional.of(new MessageIdentity(bits("logId"), longNumber("producer"), longNumber("sequence")));
+        if ((flags & MOVED) == 0) {
+            return new Origin("", "", identity);
         }
         String destination = string("origin", Limits.TEXT_BYTES);
         String reason = string("reason of the move", Limits.NAME_BYTES);
         if (reason.isEmpty()) {
             throw new MalformedFrameException("a message was moved without a reason");
         }
-        return new Origin(destination, reason);
+        return new Origin(destination, reason, identity);
     }
 
     ErrorCode errorCode() throws MalformedFrameException {

@@ -5,6 +5,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -109,7 +110,12 @@ final class FieldWriter {
 
     /** A message that was not moved has one octet, 0. */
     FieldWriter origin(Origin origin) {
-        bool(origin.isElsewhere());
+        octet((origin.isElsewhere() ? FieldReader.MOVED : 0)
+                | (origin.identity().isPresent() ? FieldReader.FORWARDED : 0));
+        if (origin.identity().isPresent()) {
+            MessageIdentity id = origin.identity().get();
+            bits(id.logId()).number("producer", id.producer()).number("sequence", id.sequence());
+        }
         return origin.isElsewhere()
                 ? string("origin", origin.destination(), Limits.TEXT_BYTES)
                         .string("reason of the move", origin.reason(), Limits.NAME_BYTES)

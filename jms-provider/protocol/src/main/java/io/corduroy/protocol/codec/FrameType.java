@@ -54,7 +54,8 @@ enum FrameType {
     ROWS(79, Sender.SERVER, ServerFrameReader::rows),
     RECALL(80, Sender.SERVER, ServerFrameReader::recall),
     BRANCH_DECIDED(81, Sender.SERVER, ServerFrameReader::branchDecided),
-    BRANCHES(82, Sender.SERVER, ServerFrameReader::branches);
+    BRANCHES(82, Sender.SERVER, ServerFrameReader::branches),
+    CLOCK(83, Sender.SERVER, ServerFrameReader::clock);
 
     /** Which side of a link says it. */
     enum Sender {

@@ -2,6 +2,7 @@ package io.corduroy.protocol.codec;
 
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.MalformedFrameException;
 
@@ -35,7 +36,12 @@ final class ServerFrameReader {
                 pieceBytes,
                 heartbeatMs,
                 user,
-                userIdRequired);
+                userIdRequired,
+                version >= ProtocolVersion.V2 && in.remaining() > 0 ? in.signed("timeMs") : 0);
+    }
+
+    static ServerFrame clock(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.Clock(in.signed("timeMs"));
     }
 
     static ServerFrame refused(FieldReader in) throws MalformedFrameException {

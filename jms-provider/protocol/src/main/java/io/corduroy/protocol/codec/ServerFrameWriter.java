@@ -21,9 +21,17 @@ final class ServerFrameWriter implements ServerFrame.Handler {
                 .number("wholeBytes", frame.wholeBytes())
                 .number("pieceBytes", frame.pieceBytes())
                 .number("heartbeatMs", frame.heartbeatMs());
-        if (!frame.user().isEmpty() || frame.userIdRequired()) {
+        if (!frame.user().isEmpty() || frame.userIdRequired() || frame.timeMs() != 0) {
             out.string("user", frame.user(), Limits.TEXT_BYTES).bool(frame.userIdRequired());
         }
+        if (frame.timeMs() != 0) {
+            out.signed(frame.timeMs());
+        }
+    }
+
+    @Override
+    public void onClock(ServerFrame.Clock frame) {
+        out.signed(frame.timeMs());
     }
 
     @Override

@@ -26,6 +26,11 @@
  *  Send                    persistent, priority and repeated share a byte: priority * 2 + (1 if persistent) + (32 if repeated)
  *  Welcome                 ends before the user if there is none
  *  Deliver                 the delivery time is written as its zigzag distance from the timestamp
+ *
+ *  From version 2:
+ *  Send                    + 64 in that byte if forwarded: an origin precedes the message
+ *  origin                  (1 if moved) + (2 if forwarded), [logId:8 producer sequence], [destination reason]
+ *  Welcome                 may end with the time
  * </pre>
  *
  * <p>A reader takes exactly these bytes: an unknown type, an ordinal or number out of its range, a count or length that

@@ -4,6 +4,8 @@ import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -267,6 +269,7 @@ public sealed interface ClientFrame extends Frame {
      * @param pieces how many pieces were sent before; 0 for a message that is whole
      * @param message the message in the one encoding of {@code io.corduroy.protocol.message}; for a message in
      *     pieces, without the body
+     * @param origin {@link Origin#HERE}, unless a server forwards the message from another partition
      */
     record Send(
             int partition,
@@ -282,8 +285,53 @@ public sealed interface ClientFrame extends Frame {
             long deliveryDelayMs,
             String groupId,
             int pieces,
+            Origin origin,
             ByteBuffer message)
             implements Command {
+        /** A new message. */
+        public Send(
+                int partition,
+                long producer,
+                long sequence,
+                int destinationId,
+                long transaction,
+                boolean persistent,
+                boolean repeated,
+                int priority,
+                long timestampMs,
+                long timeToLiveMs,
+                long deliveryDelayMs,
+                String groupId,
+                int pieces,
+                ByteBuffer message) {
+            this(
+                    partition,
+                    producer,
+                    sequence,
+                    destinationId,
+                    transaction,
+                    persistent,
+                    repeated,
+                    priority,
+                    timestampMs,
+                    timeToLiveMs,
+                    deliveryDelayMs,
+                    groupId,
+                    pieces,
+                    Origin.HERE,
+                    message);
+        }
+
+        /** Whether a server forwards the message from another partition. */
+        public boolean isForwarded() {
+            return origin.isElsewhere() || origin.identity().isPresent();
+        }
+
+        @Override
+        public int sinceVersion() {
+            return isForwarded() ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+        }
+
         @Override
         public int typeNumber() {
             return 14;

@@ -32,6 +32,7 @@ public final class KeptCommand {
                     send.deliveryDelayMs(),
                     send.groupId(),
                     send.pieces(),
+                    send.origin(),
                     copyOf(send.message()));
         }
         if (command instanceof SendPiece piece) {

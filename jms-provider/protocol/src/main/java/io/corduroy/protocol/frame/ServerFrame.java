@@ -6,6 +6,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.ProtocolVersion;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ public sealed interface ServerFrame extends Frame {
         void onRefused(Refused frame);
 
         void onImage(Image frame);
+
+        default void onClock(Clock frame) {}
 
         void onAttached(Attached frame);
 
@@ -80,6 +83,7 @@ public sealed interface ServerFrame extends Frame {
      * @param user whom the server has let in, having checked it; empty for anonymous, or if it checks nobody. No message of
      *     this client may name another one as JMSXUserID
      * @param userIdRequired whether each message of a user has to say JMSXUserID; false if there is no user
+     * @param timeMs the server's clock in milliseconds since 1970, 0 if not given; from protocol version 2
      */
     record Welcome(
             int version,
@@ -91,8 +95,40 @@ public sealed interface ServerFrame extends Frame {
             int pieceBytes,
             int heartbeatMs,
             String user,
-            boolean userIdRequired)
+            boolean userIdRequired,
+            long timeMs)
             implements ServerFrame {
+        /** Without the server's time. */
+        public Welcome(
+                int version,
+                int node,
+                MetadataImage image,
+                int maxFrameBytes,
+                long maxMessageBytes,
+                int wholeBytes,
+                int pieceBytes,
+                int heartbeatMs,
+                String user,
+                boolean userIdRequired) {
+            this(
+                    version,
+                    node,
+                    image,
+                    maxFrameBytes,
+                    maxMessageBytes,
+                    wholeBytes,
+                    pieceBytes,
+                    heartbeatMs,
+                    user,
+                    userIdRequired,
+                    0);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return timeMs != 0 ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+        }
+
         /** For a client without a user. */
         public Welcome(
                 int version,
@@ -127,6 +163,19 @@ public sealed interface ServerFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onRefused(this);
+        }
+    }
+
+    /** The server's clock in milliseconds since 1970, sent periodically so that clients can correct for clock skew. */
+    record Clock(long timeMs) implements ServerFrame {
+        @Override
+        public int typeNumber() {
+            return 83;
+        }
+
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onClock(this);
         }
     }
 
@@ -310,6 +359,35 @@ public sealed interface ServerFrame extends Frame {
             Origin origin,
             ByteBuffer message)
             implements ServerFrame {
+        @Override
+        public int sinceVersion() {
+            return origin.identity().isPresent() ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+        }
+
+        @Override
+        public Frame forVersion(int version) {
+            return version >= sinceVersion() ? this : with(new Origin(origin.destination(), origin.reason()), message);
+        }
+
+        /** The same delivery with another origin and other message bytes. */
+        public Deliver with(Origin newOrigin, ByteBuffer newMessage) {
+            return new Deliver(
+                    partition,
+                    consumerId,
+                    lane,
+                    sequence,
+                    deliveryCount,
+                    producer,
+                    producerSequence,
+                    timestampMs,
+                    expirationMs,
+                    deliveryTimeMs,
+                    bodyBytes,
+                    pieces,
+                    newOrigin,
+                    newMessage);
+        }
+
         @Override
         public int typeNumber() {
             return 75;

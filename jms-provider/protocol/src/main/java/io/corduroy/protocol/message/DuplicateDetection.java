@@ -1,5 +1,7 @@
 package io.corduroy.protocol.message;
 
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Origin;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,5 +36,54 @@ public final class DuplicateDetection {
             return null; // its consumers will be told
         }
         return null;
+    }
+
+    /** As {@link #idOf(ByteBuffer)}, but null for a moved message that is sent back to its original destination. */
+    public static @Nullable String idOf(ByteBuffer message, DestinationName sentTo) {
+        String id = idOf(message);
+        try {
+            return id == null
+                            || Origin.textOf(sentTo)
+                                    .equals(EncodedMessage.of(message).property(Origin.DESTINATION_PROPERTY))
+                    ? null
+                    : id;
+        } catch (MalformedMessageException e) {
+            return id; // its consumer gets the error
+        }
+    }
+
+    /**
+     * Writes the original destination into a moved message that has a duplicate ID. That destination still remembers the
+     * ID and would otherwise drop the message when an application sends it back.
+     *
+     * @return the same buffer if the message has no duplicate ID
+     */
+    public static ByteBuffer markMoved(ByteBuffer message, Origin origin) {
+        try {
+            return origin.destination().isEmpty() || idOf(message) == null
+                    ? message
+                    : withProperty(EncodedMessage.of(message), Origin.DESTINATION_PROPERTY, origin.destination());
+        } catch (MalformedMessageException | IllegalArgumentException e) {
+            return message; // its consumer gets the error
+        }
+    }
+
+    private static ByteBuffer withProperty(EncodedMessage message, String name, String value) {
+        MessageFields fields = new MessageFields().property(name, value);
+        message.forEachProperty((other, otherValue) -> {
+            if (!other.equals(name)) {
+                fields.property(other, otherValue);
+            }
+        });
+        message.correlationId().ifPresent(fields::correlationId);
+        message.correlationIdBytes().ifPresent(fields::correlationIdBytes);
+        message.replyTo().ifPresent(fields::replyTo);
+        message.type().ifPresent(fields::type);
+        message.groupId().ifPresent(fields::groupId);
+        message.groupSeq().ifPresent(fields::groupSeq);
+        return MessageEncoder.encode(
+                message.hasNullText()
+                        ? fields.nullText()
+                        : fields.body(message.bodyType(), message.body()).compression(message.compression()));
     }
 }

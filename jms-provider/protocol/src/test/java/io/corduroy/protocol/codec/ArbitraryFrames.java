@@ -3,7 +3,9 @@ package io.corduroy.protocol.codec;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.Frame;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -102,7 +104,7 @@ final class ArbitraryFrames {
             return Arbitraries.integers();
         }
         int max = name.equals("lane") ? LaneRange.LANES - 1 : name.equals("priority") ? 9 : Integer.MAX_VALUE;
-        return Arbitraries.integers().between(0, max);
+        return Arbitraries.integers().between(name.equals("version") ? ProtocolVersion.V2 : 0, max);
     }
 
     private static Arbitrary<Long> longs() {
@@ -113,7 +115,12 @@ final class ArbitraryFrames {
     private static Arbitrary<Origin> origins() {
         Arbitrary<Origin> elsewhere =
                 Combinators.combine(strings(), strings().ofMinLength(1)).as(Origin::new);
-        return Arbitraries.oneOf(Arbitraries.just(Origin.HERE), elsewhere);
+        return Combinators.combine(
+                        Arbitraries.oneOf(Arbitraries.just(Origin.HERE), elsewhere),
+                        ofRecord(MessageIdentity.class)
+                                .map(MessageIdentity.class::cast)
+                                .optional(0.5))
+                .as((origin, identity) -> new Origin(origin.destination(), origin.reason(), identity));
     }
 
     private static Arbitrary<BranchId> branches() {

@@ -98,6 +98,7 @@ final class SampleFrames {
                 new ClientFrame.Unsubscribe(1, 214, SUBSCRIPTION, true),
                 new ClientFrame.Admin(1, 215, "queue.stat", Map.of("name", "orders")),
                 new ServerFrame.Welcome(1, 7, IMAGE, 2_097_152, 1L << 40, 1_048_576, 262_144, 15_000, "user", true),
+                new ServerFrame.Clock(1_700_000_000_000L),
                 new ServerFrame.Refused(ErrorCode.AUTHENTICATION_FAILED, "no"),
                 new ServerFrame.Image(IMAGE),
                 new ServerFrame.Attached(1, 200, 3, true, 300),
