@@ -1,14 +1,9 @@
 package io.corduroy.log.storage;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -20,16 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A directory of a real file system, reached through file channels. */
 public final class FileStorage implements Storage {
-    private static final String LOCK_FILE = "lock";
-
     private final Path directory;
     private final boolean writable;
-    private final @Nullable FileChannel lockChannel;
+    private final @Nullable DirectoryLock lock;
 
-    private FileStorage(Path directory, boolean writable, @Nullable FileChannel lockChannel) {
+    private FileStorage(Path directory, boolean writable, @Nullable DirectoryLock lock) {
         this.directory = directory;
         this.writable = writable;
-        this.lockChannel = lockChannel;
+        this.lock = lock;
     }
 
     /**
@@ -41,23 +34,7 @@ public final class FileStorage implements Storage {
      */
     public static FileStorage open(Path directory) throws IOException {
         createDurably(directory.toAbsolutePath().normalize());
-        Path lockPath = directory.resolve(LOCK_FILE);
-        FileChannel channel = FileChannel.open(
-                lockPath, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        try {
-            FileLock lock = tryLock(channel);
-            if (lock == null) {
-                throw new DirectoryLockedException("directory " + directory + " is in use by " + holder(channel)
-                        + "; stop that process first, or choose another directory");
-            }
-            String pid = Long.toString(ProcessHandle.current().pid());
-            channel.truncate(0);
-            channel.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0);
-        } catch (IOException | RuntimeException e) {
-            channel.close();
-            throw e;
-        }
-        return new FileStorage(directory, true, channel);
+        return new FileStorage(directory, true, DirectoryLock.acquire(directory));
     }
 
     /**
@@ -74,17 +51,7 @@ public final class FileStorage implements Storage {
 
     /** Whether a process holds the lock that {@link #open} takes on this directory. */
     public static boolean isLocked(Path directory) throws IOException {
-        try (FileChannel channel =
-                FileChannel.open(directory.resolve(LOCK_FILE), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            FileLock lock = tryLock(channel);
-            if (lock == null) {
-                return true;
-            }
-            lock.release();
-            return false;
-        } catch (NoSuchFileException e) {
-            return false; // never opened by a server
-        }
+        return DirectoryLock.isHeld(directory);
     }
 
     @Override
@@ -98,7 +65,7 @@ public final class FileStorage implements Storage {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, Files::isRegularFile)) {
             for (Path entry : entries) {
                 String name = String.valueOf(entry.getFileName());
-                if (!name.equals(LOCK_FILE)) {
+                if (!name.equals(DirectoryLock.FILE)) {
                     names.add(name);
                 }
             }
@@ -165,8 +132,8 @@ public final class FileStorage implements Storage {
 
     @Override
     public void close() throws IOException {
-        if (lockChannel != null) {
-            lockChannel.close(); // releases the lock
+        if (lock != null) {
+            lock.close();
         }
     }
 
@@ -197,20 +164,5 @@ public final class FileStorage implements Storage {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
-    }
-
-    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null; // held by this very process
-        }
-    }
-
-    private static String holder(FileChannel channel) throws IOException {
-        ByteBuffer text = ByteBuffer.allocate(20);
-        channel.read(text, 0);
-        String pid = new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII).trim();
-        return pid.isEmpty() ? "another process" : "process " + pid;
     }
 }
