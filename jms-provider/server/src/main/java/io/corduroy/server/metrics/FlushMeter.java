@@ -2,15 +2,15 @@ package io.corduroy.server.metrics;
 
 import io.corduroy.log.FlushTask;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.SynchronizedHistogram;
 
 /**
- * Counts what a partition's flushes cost. Written by whoever has run the one flush that is under way, read by anybody: plain counters that are published
- * by volatile writes, latencies in buckets of powers of two.
+ * Flush counters and latencies of a partition. Written by the thread that ran the flush, one at a time; readable from any thread.
  */
 public final class FlushMeter {
 
-    private static final int BUCKETS = 40;
+    private static final int SIGNIFICANT_DIGITS = 2;
 
     private final AtomicLong flushes = new AtomicLong();
     private final AtomicLong forces = new AtomicLong();
@@ -18,7 +18,7 @@ public final class FlushMeter {
     private final AtomicLong batches = new AtomicLong();
     private final AtomicLong records = new AtomicLong();
     private final AtomicLong totalNs = new AtomicLong();
-    private final AtomicLongArray latencies = new AtomicLongArray(BUCKETS);
+    private final Histogram latenciesMicros = new SynchronizedHistogram(SIGNIFICANT_DIGITS);
 
     /** Counts one flush. On the thread that has run it; a log's flushes follow each other. */
     public void record(FlushTask task, long durationNs) {
@@ -30,8 +30,7 @@ public final class FlushMeter {
         batches.setRelease(batches.getPlain() + task.batchCount());
         records.setRelease(records.getPlain() + task.recordCount());
         totalNs.setRelease(totalNs.getPlain() + durationNs);
-        int bucket = Math.min(BUCKETS - 1, Long.SIZE - Long.numberOfLeadingZeros(durationNs / 1_000));
-        latencies.setRelease(bucket, latencies.getPlain(bucket) + 1);
+latenciesMicros.recordValue(Math.max(1, (durationNs + 999) / 1_000));
     }
 
     /** Flushes so far. */
@@ -65,20 +64,12 @@ public final class FlushMeter {
     }
 
     /**
-     * The latency that a share of all flushes so far did not exceed, rounded up to a power of two.
+     * The latency that a share of all flushes so far did not exceed, accurate to one percent.
      *
      * @param share such as 0.99
      * @return microseconds; 0 if there was no flush
      */
     public long latencyMicros(double share) {
-        long wanted = (long) Math.ceil(flushes() * share);
-        long seen = 0;
-        for (int bucket = 0; bucket < BUCKETS; bucket++) {
-            seen += latencies.get(bucket);
-            if (seen >= wanted && seen > 0) {
-                return 1L << bucket;
-            }
-        }
-        return 0;
+return latenciesMicros.getValueAtPercentile(share * 100);
     }
 }

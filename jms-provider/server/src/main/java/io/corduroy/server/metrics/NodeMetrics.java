@@ -2,6 +2,7 @@ package io.corduroy.server.metrics;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -54,17 +55,30 @@ public final class NodeMetrics implements AutoCloseable {
      * @param source takes one; called from the metrics' thread
      * @param jmxPlace tells nodes of one process apart in the names of MBeans; empty for no MBeans
      * @param httpPort serves text at this port of the loopback interface; 0 for not at all
-     * @throws IOException if the port cannot be had
+     * @throws IOException if the port cannot be bound, or the Prometheus registry cannot be loaded
      */
     public static NodeMetrics start(
             Supplier<CompletableFuture<NodeSnapshot>> source, Optional<String> jmxPlace, int httpPort)
             throws IOException {
+if (httpPort > 0) {
+requirePrometheusRegistry();
+}
         Optional<MetricsPage> page = httpPort > 0 ? Optional.of(MetricsPage.listen(httpPort)) : Optional.empty();
         NodeMetrics metrics = new NodeMetrics(source, jmxPlace, page);
         page.ifPresent(served -> served.serve(metrics::text, metrics.thread));
         metrics.sampleIn(MIN_INTERVAL_MS);
         return metrics;
     }
+
+/** Renders an empty snapshot, so that a missing or incompatible library fails the start and not the first scrape. */
+private static void requirePrometheusRegistry() throws IOException {
+try {
+PrometheusText.of(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of()));
+} catch (LinkageError e) {
+throw new IOException("metrics.http-port requires io.micrometer:micrometer-registry-prometheus 1.13 or later, which cannot be"
++ " loaded (" + e + "); add or upgrade it, or set metrics.http-port=off and use JMX or the application's registry", e);
+}
+}
 
     /** With many destinations a look takes long; it must not take more than a small share of a partition's time. */
     private void sampleIn(long delayMs) {
