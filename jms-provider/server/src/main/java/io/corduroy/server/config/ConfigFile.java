@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.exceptions.Mark;
@@ -24,14 +26,19 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 final class ConfigFile {
 
     private static final String MATCH = "match";
+private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
+private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[A-Za-z_][^}]*}|^\\$[A-Z_][A-Z0-9_]*(/|$)");
 
     private final String name;
+private final String source;
     private final Map<Setting<?>, Object> values = new LinkedHashMap<>();
     private final Map<String, Integer> linesOfKeys = new HashMap<>();
     private final List<DestinationRule> rules = new ArrayList<>();
+private final List<String> warnings = new ArrayList<>();
 
-    private ConfigFile(String name) {
-        this.name = name;
+private ConfigFile(String name, String source) {
+this.name = name;
+this.source = source;
     }
 
     /**
@@ -40,7 +47,7 @@ final class ConfigFile {
      * @param name of the file, for messages
      */
     static ConfigFile parse(String name, String yaml) {
-        ConfigFile file = new ConfigFile(name);
+        ConfigFile file = new ConfigFile(name, yaml);
         LoadSettings settings = LoadSettings.builder()
                 .setLabel(name)
                 .setMaxAliasesForCollections(20)
@@ -66,6 +73,14 @@ final class ConfigFile {
         return rules;
     }
 
+List<String> warnings() {
+return warnings;
+}
+
+static boolean hasPlaceholder(String text) {
+return PLACEHOLDER.matcher(text).find();
+}
+
     private void readSection(String section, Node node) {
         if (isEmpty(node)) {
             return; // a heading whose settings are all commented out
@@ -77,7 +92,7 @@ final class ConfigFile {
             if (setting.isPresent()) {
                 values.put(
                         setting.get(),
-                        setting.get().parse(scalar(key, entry.getValueNode()), at(entry.getValueNode())));
+                        setting.get().parse(valueOf(setting.get(), entry.getValueNode()), at(entry.getValueNode())));
             } else if (key.equals(Settings.DESTINATION_RULES)) {
                 readRules(entry.getValueNode());
             } else if (isSection(key)) {
@@ -87,6 +102,26 @@ final class ConfigFile {
             }
         }
     }
+
+private String valueOf(Setting<?> setting, Node node) {
+List<String> parts = new ArrayList<>();
+boolean isList = setting.equals(Settings.CLUSTER_NODES);
+for (Node item : isList && node instanceof SequenceNode list ? list.getValue() : List.of(node)) {
+parts.add(scalar(setting.key(), item));
+rejectPlaceholder(setting.key(), item, "remove it and set the environment variable " + setting.environmentVariable());
+}
+return String.join(", ", parts);
+}
+
+/** Also checks the source text, so that a YAML escape can express a literal dollar sign. */
+private void rejectPlaceholder(String key, Node node, String remedy) {
+int start = source.offsetByCodePoints(0, node.getStartMark().orElseThrow().getIndex());
+int end = source.offsetByCodePoints(0, node.getEndMark().orElseThrow().getIndex());
+if (hasPlaceholder(scalar(key, node)) && source.substring(start, end).contains("$")) {
+throw new ConfigException(at(node) + ": " + key + " contains a placeholder, which is not expanded; " + remedy
++ " (for a literal $, write \\x24 inside double quotes)");
+}
+}
 
     private void readRules(Node node) {
         if (isEmpty(node)) {
@@ -105,13 +140,19 @@ final class ConfigFile {
         for (NodeTuple entry : entriesOf(Settings.DESTINATION_RULES, node)) {
             String key = keyOf(entry);
             String text = scalar(key, entry.getValueNode());
-            if (key.equals(MATCH)) {
+rejectSecond(Settings.DESTINATION_RULES + "[" + rules.size() + "]." + key, entry.getKeyNode());
+rejectPlaceholder(key, entry.getValueNode(), "write the value itself");
+if (key.equals(MATCH)) {
                 pattern = DestinationPattern.parse(text);
                 if (pattern.isEmpty()) {
                     throw new ConfigException(at(entry.getValueNode()) + ": match is \"" + text + "\"; allowed: "
                             + DestinationPattern.ALLOWED);
                 }
-                continue;
+if (pattern.get().hasForeignWildcard()) {
+warnings.add(at(entry.getValueNode()) + ": match is \"" + text + "\", but only * is a wildcard; did you mean \""
++ text.replaceAll("[#>]", "*") + "\"?");
+}
+continue;
             }
             Setting<?> setting = Settings.find(Settings.DESTINATION_DEFAULTS + "." + key)
                     .orElseThrow(() -> new ConfigException(at(entry.getKeyNode()) + ": a rule knows no \"" + key + "\""
@@ -147,7 +188,7 @@ final class ConfigFile {
 
     private String scalar(String key, Node node) {
         if (node instanceof ScalarNode scalar) {
-            return scalar.getValue();
+            return isEmpty(scalar) ? "" : scalar.getValue();
         }
         throw new ConfigException(at(node) + ": " + key + " must be a single value");
     }
@@ -167,7 +208,7 @@ final class ConfigFile {
     private static boolean isEmpty(Node node) {
         return node instanceof ScalarNode scalar
                 && scalar.isPlain()
-                && scalar.getValue().isEmpty();
+                && NULLS.contains(scalar.getValue());
     }
 
     private String at(Node node) {

@@ -1,5 +1,6 @@
 package io.corduroy.server.config;
 
+import io.corduroy.server.text.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -91,10 +92,11 @@ final class ConfigPrinter {
     }
 
     private static String scalar(String text) {
-        return text.matches("[A-Za-z0-9/][A-Za-z0-9./_-]*(:[0-9]+)?") ? text : quoted(text);
+        return text.matches("[A-Za-z0-9/][A-Za-z0-9./_-]*(:[0-9]+)?") && !text.equalsIgnoreCase("null") ? text : quoted(text);
     }
 
     private static String quoted(String text) {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+String escaped = Printable.line(text.replace("\\", "\\\\").replace("\"", "\\\""));
+return '"' + (ConfigFile.hasPlaceholder(text) ? escaped.replace("$", "\\x24") : escaped) + '"';
     }
 }

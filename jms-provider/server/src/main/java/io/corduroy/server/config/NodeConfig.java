@@ -3,15 +3,16 @@ package io.corduroy.server.config;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.server.text.TextLines;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * How one node is set up; immutable. Later sources win: defaults, file, environment, {@code --set}, and what the program
@@ -19,6 +20,7 @@ import java.util.Optional;
  */
 public final class NodeConfig {
 
+private static final Logger LOG = LoggerFactory.getLogger(NodeConfig.class);
     private static final NodeConfig DEFAULTS = new NodeConfig(Map.of(), List.of());
 
     private final Map<Setting<?>, Object> values;
@@ -42,7 +44,9 @@ public final class NodeConfig {
      */
     public static NodeConfig read(Path file) {
         try {
-            return parse(file.toString(), Files.readString(file, StandardCharsets.UTF_8));
+            return parse(file.toString(), String.join("\n", TextLines.read(file)));
+} catch (TextLines.InvalidTextException e) {
+throw new ConfigException(String.valueOf(e.getMessage()), e);
         } catch (NoSuchFileException e) {
             throw new ConfigException(
                     file + ": no such file; \"corduroy server config > " + file + "\" makes one with the defaults", e);
@@ -60,6 +64,7 @@ public final class NodeConfig {
      */
     public static NodeConfig parse(String name, String yaml) {
         ConfigFile file = ConfigFile.parse(name, yaml);
+file.warnings().forEach(LOG::warn);
         return new NodeConfig(file.values(), file.rules());
     }
 
@@ -137,13 +142,14 @@ public final class NodeConfig {
 
     /**
      * The same with what the environment says: {@code CORDUROY_LOG_SEGMENT_SIZE} sets {@code log.segment-size}. Other
-     * variables are left alone, whatever their names: the environment belongs to many.
+     * variables are ignored, with a warning if they look like a misspelled setting.
      *
      * @param environment as of {@link System#getenv()}
      * @throws ConfigException if a value is not allowed
      */
     public NodeConfig withEnvironment(Map<String, String> environment) {
-        NodeConfig result = this;
+        EnvironmentCheck.warnings(environment).forEach(LOG::warn);
+NodeConfig result = this;
         for (Setting<?> setting : Settings.ALL) {
             String text = environment.get(setting.environmentVariable());
             if (text != null) {

@@ -1,7 +1,9 @@
 package io.corduroy.server.config;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * One setting, declared once: the file, the environment, {@code --set}, the printed defaults and the program all use this.
@@ -34,9 +36,14 @@ public record Setting<T>(String key, ValueType<T> type, T defaultValue, List<Str
     }
 
     T parse(String text, String where) {
-        return type.parse(text)
+        T value = type.parse(text)
                 .orElseThrow(() ->
                         new ConfigException(where + ": " + key + " is \"" + text + "\"; allowed: " + type.allowed()));
+if (value instanceof Optional<?> optional && optional.orElse(null) instanceof Path path && path.startsWith("~")) {
+throw new ConfigException(where + ": " + key + " is \"" + text + "\", but ~ is not expanded; write the full path or set "
++ environmentVariable() + " (./~ is a directory named ~)");
+}
+return value;
     }
 
     // Written out, since the virtual machine makes dozens of classes before a record is first compared, and every start

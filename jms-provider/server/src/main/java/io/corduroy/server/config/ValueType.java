@@ -1,6 +1,7 @@
 package io.corduroy.server.config;
 
 import io.corduroy.membership.Discovery;
+import io.corduroy.protocol.BooleanText;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -55,12 +56,7 @@ public final class ValueType<T> {
     static ValueType<Boolean> flag() {
         return new ValueType<>(
                 "true or false",
-                text -> switch (text.toLowerCase(Locale.ROOT)) {
-                    case "true", "yes", "on" -> Optional.of(true);
-                    case "false", "no", "off" -> Optional.of(false);
-                    default -> Optional.empty();
-                },
-                String::valueOf);
+                BooleanText::parseYaml, String::valueOf);
     }
 
     static ValueType<Integer> integer(int min, int max) {
@@ -76,7 +72,7 @@ public final class ValueType<T> {
     static ValueType<Integer> integerOr(String zeroWord, int min, int max) {
         return new ValueType<>(
                 zeroWord + ", or " + min + " to " + max,
-                text -> text.equals(zeroWord)
+                text -> text.equalsIgnoreCase(zeroWord)
                         ? Optional.of(0)
                         : wholeNumber(text)
                                 .filter(value -> value >= min && value <= max)
@@ -154,15 +150,24 @@ public final class ValueType<T> {
         return new ValueType<>(
                 setting.allowed(),
                 text -> {
-                    try {
-                        return Optional.of(
-                                setting.textIn(DestinationSettings.DEFAULTS.with(Map.of(setting.key(), text))));
+String value = canonical(setting, text);
+try {
+return Optional.of(setting.textIn(DestinationSettings.DEFAULTS.with(Map.of(setting.key(), value))));
                     } catch (InvalidArgumentException e) {
                         return Optional.empty(); // who asked says what is allowed
                     }
                 },
                 Function.identity());
     }
+
+/** Gives the flags and sizes of destinations the same spellings as those in the rest of the file. */
+private static String canonical(DestinationSetting setting, String text) {
+return switch (setting) {
+case EXCLUSIVE -> flag().parse(text).map(String::valueOf).orElse(text);
+case MAX_BYTES, RETENTION_SIZE -> parseBytes(text).map(String::valueOf).orElse(text);
+default -> text;
+};
+}
 
     /** A path, or nothing. */
     static ValueType<Optional<Path>> path() {
@@ -217,10 +222,10 @@ public final class ValueType<T> {
     private static Optional<Long> parseBytes(String text) {
         return scaled(text, unit -> switch (unit.toLowerCase(Locale.ROOT)) {
             case "", "b" -> 1L;
-            case "kib", "k" -> 1L << 10;
-            case "mib", "m" -> 1L << 20;
-            case "gib", "g" -> 1L << 30;
-            case "tib", "t" -> 1L << 40;
+            case "kib", "ki", "k" -> 1L << 10;
+            case "mib", "mi", "m" -> 1L << 20;
+            case "gib", "gi", "g" -> 1L << 30;
+            case "tib", "ti", "t" -> 1L << 40;
             case "kb" -> 1_000L;
             case "mb" -> 1_000_000L;
             case "gb" -> 1_000_000_000L;

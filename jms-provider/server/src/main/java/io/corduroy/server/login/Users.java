@@ -1,8 +1,7 @@
 package io.corduroy.server.login;
 
+import io.corduroy.server.text.TextLines;
 import java.io.IOException;
-import java.nio.charset.MalformedInputException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -47,12 +46,7 @@ public final class Users {
      */
     public static Users read(Path file) throws IOException {
         TreeMap<String, PasswordHash> byName = new TreeMap<>();
-        List<String> lines;
-        try {
-            lines = Files.readAllLines(file, StandardCharsets.UTF_8);
-        } catch (MalformedInputException e) {
-            throw new IOException(file + " is no file of users: it is not UTF-8 text", e);
-        }
+        List<String> lines = TextLines.read(file);
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
             if (line.isEmpty() || line.startsWith("#")) {
@@ -61,11 +55,11 @@ public final class Users {
             String place = file + ", line " + (i + 1) + ": ";
             int colon = line.indexOf(':');
             if (colon < 1) {
-                throw new IOException(place + "a line is NAME:HASH; \"corduroy user add\" writes it");
+                throw new IOException(place + "invalid users file: expected NAME:HASH, as written by \"corduroy user add\"");
             }
-            String name = line.substring(0, colon);
+            String name = line.substring(0, colon).strip();
             try {
-                if (byName.put(name, PasswordHash.parse(line.substring(colon + 1))) != null) {
+                if (byName.put(name, PasswordHash.parse(line.substring(colon + 1).strip())) != null) {
                     throw new IOException(place + "a second line for user \"" + name + "\"");
                 }
             } catch (IllegalArgumentException e) {

@@ -86,7 +86,7 @@ class UsersTest {
 
         assertThatThrownBy(() -> Users.read(file))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("no file of users");
+                .hasMessageContaining("invalid users file");
     }
 
     @ParameterizedTest

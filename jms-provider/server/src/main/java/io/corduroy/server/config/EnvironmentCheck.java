@@ -1,0 +1,55 @@
+package io.corduroy.server.config;
+
+import io.corduroy.protocol.NearestName;
+import io.corduroy.server.text.Printable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Finds environment variables that look like misspelled settings. */
+final class EnvironmentCheck {
+
+    private static final String PREFIX = "CORDUROY_";
+
+    /** Kubernetes defines these for every service whose name begins with "corduroy". */
+    private static final Pattern SERVICE_LINK =
+            Pattern.compile("_SERVICE_(HOST|PORT)|_PORT_\\d+_(TCP|UDP)|_PORT=(tcp|udp)://");
+
+    private EnvironmentCheck() {}
+
+    /** One warning per variable. Values are left out, because they may be secrets. */
+    static List<String> warnings(Map<String, String> environment) {
+        List<String> known =
+                Settings.ALL.stream().map(Setting::environmentVariable).toList();
+        List<String> warnings = new ArrayList<>();
+        new TreeMap<>(environment).forEach((variable, value) -> {
+            String upper = variable.toUpperCase(Locale.ROOT);
+            if (upper.startsWith(PREFIX)
+                    && !known.contains(variable)
+                    && !SERVICE_LINK.matcher(variable + "=" + value).find()) {
+                hint(upper.substring(PREFIX.length()), known)
+                        .ifPresent(hint -> warnings.add("environment variable " + Printable.line(variable)
+                                + " is not a setting and is ignored; " + hint));
+            }
+        });
+        return warnings;
+    }
+
+    /** Empty if the name is neither close to a setting nor in one of the sections. */
+    private static Optional<String> hint(String name, List<String> variables) {
+        List<String> names =
+                variables.stream().map(known -> known.substring(PREFIX.length())).toList();
+        Optional<String> nearest = NearestName.find(name, names);
+        if (nearest.isPresent()) {
+            return Optional.of("did you mean " + PREFIX + nearest.get() + "?");
+        }
+        String section = name.substring(0, name.indexOf('_') + 1);
+        return !section.isEmpty() && names.stream().anyMatch(known -> known.startsWith(section))
+                ? Optional.of("\"corduroy server config\" lists all settings")
+                : Optional.empty();
+    }
+}
