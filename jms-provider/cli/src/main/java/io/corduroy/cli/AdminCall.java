@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,6 +20,8 @@ import picocli.CommandLine.ParameterException;
 
 /** Runs one administrative verb with what was typed. */
 final class AdminCall implements Callable<Integer> {
+
+    private static final Set<String> READ_ONLY = Set.of("list", "stat", "status", "partitions", "moves");
 
     final ConnectionOptions server = new ConnectionOptions();
     final OutputOption output = new OutputOption();
@@ -40,7 +43,8 @@ final class AdminCall implements Callable<Integer> {
         } catch (InvalidArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }
-        return server.run(connection -> execute(connection, arguments));
+        ConnectionOptions.Work work = connection -> execute(connection, arguments);
+        return READ_ONLY.contains(spec.name()) ? server.read(work) : server.run(work);
     }
 
     private int execute(AdminConnection connection, Map<String, String> arguments) throws JMSException {

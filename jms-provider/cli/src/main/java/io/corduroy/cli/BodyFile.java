@@ -3,7 +3,10 @@ package io.corduroy.cli;
 import io.corduroy.client.message.CorduroyBytesMessage;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
+import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
+import jakarta.jms.ObjectMessage;
+import jakarta.jms.StreamMessage;
 import jakarta.jms.TextMessage;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -16,15 +19,16 @@ final class BodyFile {
     private BodyFile() {}
 
     static void write(Message message, Path file) throws JMSException {
+        if (message instanceof ObjectMessage || message instanceof MapMessage || message instanceof StreamMessage) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "--output-file requires a TextMessage or BytesMessage; the message was not acknowledged");
+        }
         try (FileOutputStream out = new FileOutputStream(file.toFile())) {
             if (message instanceof BytesMessage bytes) {
                 bytes.setObjectProperty(CorduroyBytesMessage.SAVE_STREAM, out);
             } else if (message instanceof TextMessage text && text.getText() != null) {
                 out.write(text.getText().getBytes(StandardCharsets.UTF_8));
-            } else if (message.getBody(Object.class) != null) {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
-                        "the message is neither text nor bytes; it was not acknowledged, " + file + " is empty");
             }
             out.getFD().sync();
         } catch (IOException e) {

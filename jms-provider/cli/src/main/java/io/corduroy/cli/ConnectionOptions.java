@@ -4,14 +4,19 @@ import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /** Which server, and as whom. */
 final class ConnectionOptions {
 
     private static final String DEFAULT_URL = "corduroy://127.0.0.1:9750";
+    private static final Pattern EMBEDDED_DIRECTORY = Pattern.compile("corduroy:embedded:([^?%]+)(\\?.*)?");
 
     @Option(
             names = "--url",
@@ -62,6 +67,15 @@ final class ConnectionOptions {
         } catch (JMSException e) {
             throw new CommandFailure(exitCode(e), String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Like {@link #run}, for read-only commands: an embedded broker must not create its data directory. */
+    int read(Work work) {
+        Matcher embedded = EMBEDDED_DIRECTORY.matcher(url());
+        if (embedded.matches() && Files.notExists(Path.of(embedded.group(1), "node"))) {
+            throw new CommandFailure(ExitCode.NOT_FOUND, embedded.group(1) + " is not a Corduroy data directory");
+        }
+        return run(work);
     }
 
     private AdminConnection connect() {

@@ -1,11 +1,17 @@
 package io.corduroy.cli;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/** As much of JSON (RFC 8259) as a table of texts, numbers and flags needs. */
+/** Writes rows as single-line JSON objects. */
 final class Json {
 
     // Up to 15 digits: what every reader keeps exactly, also one that has nothing but doubles.
@@ -14,6 +20,7 @@ final class Json {
     /** Cells that are text even if they look like a number: a queue may be called 42. */
     private static final Set<String> TEXT_COLUMNS = Set.of(
             "name",
+            "user",
             "kind",
             "topic",
             "subscription",
@@ -33,6 +40,12 @@ final class Json {
             "record",
             "transaction");
 
+    private static final JsonFactory FACTORY =
+            JsonFactory.builder().disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build();
+
+    /** Jackson leaves these unescaped: terminal controls, and unpaired surrogates, which UTF-8 cannot encode. */
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\x7f-\\x9f\\p{Cs}]");
+
     private Json() {}
 
     static boolean isNumber(String text) {
@@ -40,41 +53,60 @@ final class Json {
     }
 
     static String object(Map<String, String> row) {
-        return row.entrySet().stream()
-                .map(cell -> string(cell.getKey()) + ": " + value(cell.getKey(), cell.getValue()))
-                .collect(Collectors.joining(", ", "{", "}"));
-    }
-
-    private static String value(String column, String text) {
-        boolean isBare = isNumber(text) || text.equals("true") || text.equals("false");
-        return isBare && !TEXT_COLUMNS.contains(column) ? text : string(text);
+        return write(json -> {
+            json.setPrettyPrinter(new Spaced());
+            json.writeStartObject();
+            for (Map.Entry<String, String> cell : row.entrySet()) {
+                String text = cell.getValue();
+                boolean isBare = isNumber(text) || text.equals("true") || text.equals("false");
+                json.writeFieldName(cell.getKey());
+                if (isBare && !TEXT_COLUMNS.contains(cell.getKey())) {
+                    json.writeRawValue(text);
+                } else {
+                    json.writeString(text);
+                }
+            }
+            json.writeEndObject();
+        });
     }
 
     static String string(String text) {
-        StringBuilder out = new StringBuilder(text.length() + 2).append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> out.append("\\\"");
-                case '\\' -> out.append("\\\\");
-                case '\n' -> out.append("\\n");
-                case '\r' -> out.append("\\r");
-                case '\t' -> out.append("\\t");
-                default -> {
-                    if (c < ' ' || c == 0x7f || (Character.isSurrogate(c) && !isPaired(text, i))) {
-                        out.append(String.format("\\u%04x", (int) c));
-                    } else {
-                        out.append(c);
-                    }
-                }
-            }
-        }
-        return out.append('"').toString();
+        return write(json -> json.writeString(text));
     }
 
-    private static boolean isPaired(String text, int i) {
-        return Character.isHighSurrogate(text.charAt(i))
-                ? i + 1 < text.length() && Character.isLowSurrogate(text.charAt(i + 1))
-                : i > 0 && Character.isHighSurrogate(text.charAt(i - 1));
+    /** Part of a string that is too long to hold in memory: escaped, without quotes. */
+    static String stringPart(String text) {
+        String quoted = string(text);
+        return quoted.substring(1, quoted.length() - 1);
+    }
+
+    private static String write(Content content) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = FACTORY.createGenerator(text)) {
+            content.writeTo(json);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return UNPRINTABLE
+                .matcher(text.toString())
+                .replaceAll(
+                        match -> String.format("\\\\u%04x", (int) match.group().charAt(0)));
+    }
+
+    private interface Content {
+        void writeTo(JsonGenerator json) throws IOException;
+    }
+
+    /** A space after each colon and comma. */
+    private static final class Spaced extends MinimalPrettyPrinter {
+        @Override
+        public void writeObjectFieldValueSeparator(JsonGenerator json) throws IOException {
+            json.writeRaw(": ");
+        }
+
+        @Override
+        public void writeObjectEntrySeparator(JsonGenerator json) throws IOException {
+            json.writeRaw(", ");
+        }
     }
 }

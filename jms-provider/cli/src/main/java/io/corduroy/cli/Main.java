@@ -1,8 +1,8 @@
 package io.corduroy.cli;
 
 import io.corduroy.server.config.ConfigException;
+import io.corduroy.server.text.Printable;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.OptionalInt;
 import picocli.CommandLine;
@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -65,17 +66,21 @@ public final class Main implements Runnable {
      * @param arguments as typed
      */
     public static void main(String[] arguments) {
-        System.exit(ServerRun.ofPlain(List.of(arguments))
-                .map(Main::run)
-                .orElseGet(() -> commandLine().execute(arguments)));
+        System.exit(execute(arguments));
     }
 
-    /** As it is run when picocli has understood the command line. */
-    private static int run(ServerRun server) {
+    /** A plain server start skips picocli, so failures are also reported here. */
+    private static int execute(String[] typed) {
         try {
-            return server.run(new PrintWriter(System.out, true, Charset.defaultCharset()));
+            String[] arguments = Arguments.decoded(typed);
+            return ServerRun.ofPlain(List.of(arguments))
+                    .map(server -> server.run(Terminal.out()))
+                    .orElseGet(() -> commandLine()
+                            .setOut(Terminal.out())
+                            .setErr(Terminal.err())
+                            .execute(arguments));
         } catch (RuntimeException e) {
-            PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
+            PrintWriter err = Terminal.err();
             OptionalInt status = statusOf(e, err);
             if (status.isEmpty()) {
                 e.printStackTrace(err);
@@ -85,20 +90,41 @@ public final class Main implements Runnable {
     }
 
     static CommandLine commandLine() {
-        CommandLine commandLine = new CommandLine(new Main());
+        CommandLine commandLine = new CommandLine(new Main()) {
+            @Override
+            public ParseResult parseArgs(String... arguments) {
+                return super.parseArgs(Arguments.withLiteralValues(this, arguments));
+            }
+        };
         AdminCommands.addTo(commandLine);
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setUsageHelpAutoWidth(true);
         commandLine.setExecutionExceptionHandler((failure, where, parsed) -> report(failure, where.getErr()));
         commandLine.setParameterExceptionHandler((wrong, typed) -> misunderstood(wrong));
+        commandLine.setExecutionStrategy(Main::runAndCheckOutput);
         return commandLine;
+    }
+
+    /** A command whose output was lost has not succeeded. */
+    private static int runAndCheckOutput(ParseResult parsed) {
+        int status = new CommandLine.RunLast().execute(parsed);
+        CommandLine command = parsed.commandSpec().commandLine();
+        if (command.getOut().checkError() && status == ExitCode.OK) {
+            command.getErr().println("corduroy: cannot write to standard output");
+            return ExitCode.FAILED;
+        }
+        return status;
+    }
+
+    private static void printError(Exception failure, PrintWriter err) {
+        err.println("corduroy: " + Printable.lines(String.valueOf(failure.getMessage())));
     }
 
     /** A line on what is wrong, one on what may have been meant, one on where to read on: a page of help would hide them. */
     private static int misunderstood(ParameterException wrong) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println("corduroy: " + wrong.getMessage());
+        printError(wrong, err);
         UnmatchedArgumentException.printSuggestions(wrong, err);
         if (command.getSubcommands().isEmpty()) {
             err.println("see \"" + command.getCommandSpec().qualifiedName() + " --help\"");
@@ -124,11 +150,11 @@ public final class Main implements Runnable {
     /** Says what is wrong; empty if that is for a developer to find out. */
     private static OptionalInt statusOf(Exception failure, PrintWriter err) {
         if (failure instanceof CommandFailure expected) {
-            err.println("corduroy: " + expected.getMessage());
+            printError(expected, err);
             return OptionalInt.of(expected.exitCode());
         }
         if (failure instanceof ConfigException) {
-            err.println("corduroy: " + failure.getMessage());
+            printError(failure, err);
             return OptionalInt.of(ExitCode.USAGE);
         }
         return OptionalInt.empty();

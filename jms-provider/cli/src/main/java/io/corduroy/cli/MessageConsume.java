@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import io.corduroy.server.text.Printable;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -8,8 +9,6 @@ import jakarta.jms.Session;
 import jakarta.jms.Topic;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -17,6 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -97,6 +97,9 @@ final class MessageConsume implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (subscription.isPresent() && destination.isQueue()) {
+            throw new ParameterException(spec.commandLine(), "--subscription requires a topic: write topic:NAME");
+        }
         return server.run(this::consume);
     }
 
@@ -117,9 +120,8 @@ final class MessageConsume implements Callable<Integer> {
                 if (outputFile.isPresent()) {
                     BodyFile.write(message, outputFile.get());
                 } else {
-                    out.println(text(message));
+                    print(message, out);
                 }
-                out.flush(); // what we acknowledge must not sit in a buffer of ours
                 message.acknowledge();
                 progress.add(1);
             }
@@ -128,21 +130,40 @@ final class MessageConsume implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** A line of JSON per message, or a head line with what is set and then the body. */
-    private String text(Message message) throws JMSException {
-        if (bodyOnly) {
-            return MessageRow.body(message);
+    /** Prints a line of JSON, or a header line and the body. Returns only if all of it was written. */
+    private void print(Message message, PrintWriter out) throws JMSException {
+        if (!MessageBody.isPrintable(message)) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "cannot print ObjectMessage " + message.getJMSMessageID()
+                            + "; it was not acknowledged. Skip it with --selector, or use \"corduroy message move\" or \"purge\"");
         }
-        Map<String, String> row = MessageRow.of(message, true);
-        if (output.isJson()) {
-            return Json.object(row);
+        if (output.isJson() && !bodyOnly) {
+            String headers = Json.object(MessageRow.headers(message));
+            out.append(headers, 0, headers.length() - 1).print(", \"body\": \"");
+            MessageBody.write(message, part -> out.print(Json.stringPart(part)));
+            out.println("\"}");
+        } else {
+            if (!bodyOnly) {
+                out.println(Printable.line(headerLine(message)));
+            }
+            boolean interactive = Terminal.console().isPresent();
+            MessageBody.write(message, part -> out.print(interactive ? Printable.lines(part) : part));
+            out.println();
         }
-        String body = Objects.requireNonNull(row.remove("body"));
-        String head = row.entrySet().stream()
+        if (out.checkError()) { // flushes first
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "cannot write to standard output (closed pipe or full device); message " + message.getJMSMessageID()
+                            + " was not acknowledged");
+        }
+    }
+
+    private static String headerLine(Message message) throws JMSException {
+        return MessageRow.headers(message).entrySet().stream()
                 .filter(cell -> !cell.getValue().isEmpty())
                 .map(cell -> cell.getKey() + "=" + cell.getValue())
-                .collect(Collectors.joining(" "));
-        return "# " + head + System.lineSeparator() + body;
+                .collect(Collectors.joining(" ", "# ", ""));
     }
 
     private MessageConsumer consumer(Session session) throws JMSException {

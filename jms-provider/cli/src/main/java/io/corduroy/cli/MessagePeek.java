@@ -1,7 +1,8 @@
 package io.corduroy.cli;
 
 import io.corduroy.client.AdminConnection;
-import jakarta.jms.Connection;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Session;
@@ -74,10 +75,14 @@ final class MessagePeek implements Callable<Integer> {
                     spec.commandLine(),
                     "messages of a topic wait in its subscriptions; peek at a queue, or with --retained at what the topic keeps");
         }
-        return server.run(this::peek);
+        return server.read(this::peek);
     }
 
-    private int peek(Connection connection) throws JMSException {
+    private int peek(AdminConnection connection) throws JMSException {
+        // Fails if the destination does not exist; a browser would auto-create it.
+        connection.administer(
+                destination.isQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT,
+                Map.of(AdminArgument.NAME.key(), destination.name().name()));
         connection.start();
         List<Map<String, String>> rows = new ArrayList<>();
         try (Session session = connection.createSession(Session.AUTO_ACKNOWLEDGE)) {
@@ -91,9 +96,9 @@ final class MessagePeek implements Callable<Integer> {
     }
 
     /** Ends with the session. */
-    private Enumeration<?> look(Connection connection, Session session) throws JMSException {
+    private Enumeration<?> look(AdminConnection connection, Session session) throws JMSException {
         return retained
-                ? ((AdminConnection) connection).browseRetained(session, destination.in(session), selector.orElse(""))
+                ? connection.browseRetained(session, destination.in(session), selector.orElse(""))
                 : session.createBrowser(destination.queueIn(session), selector.orElse(""))
                         .getEnumeration();
     }

@@ -1,19 +1,10 @@
 package io.corduroy.cli;
 
-import jakarta.jms.BytesMessage;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSException;
-import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
-import jakarta.jms.ObjectMessage;
-import jakarta.jms.StreamMessage;
-import jakarta.jms.TextMessage;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.LinkedHashMap;
@@ -37,11 +28,18 @@ final class MessageRow {
             "body");
 
     private static final int EXCERPT = 60;
-    private static final int MAX_BYTES_SHOWN = 1 << 20;
 
     private MessageRow() {}
 
     static Map<String, String> of(Message message, boolean whole) throws JMSException {
+        Map<String, String> row = headers(message);
+        String body = MessageBody.preview(message);
+        row.put("body", whole ? body : excerpt(body));
+        return row;
+    }
+
+    /** All columns except the body. */
+    static Map<String, String> headers(Message message) throws JMSException {
         Map<String, String> row = new LinkedHashMap<>();
         row.put("id", text(message.getJMSMessageID()));
         row.put("timestamp", time(message.getJMSTimestamp()));
@@ -52,55 +50,7 @@ final class MessageRow {
         row.put("correlation", text(message.getJMSCorrelationID()));
         row.put("type", text(message.getJMSType()));
         row.put("properties", properties(message));
-        String body = body(message);
-        row.put("body", whole ? body : excerpt(body));
         return row;
-    }
-
-    /** The body for people and pipes: text as it is, bytes as text if they are UTF-8, else in base 64. */
-    static String body(Message message) throws JMSException {
-        if (message instanceof TextMessage text) {
-            return text(text.getText());
-        }
-        if (message instanceof BytesMessage bytes) {
-            return bytesBody(bytes);
-        }
-        if (message instanceof MapMessage map) {
-            return mapBody(map);
-        }
-        if (message instanceof StreamMessage) {
-            return "(a stream)";
-        }
-        if (message instanceof ObjectMessage) {
-            return "(an object)"; // reading it would run the sender's code here
-        }
-        return "";
-    }
-
-    private static String bytesBody(BytesMessage message) throws JMSException {
-        if (message.getBodyLength() > MAX_BYTES_SHOWN) {
-            return "(" + message.getBodyLength() + " bytes)";
-        }
-        byte[] bytes = new byte[(int) message.getBodyLength()];
-        message.reset();
-        message.readBytes(bytes);
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return "base64:" + Base64.getEncoder().encodeToString(bytes); // not text, which is no error
-        }
-    }
-
-    private static String mapBody(MapMessage message) throws JMSException {
-        List<String> entries = new ArrayList<>();
-        for (Object key : list(message.getMapNames())) {
-            Object value = message.getObject(key.toString());
-            entries.add(key + "=" + (value instanceof byte[] bytes ? "(" + bytes.length + " bytes)" : value));
-        }
-        return String.join(", ", entries);
     }
 
     private static String properties(Message message) throws JMSException {

@@ -1,6 +1,7 @@
 package io.corduroy.cli;
 
 import io.corduroy.client.message.CorduroyBytesMessage;
+import io.corduroy.server.text.TextLines;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.DeliveryMode;
@@ -8,15 +9,12 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -86,10 +84,12 @@ final class MessageSend implements Callable<Integer> {
 
     @Option(
             names = "--property",
-            paramLabel = "NAME=VALUE",
+            paramLabel = "NAME[:TYPE]=VALUE",
+            converter = PropertyArgument.Converter.class,
             description =
-                    "A property; may be repeated. A value that is a whole number or true/false becomes a long or boolean.")
-    private Map<String, String> properties = new LinkedHashMap<>();
+                    "Message property; repeatable. Without TYPE, true and false are booleans, integers without leading zeros"
+                            + " are longs, and other values are strings. Types: " + PropertyArgument.TYPES + ".")
+    private List<PropertyArgument> properties = new ArrayList<>();
 
     @Option(names = "--type", paramLabel = "TYPE", description = "JMSType.")
     private Optional<String> type = Optional.empty();
@@ -157,15 +157,17 @@ final class MessageSend implements Callable<Integer> {
     }
 
     private void sendLines(Session session, MessageProducer producer, Progress progress) throws JMSException {
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
+        TextLines in = new TextLines(System.in, "standard input");
         try {
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-                producer.send(withHeaders(session.createTextMessage(line)));
-                // Who feeds us slowly wants each line to arrive; who feeds us fast wants it to go fast.
+            for (Optional<String> line = in.next(); line.isPresent(); line = in.next()) {
+                producer.send(withHeaders(session.createTextMessage(line.get())));
+                // Batch while input is waiting; otherwise commit now, so that a slow source is not delayed.
                 commitNowAndThen(session, progress, in.ready() ? 1 : BATCH);
             }
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "standard input cannot be read: " + e.getMessage(), e);
+            session.commit(); // the user can then resume exactly at the line that failed
+            throw new CommandFailure(
+                    ExitCode.FAILED, e.getMessage() + " (lines sent before it: " + progress.done() + ")", e);
         }
     }
 
@@ -191,8 +193,8 @@ final class MessageSend implements Callable<Integer> {
     }
 
     private Message withHeaders(Message message) throws JMSException {
-        for (Map.Entry<String, String> property : properties.entrySet()) {
-            message.setObjectProperty(property.getKey(), valueOf(property.getValue()));
+        for (PropertyArgument property : properties) {
+            message.setObjectProperty(property.name(), property.value());
         }
         if (group.isPresent()) {
             message.setStringProperty("JMSXGroupID", group.get());
@@ -204,12 +206,5 @@ final class MessageSend implements Callable<Integer> {
             message.setJMSCorrelationID(correlationId.get());
         }
         return message;
-    }
-
-    private static Object valueOf(String text) {
-        if (text.equals("true") || text.equals("false")) {
-            return Boolean.valueOf(text);
-        }
-        return text.matches("-?\\d{1,18}") ? Long.valueOf(text) : text;
     }
 }

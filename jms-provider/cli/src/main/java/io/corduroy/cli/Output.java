@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import io.corduroy.server.text.Printable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +21,10 @@ enum Output {
             Set<String> textual = new LinkedHashSet<>();
             for (Map<String, String> row : rows) {
                 row.forEach((column, cell) -> {
-                    widths.merge(column, Math.max(column.length(), cell.length()), Math::max);
+                    widths.merge(
+                            column,
+                            Math.max(column.length(), Printable.line(cell).length()),
+                            Math::max);
                     if (!cell.isEmpty() && !Json.isNumber(cell)) {
                         textual.add(column);
                     }
@@ -44,7 +48,7 @@ enum Output {
             int width = columns.keySet().stream().mapToInt(String::length).max().orElse(0);
             columns.keySet().forEach(column -> {
                 String head = column.toUpperCase(Locale.ROOT) + " ".repeat(width - column.length());
-                out.println((head + "  " + row.getOrDefault(column, "")).stripTrailing());
+                out.println((head + "  " + Printable.line(row.getOrDefault(column, ""))).stripTrailing());
             });
         }
 
@@ -57,7 +61,7 @@ enum Output {
         private String line(Map<String, Integer> widths, Set<String> textual, Map<String, String> row) {
             List<String> cells = new ArrayList<>();
             widths.forEach((column, width) -> {
-                String cell = row.getOrDefault(column, "");
+                String cell = Printable.line(row.getOrDefault(column, ""));
                 String space = " ".repeat(width - cell.length());
                 cells.add(textual.contains(column) ? cell + space : space + cell);
             });

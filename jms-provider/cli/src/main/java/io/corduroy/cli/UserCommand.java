@@ -4,12 +4,10 @@ import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
-import java.io.BufferedReader;
+import io.corduroy.server.text.TextLines;
 import java.io.Console;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -124,32 +122,14 @@ final class UserCommand implements Runnable {
 
         private static String readLine(CommandSpec spec) {
             try {
-                BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-                String line = in.readLine();
-                return line == null ? "" : line;
+                return new TextLines(System.in, "standard input").next().orElse("");
             } catch (IOException e) {
                 throw new ParameterException(spec.commandLine(), "no password on standard input: " + e.getMessage(), e);
             }
         }
 
-        /** From Java 22 on there is a console also where nobody sits, which says so by a method that Java 17 does not have. */
-        @SuppressWarnings("SystemConsoleNull")
-        private static Optional<Console> terminal() {
-            Console console = System.console();
-            if (console == null) {
-                return Optional.empty();
-            }
-            try {
-                boolean isTerminal =
-                        (boolean) Console.class.getMethod("isTerminal").invoke(console);
-                return isTerminal ? Optional.of(console) : Optional.empty();
-            } catch (ReflectiveOperationException e) {
-                return Optional.of(console); // Java 17: there is one only at a terminal
-            }
-        }
-
         private static String ask(CommandSpec spec) {
-            Console console = terminal()
+            Console console = Terminal.console()
                     .orElseThrow(() -> new ParameterException(
                             spec.commandLine(), "there is nobody to ask for the password: use --password-stdin"));
             String first = new String(console.readPassword("Password: "));

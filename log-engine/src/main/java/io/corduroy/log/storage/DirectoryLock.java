@@ -99,9 +99,10 @@ final class DirectoryLock implements Closeable {
     }
 
     private DirectoryLockedException heldByThisProcess() {
-        return new DirectoryLockedException("directory " + directory + " is in use by process "
-                + ProcessHandle.current().pid()
-                + " (this process, possibly in another class loader); close that broker first, or choose another directory");
+        return new DirectoryLockedException(
+                "directory " + directory + " is in use by process "
+                        + ProcessHandle.current().pid()
+                        + " (this process, possibly in another class loader); close that broker first, or choose another directory");
     }
 
     private static String holder(FileChannel channel) throws IOException {

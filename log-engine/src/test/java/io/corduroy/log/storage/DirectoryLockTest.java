@@ -15,52 +15,56 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DirectoryLockTest {
-@TempDir
-private Path directory;
+    @TempDir
+    private Path directory;
 
-/** Prints whether another process finds the directory locked. */
-static final class Probe {
-private Probe() {}
+    /** Prints whether another process finds the directory locked. */
+    static final class Probe {
+        private Probe() {}
 
-public static void main(String[] arguments) throws IOException {
-System.out.print(FileStorage.isLocked(Path.of(arguments[0])));
-}
-}
+        public static void main(String[] arguments) throws IOException {
+            System.out.print(FileStorage.isLocked(Path.of(arguments[0])));
+        }
+    }
 
-@Test
-void rejectedAttemptsWithinTheProcessKeepTheLock() throws Exception {
-URL[] classes = {FileStorage.class.getProtectionDomain().getCodeSource().getLocation()};
-try (FileStorage holder = FileStorage.open(directory);
-URLClassLoader second = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
-Method open = second.loadClass(FileStorage.class.getName()).getMethod("open", Path.class);
+    @Test
+    void rejectedAttemptsWithinTheProcessKeepTheLock() throws Exception {
+        URL[] classes = {FileStorage.class.getProtectionDomain().getCodeSource().getLocation()};
+        try (FileStorage holder = FileStorage.open(directory);
+                URLClassLoader second = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
+            Method open = second.loadClass(FileStorage.class.getName()).getMethod("open", Path.class);
 
-assertThatThrownBy(() -> open.invoke(null, directory)).cause().hasMessageContaining("this process");
-assertThatThrownBy(() -> FileStorage.open(directory.resolve("."))).isInstanceOf(DirectoryLockedException.class);
-assertThat(FileStorage.isLocked(directory)).isTrue();
-holder.forceDirectory();
+            assertThatThrownBy(() -> open.invoke(null, directory)).cause().hasMessageContaining("this process");
+            assertThatThrownBy(() -> FileStorage.open(directory.resolve(".")))
+                    .isInstanceOf(DirectoryLockedException.class);
+            assertThat(FileStorage.isLocked(directory)).isTrue();
+            holder.forceDirectory();
 
-assertThat(probe()).isEqualTo("true");
-}
-assertThat(probe()).isEqualTo("false");
-FileStorage.open(directory).close();
-}
+            assertThat(probe()).isEqualTo("true");
+        }
+        assertThat(probe()).isEqualTo("false");
+        FileStorage.open(directory).close();
+    }
 
-@Test
-void aLockHeldByAnOlderReleaseInThisProcessIsKept() throws Exception {
-try (FileChannel older = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-assertThat(older.tryLock()).isNotNull();
+    @Test
+    void aLockHeldByAnOlderReleaseInThisProcessIsKept() throws Exception {
+        try (FileChannel older =
+                FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            assertThat(older.tryLock()).isNotNull();
 
-assertThatThrownBy(() -> FileStorage.open(directory)).isInstanceOf(DirectoryLockedException.class);
+            assertThatThrownBy(() -> FileStorage.open(directory)).isInstanceOf(DirectoryLockedException.class);
 
-assertThat(probe()).isEqualTo("true");
-}
-}
+            assertThat(probe()).isEqualTo("true");
+        }
+    }
 
-private String probe() throws IOException, InterruptedException {
-String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-Process process = new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), Probe.class.getName(), directory.toString()).start();
-String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-assertThat(process.waitFor()).isZero();
-return printed;
-}
+    private String probe() throws IOException, InterruptedException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Process process = new ProcessBuilder(
+                        java, "-cp", System.getProperty("java.class.path"), Probe.class.getName(), directory.toString())
+                .start();
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).isZero();
+        return printed;
+    }
 }

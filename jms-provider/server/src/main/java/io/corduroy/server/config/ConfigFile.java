@@ -26,19 +26,19 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 final class ConfigFile {
 
     private static final String MATCH = "match";
-private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
-private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[A-Za-z_][^}]*}|^\\$[A-Z_][A-Z0-9_]*(/|$)");
+    private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[A-Za-z_][^}]*}|^\\$[A-Z_][A-Z0-9_]*(/|$)");
 
     private final String name;
-private final String source;
+    private final String source;
     private final Map<Setting<?>, Object> values = new LinkedHashMap<>();
     private final Map<String, Integer> linesOfKeys = new HashMap<>();
     private final List<DestinationRule> rules = new ArrayList<>();
-private final List<String> warnings = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
-private ConfigFile(String name, String source) {
-this.name = name;
-this.source = source;
+    private ConfigFile(String name, String source) {
+        this.name = name;
+        this.source = source;
     }
 
     /**
@@ -73,13 +73,13 @@ this.source = source;
         return rules;
     }
 
-List<String> warnings() {
-return warnings;
-}
+    List<String> warnings() {
+        return warnings;
+    }
 
-static boolean hasPlaceholder(String text) {
-return PLACEHOLDER.matcher(text).find();
-}
+    static boolean hasPlaceholder(String text) {
+        return PLACEHOLDER.matcher(text).find();
+    }
 
     private void readSection(String section, Node node) {
         if (isEmpty(node)) {
@@ -103,25 +103,27 @@ return PLACEHOLDER.matcher(text).find();
         }
     }
 
-private String valueOf(Setting<?> setting, Node node) {
-List<String> parts = new ArrayList<>();
-boolean isList = setting.equals(Settings.CLUSTER_NODES);
-for (Node item : isList && node instanceof SequenceNode list ? list.getValue() : List.of(node)) {
-parts.add(scalar(setting.key(), item));
-rejectPlaceholder(setting.key(), item, "remove it and set the environment variable " + setting.environmentVariable());
-}
-return String.join(", ", parts);
-}
+    private String valueOf(Setting<?> setting, Node node) {
+        List<String> parts = new ArrayList<>();
+        boolean isList = setting.equals(Settings.CLUSTER_NODES);
+        for (Node item : isList && node instanceof SequenceNode list ? list.getValue() : List.of(node)) {
+            parts.add(scalar(setting.key(), item));
+            rejectPlaceholder(
+                    setting.key(), item, "remove it and set the environment variable " + setting.environmentVariable());
+        }
+        return String.join(", ", parts);
+    }
 
-/** Also checks the source text, so that a YAML escape can express a literal dollar sign. */
-private void rejectPlaceholder(String key, Node node, String remedy) {
-int start = source.offsetByCodePoints(0, node.getStartMark().orElseThrow().getIndex());
-int end = source.offsetByCodePoints(0, node.getEndMark().orElseThrow().getIndex());
-if (hasPlaceholder(scalar(key, node)) && source.substring(start, end).contains("$")) {
-throw new ConfigException(at(node) + ": " + key + " contains a placeholder, which is not expanded; " + remedy
-+ " (for a literal $, write \\x24 inside double quotes)");
-}
-}
+    /** Also checks the source text, so that a YAML escape can express a literal dollar sign. */
+    private void rejectPlaceholder(String key, Node node, String remedy) {
+        int start =
+                source.offsetByCodePoints(0, node.getStartMark().orElseThrow().getIndex());
+        int end = source.offsetByCodePoints(0, node.getEndMark().orElseThrow().getIndex());
+        if (hasPlaceholder(scalar(key, node)) && source.substring(start, end).contains("$")) {
+            throw new ConfigException(at(node) + ": " + key + " contains a placeholder, which is not expanded; "
+                    + remedy + " (for a literal $, write \\x24 inside double quotes)");
+        }
+    }
 
     private void readRules(Node node) {
         if (isEmpty(node)) {
@@ -140,19 +142,19 @@ throw new ConfigException(at(node) + ": " + key + " contains a placeholder, whic
         for (NodeTuple entry : entriesOf(Settings.DESTINATION_RULES, node)) {
             String key = keyOf(entry);
             String text = scalar(key, entry.getValueNode());
-rejectSecond(Settings.DESTINATION_RULES + "[" + rules.size() + "]." + key, entry.getKeyNode());
-rejectPlaceholder(key, entry.getValueNode(), "write the value itself");
-if (key.equals(MATCH)) {
+            rejectSecond(Settings.DESTINATION_RULES + "[" + rules.size() + "]." + key, entry.getKeyNode());
+            rejectPlaceholder(key, entry.getValueNode(), "write the value itself");
+            if (key.equals(MATCH)) {
                 pattern = DestinationPattern.parse(text);
                 if (pattern.isEmpty()) {
                     throw new ConfigException(at(entry.getValueNode()) + ": match is \"" + text + "\"; allowed: "
                             + DestinationPattern.ALLOWED);
                 }
-if (pattern.get().hasForeignWildcard()) {
-warnings.add(at(entry.getValueNode()) + ": match is \"" + text + "\", but only * is a wildcard; did you mean \""
-+ text.replaceAll("[#>]", "*") + "\"?");
-}
-continue;
+                if (pattern.get().hasForeignWildcard()) {
+                    warnings.add(at(entry.getValueNode()) + ": match is \"" + text
+                            + "\", but only * is a wildcard; did you mean \"" + text.replaceAll("[#>]", "*") + "\"?");
+                }
+                continue;
             }
             Setting<?> setting = Settings.find(Settings.DESTINATION_DEFAULTS + "." + key)
                     .orElseThrow(() -> new ConfigException(at(entry.getKeyNode()) + ": a rule knows no \"" + key + "\""
@@ -206,9 +208,7 @@ continue;
     }
 
     private static boolean isEmpty(Node node) {
-        return node instanceof ScalarNode scalar
-                && scalar.isPlain()
-                && NULLS.contains(scalar.getValue());
+        return node instanceof ScalarNode scalar && scalar.isPlain() && NULLS.contains(scalar.getValue());
     }
 
     private String at(Node node) {

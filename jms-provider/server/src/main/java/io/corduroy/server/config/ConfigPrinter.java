@@ -92,11 +92,13 @@ final class ConfigPrinter {
     }
 
     private static String scalar(String text) {
-        return text.matches("[A-Za-z0-9/][A-Za-z0-9./_-]*(:[0-9]+)?") && !text.equalsIgnoreCase("null") ? text : quoted(text);
+        return text.matches("[A-Za-z0-9/][A-Za-z0-9./_-]*(:[0-9]+)?") && !text.equalsIgnoreCase("null")
+                ? text
+                : quoted(text);
     }
 
     private static String quoted(String text) {
-String escaped = Printable.line(text.replace("\\", "\\\\").replace("\"", "\\\""));
-return '"' + (ConfigFile.hasPlaceholder(text) ? escaped.replace("$", "\\x24") : escaped) + '"';
+        String escaped = Printable.line(text.replace("\\", "\\\\").replace("\"", "\\\""));
+        return '"' + (ConfigFile.hasPlaceholder(text) ? escaped.replace("$", "\\x24") : escaped) + '"';
     }
 }

@@ -37,10 +37,10 @@ public final class DestinationPattern {
         return Optional.of(new DestinationPattern(text, queues, Pattern.compile(regex.toString(), Pattern.DOTALL)));
     }
 
-/** Whether it contains a wildcard of Artemis or ActiveMQ Classic, which is an ordinary character here. */
-boolean hasForeignWildcard() {
-return text.contains("#") || text.contains(">");
-}
+    /** Whether it contains a wildcard of Artemis or ActiveMQ Classic, which is an ordinary character here. */
+    boolean hasForeignWildcard() {
+        return text.contains("#") || text.contains(">");
+    }
 
     boolean matches(DestinationName destination) {
         return queues.map(queue -> queue == destination.kind().isQueue()).orElse(true)

@@ -41,8 +41,9 @@ final class EnvironmentCheck {
 
     /** Empty if the name is neither close to a setting nor in one of the sections. */
     private static Optional<String> hint(String name, List<String> variables) {
-        List<String> names =
-                variables.stream().map(known -> known.substring(PREFIX.length())).toList();
+        List<String> names = variables.stream()
+                .map(known -> known.substring(PREFIX.length()))
+                .toList();
         Optional<String> nearest = NearestName.find(name, names);
         if (nearest.isPresent()) {
             return Optional.of("did you mean " + PREFIX + nearest.get() + "?");

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeConfig {
 
-private static final Logger LOG = LoggerFactory.getLogger(NodeConfig.class);
+    private static final Logger LOG = LoggerFactory.getLogger(NodeConfig.class);
     private static final NodeConfig DEFAULTS = new NodeConfig(Map.of(), List.of());
 
     private final Map<Setting<?>, Object> values;
@@ -45,8 +45,8 @@ private static final Logger LOG = LoggerFactory.getLogger(NodeConfig.class);
     public static NodeConfig read(Path file) {
         try {
             return parse(file.toString(), String.join("\n", TextLines.read(file)));
-} catch (TextLines.InvalidTextException e) {
-throw new ConfigException(String.valueOf(e.getMessage()), e);
+        } catch (TextLines.InvalidTextException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()), e);
         } catch (NoSuchFileException e) {
             throw new ConfigException(
                     file + ": no such file; \"corduroy server config > " + file + "\" makes one with the defaults", e);
@@ -64,7 +64,7 @@ throw new ConfigException(String.valueOf(e.getMessage()), e);
      */
     public static NodeConfig parse(String name, String yaml) {
         ConfigFile file = ConfigFile.parse(name, yaml);
-file.warnings().forEach(LOG::warn);
+        file.warnings().forEach(LOG::warn);
         return new NodeConfig(file.values(), file.rules());
     }
 
@@ -149,7 +149,7 @@ file.warnings().forEach(LOG::warn);
      */
     public NodeConfig withEnvironment(Map<String, String> environment) {
         EnvironmentCheck.warnings(environment).forEach(LOG::warn);
-NodeConfig result = this;
+        NodeConfig result = this;
         for (Setting<?> setting : Settings.ALL) {
             String text = environment.get(setting.environmentVariable());
             if (text != null) {

@@ -39,11 +39,14 @@ public record Setting<T>(String key, ValueType<T> type, T defaultValue, List<Str
         T value = type.parse(text)
                 .orElseThrow(() ->
                         new ConfigException(where + ": " + key + " is \"" + text + "\"; allowed: " + type.allowed()));
-if (value instanceof Optional<?> optional && optional.orElse(null) instanceof Path path && path.startsWith("~")) {
-throw new ConfigException(where + ": " + key + " is \"" + text + "\", but ~ is not expanded; write the full path or set "
-+ environmentVariable() + " (./~ is a directory named ~)");
-}
-return value;
+        if (value instanceof Optional<?> optional
+                && optional.orElse(null) instanceof Path path
+                && path.startsWith("~")) {
+            throw new ConfigException(
+                    where + ": " + key + " is \"" + text + "\", but ~ is not expanded; write the full path or set "
+                            + environmentVariable() + " (./~ is a directory named ~)");
+        }
+        return value;
     }
 
     // Written out, since the virtual machine makes dozens of classes before a record is first compared, and every start

@@ -54,9 +54,7 @@ public final class ValueType<T> {
     }
 
     static ValueType<Boolean> flag() {
-        return new ValueType<>(
-                "true or false",
-                BooleanText::parseYaml, String::valueOf);
+        return new ValueType<>("true or false", BooleanText::parseYaml, String::valueOf);
     }
 
     static ValueType<Integer> integer(int min, int max) {
@@ -150,9 +148,10 @@ public final class ValueType<T> {
         return new ValueType<>(
                 setting.allowed(),
                 text -> {
-String value = canonical(setting, text);
-try {
-return Optional.of(setting.textIn(DestinationSettings.DEFAULTS.with(Map.of(setting.key(), value))));
+                    String value = canonical(setting, text);
+                    try {
+                        return Optional.of(
+                                setting.textIn(DestinationSettings.DEFAULTS.with(Map.of(setting.key(), value))));
                     } catch (InvalidArgumentException e) {
                         return Optional.empty(); // who asked says what is allowed
                     }
@@ -160,14 +159,15 @@ return Optional.of(setting.textIn(DestinationSettings.DEFAULTS.with(Map.of(setti
                 Function.identity());
     }
 
-/** Gives the flags and sizes of destinations the same spellings as those in the rest of the file. */
-private static String canonical(DestinationSetting setting, String text) {
-return switch (setting) {
-case EXCLUSIVE -> flag().parse(text).map(String::valueOf).orElse(text);
-case MAX_BYTES, RETENTION_SIZE -> parseBytes(text).map(String::valueOf).orElse(text);
-default -> text;
-};
-}
+    /** Gives the flags and sizes of destinations the same spellings as those in the rest of the file. */
+    private static String canonical(DestinationSetting setting, String text) {
+        return switch (setting) {
+            case EXCLUSIVE -> flag().parse(text).map(String::valueOf).orElse(text);
+            case MAX_BYTES, RETENTION_SIZE ->
+                parseBytes(text).map(String::valueOf).orElse(text);
+            default -> text;
+        };
+    }
 
     /** A path, or nothing. */
     static ValueType<Optional<Path>> path() {

@@ -55,11 +55,15 @@ public final class Users {
             String place = file + ", line " + (i + 1) + ": ";
             int colon = line.indexOf(':');
             if (colon < 1) {
-                throw new IOException(place + "invalid users file: expected NAME:HASH, as written by \"corduroy user add\"");
+                throw new IOException(
+                        place + "invalid users file: expected NAME:HASH, as written by \"corduroy user add\"");
             }
             String name = line.substring(0, colon).strip();
             try {
-                if (byName.put(name, PasswordHash.parse(line.substring(colon + 1).strip())) != null) {
+                if (byName.put(
+                                name,
+                                PasswordHash.parse(line.substring(colon + 1).strip()))
+                        != null) {
                     throw new IOException(place + "a second line for user \"" + name + "\"");
                 }
             } catch (IllegalArgumentException e) {

@@ -30,7 +30,7 @@ public final class FlushMeter {
         batches.setRelease(batches.getPlain() + task.batchCount());
         records.setRelease(records.getPlain() + task.recordCount());
         totalNs.setRelease(totalNs.getPlain() + durationNs);
-latenciesMicros.recordValue(Math.max(1, (durationNs + 999) / 1_000));
+        latenciesMicros.recordValue(Math.max(1, (durationNs + 999) / 1_000));
     }
 
     /** Flushes so far. */
@@ -70,6 +70,6 @@ latenciesMicros.recordValue(Math.max(1, (durationNs + 999) / 1_000));
      * @return microseconds; 0 if there was no flush
      */
     public long latencyMicros(double share) {
-return latenciesMicros.getValueAtPercentile(share * 100);
+        return latenciesMicros.getValueAtPercentile(share * 100);
     }
 }

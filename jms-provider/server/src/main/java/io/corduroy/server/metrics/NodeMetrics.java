@@ -60,9 +60,9 @@ public final class NodeMetrics implements AutoCloseable {
     public static NodeMetrics start(
             Supplier<CompletableFuture<NodeSnapshot>> source, Optional<String> jmxPlace, int httpPort)
             throws IOException {
-if (httpPort > 0) {
-requirePrometheusRegistry();
-}
+        if (httpPort > 0) {
+            requirePrometheusRegistry();
+        }
         Optional<MetricsPage> page = httpPort > 0 ? Optional.of(MetricsPage.listen(httpPort)) : Optional.empty();
         NodeMetrics metrics = new NodeMetrics(source, jmxPlace, page);
         page.ifPresent(served -> served.serve(metrics::text, metrics.thread));
@@ -70,15 +70,18 @@ requirePrometheusRegistry();
         return metrics;
     }
 
-/** Renders an empty snapshot, so that a missing or incompatible library fails the start and not the first scrape. */
-private static void requirePrometheusRegistry() throws IOException {
-try {
-PrometheusText.of(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of()));
-} catch (LinkageError e) {
-throw new IOException("metrics.http-port requires io.micrometer:micrometer-registry-prometheus 1.13 or later, which cannot be"
-+ " loaded (" + e + "); add or upgrade it, or set metrics.http-port=off and use JMX or the application's registry", e);
-}
-}
+    /** Renders an empty snapshot, so that a missing or incompatible library fails the start and not the first scrape. */
+    private static void requirePrometheusRegistry() throws IOException {
+        try {
+            PrometheusText.of(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of()));
+        } catch (LinkageError e) {
+            throw new IOException(
+                    "metrics.http-port requires io.micrometer:micrometer-registry-prometheus 1.13 or later, which cannot be"
+                            + " loaded (" + e
+                            + "); add or upgrade it, or set metrics.http-port=off and use JMX or the application's registry",
+                    e);
+        }
+    }
 
     /** With many destinations a look takes long; it must not take more than a small share of a partition's time. */
     private void sampleIn(long delayMs) {

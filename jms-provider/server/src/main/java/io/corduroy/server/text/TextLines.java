@@ -50,12 +50,12 @@ public final class TextLines {
 
     /** All lines of a file. */
     public static List<String> read(Path file) throws IOException {
-TextLines reader = new TextLines(new ByteArrayInputStream(Files.readAllBytes(file)), file.toString());
-List<String> lines = new ArrayList<>();
-for (Optional<String> line = reader.next(); line.isPresent(); line = reader.next()) {
-lines.add(line.get());
-}
-return lines;
+        TextLines reader = new TextLines(new ByteArrayInputStream(Files.readAllBytes(file)), file.toString());
+        List<String> lines = new ArrayList<>();
+        for (Optional<String> line = reader.next(); line.isPresent(); line = reader.next()) {
+            lines.add(line.get());
+        }
+        return lines;
     }
 
     /** The next line without its terminator; empty at the end of the input. */

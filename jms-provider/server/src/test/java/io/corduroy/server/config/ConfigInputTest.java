@@ -12,78 +12,107 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Configuration written with the habits of other tools. */
 class ConfigInputTest {
-private static final DestinationName QUEUE = new DestinationName(DestinationName.Kind.QUEUE, "q");
+    private static final DestinationName QUEUE = new DestinationName(DestinationName.Kind.QUEUE, "q");
 
-@ParameterizedTest
-@ValueSource(strings = {"null", "Null", "NULL", "~", ""})
-void yamlNullIsAnEmptyValue(String word) {
-NodeConfig config = parse("node.data: X\nlog: X\ndestinations.rules: X\ndestinations.defaults.expiry-queue: X".replace("X", word));
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "Null", "NULL", "~", ""})
+    void yamlNullIsAnEmptyValue(String word) {
+        NodeConfig config = parse("node.data: X\nlog: X\ndestinations.rules: X\ndestinations.defaults.expiry-queue: X"
+                .replace("X", word));
 
-assertThat(config.dataDirectory()).isEmpty();
-assertThat(config.settingsOf(QUEUE).expiryQueue()).isEmpty();
-}
+        assertThat(config.dataDirectory()).isEmpty();
+        assertThat(config.settingsOf(QUEUE).expiryQueue()).isEmpty();
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"null", "~", "${LITERAL}", "pa$$word", "a\nb\u001bc", "🚀"})
-void literalTextSurvivesPrinting(String text) {
-String printed = NodeConfig.defaults().with(Settings.CLUSTER_SECRET, text).toYaml();
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "~", "${LITERAL}", "pa$$word", "a\nb\u001bc", "🚀"})
+    void literalTextSurvivesPrinting(String text) {
+        String printed =
+                NodeConfig.defaults().with(Settings.CLUSTER_SECRET, text).toYaml();
 
-assertThat(parse(printed).get(Settings.CLUSTER_SECRET)).isEqualTo(text);
-}
+        assertThat(parse(printed).get(Settings.CLUSTER_SECRET)).isEqualTo(text);
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"${DIR}", "'${DIR:-x}'", "\"/srv/${app.name}\"", "$HOME/mq", "$DIR", "~/mq"})
-void placeholdersAreRejectedWithLineAndVariable(String value) {
-assertThatThrownBy(() -> parse("node: # 🚀\n  data: " + value)).hasMessageContainingAll("c.yaml:2:", "not expanded", "CORDUROY_NODE_DATA");
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"${DIR}", "'${DIR:-x}'", "\"/srv/${app.name}\"", "$HOME/mq", "$DIR", "~/mq"})
+    void placeholdersAreRejectedWithLineAndVariable(String value) {
+        assertThatThrownBy(() -> parse("node: # 🚀\n  data: " + value))
+                .hasMessageContainingAll("c.yaml:2:", "not expanded", "CORDUROY_NODE_DATA");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"#", ">"})
-void foreignWildcardsDrawAWarning(String wildcard) {
-ConfigFile file = ConfigFile.parse("c.yaml", "destinations.rules:\n- match: a.*\n- match: b." + wildcard);
+    @ParameterizedTest
+    @ValueSource(strings = {"#", ">"})
+    void foreignWildcardsDrawAWarning(String wildcard) {
+        ConfigFile file = ConfigFile.parse("c.yaml", "destinations.rules:\n- match: a.*\n- match: b." + wildcard);
 
-assertThat(file.warnings()).singleElement().asString().contains("c.yaml:3:", "only * is a wildcard", "\"b.*\"");
-}
+        assertThat(file.warnings()).singleElement().asString().contains("c.yaml:3:", "only * is a wildcard", "\"b.*\"");
+    }
 
-@Test
-void aRepeatedKeyInARuleIsRejected() {
-assertThatThrownBy(() -> parse("destinations.rules:\n- match: a\n  match: b")).hasMessageContainingAll("c.yaml:3:", "line 2");
-}
+    @Test
+    void aRepeatedKeyInARuleIsRejected() {
+        assertThatThrownBy(() -> parse("destinations.rules:\n- match: a\n  match: b"))
+                .hasMessageContainingAll("c.yaml:3:", "line 2");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"48Mi", "48M", "48MiB", "49152Ki"})
-void binarySizesHaveSeveralSpellings(String size) {
-NodeConfig config = parse("log.segment-size: " + size + "\ndestinations.defaults.max-bytes: " + size);
+    @ParameterizedTest
+    @ValueSource(strings = {"48Mi", "48M", "48MiB", "49152Ki"})
+    void binarySizesHaveSeveralSpellings(String size) {
+        NodeConfig config = parse("log.segment-size: " + size + "\ndestinations.defaults.max-bytes: " + size);
 
-assertThat(config.get(Settings.LOG_SEGMENT_SIZE)).isEqualTo(48L << 20);
-assertThat(config.settingsOf(QUEUE).maxBytes()).isEqualTo(48L << 20);
-}
+        assertThat(config.get(Settings.LOG_SEGMENT_SIZE)).isEqualTo(48L << 20);
+        assertThat(config.settingsOf(QUEUE).maxBytes()).isEqualTo(48L << 20);
+    }
 
-@Test
-void destinationFlagsAreSpelledLikeOtherFlags() {
-assertThat(parse("destinations.defaults.exclusive: Yes").settingsOf(QUEUE).exclusive()).isTrue();
-}
+    @Test
+    void destinationFlagsAreSpelledLikeOtherFlags() {
+        assertThat(parse("destinations.defaults.exclusive: Yes")
+                        .settingsOf(QUEUE)
+                        .exclusive())
+                .isTrue();
+    }
 
-@Test
-void nodesMayBeAList() {
-NodeConfig config = parse("cluster:\n  nodes:\n  - 1=127.0.0.1:10\n  - 2=127.0.0.1:20");
+    @Test
+    void nodesMayBeAList() {
+        NodeConfig config = parse("cluster:\n  nodes:\n  - 1=127.0.0.1:10\n  - 2=127.0.0.1:20");
 
-assertThat(config.get(Settings.CLUSTER_NODES)).isEqualTo(Map.of(1, new ListenAddress("127.0.0.1", 10), 2, new ListenAddress("127.0.0.1", 20)));
-}
+        assertThat(config.get(Settings.CLUSTER_NODES))
+                .isEqualTo(Map.of(1, new ListenAddress("127.0.0.1", 10), 2, new ListenAddress("127.0.0.1", 20)));
+    }
 
-@ParameterizedTest
-@CsvSource({"CORDUROY_TLS_ENABLE,CORDUROY_TLS_ENABLED", "corduroy_node_id,CORDUROY_NODE_ID", "CORDUROY_TLS_PEM,server config"})
-void misspelledVariablesDrawAWarning(String variable, String hint) {
-assertThat(EnvironmentCheck.warnings(Map.of(variable, "hidden"))).singleElement().asString().contains(variable, hint).doesNotContain("hidden");
-}
+    @ParameterizedTest
+    @CsvSource({
+        "CORDUROY_TLS_ENABLE,CORDUROY_TLS_ENABLED",
+        "corduroy_node_id,CORDUROY_NODE_ID",
+        "CORDUROY_TLS_PEM,server config"
+    })
+    void misspelledVariablesDrawAWarning(String variable, String hint) {
+        assertThat(EnvironmentCheck.warnings(Map.of(variable, "hidden")))
+                .singleElement()
+                .asString()
+                .contains(variable, hint)
+                .doesNotContain("hidden");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"PORT", "SERVICE_HOST", "METRICS_PORT", "CLUSTER_PORT_9760_TCP_ADDR", "URL", "USER", "PASSWORD", "LOG", "HOME", "NODE_ID"})
-void otherVariablesDrawNone(String name) {
-assertThat(EnvironmentCheck.warnings(Map.of("CORDUROY_" + name, "tcp://127.0.0.1:1"))).isEmpty();
-}
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "PORT",
+                "SERVICE_HOST",
+                "METRICS_PORT",
+                "CLUSTER_PORT_9760_TCP_ADDR",
+                "URL",
+                "USER",
+                "PASSWORD",
+                "LOG",
+                "HOME",
+                "NODE_ID"
+            })
+    void otherVariablesDrawNone(String name) {
+        assertThat(EnvironmentCheck.warnings(Map.of("CORDUROY_" + name, "tcp://127.0.0.1:1")))
+                .isEmpty();
+    }
 
-private static NodeConfig parse(String yaml) {
-return NodeConfig.parse("c.yaml", yaml);
-}
+    private static NodeConfig parse(String yaml) {
+        return NodeConfig.parse("c.yaml", yaml);
+    }
 }

@@ -18,41 +18,48 @@ import org.junit.jupiter.api.Test;
 
 class PrometheusTextTest {
 
-@Test
-void everyMetricHasItsDeclaredNameAndAnIntegerValue() {
-Rates rates = new Rates(0, 0);
-DestinationSnapshot queue = new DestinationSnapshot("queue", "a \\\n$1}", 1, 1, 0, 0, 0, rates, 12_345_678_901L, 0, 0, 0, 0);
-PartitionSnapshot partition = new PartitionSnapshot(2, false, 1, 0, 0, 0, 1, 1, 0, 1, rates, 0, new FlushMeter(), List.of(queue));
-List<String> names = new ArrayList<>();
-Figures.OF_NODE.forEach(figure -> names.add(figure.prometheusName("corduroy_node_")));
-Figures.OF_PARTITION.forEach(figure -> names.add(figure.prometheusName("corduroy_partition_")));
-Figures.OF_DESTINATION.forEach(figure -> names.add(figure.prometheusName("corduroy_destination_")));
+    @Test
+    void everyMetricHasItsDeclaredNameAndAnIntegerValue() {
+        Rates rates = new Rates(0, 0);
+        DestinationSnapshot queue =
+                new DestinationSnapshot("queue", "a \\\n$1}", 1, 1, 0, 0, 0, rates, 12_345_678_901L, 0, 0, 0, 0);
+        PartitionSnapshot partition =
+                new PartitionSnapshot(2, false, 1, 0, 0, 0, 1, 1, 0, 1, rates, 0, new FlushMeter(), List.of(queue));
+        List<String> names = new ArrayList<>();
+        Figures.OF_NODE.forEach(figure -> names.add(figure.prometheusName("corduroy_node_")));
+        Figures.OF_PARTITION.forEach(figure -> names.add(figure.prometheusName("corduroy_partition_")));
+        Figures.OF_DESTINATION.forEach(figure -> names.add(figure.prometheusName("corduroy_destination_")));
 
-String text = PrometheusText.of(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of(partition)));
+        String text = PrometheusText.of(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of(partition)));
 
-assertThat(text.lines().filter(line -> !line.startsWith("#")))
-.contains("corduroy_destination_sent_total{partition=\"2\",kind=\"queue\",name=\"a \\\\\\n$1}\"} 12345678901")
-.allMatch(line -> line.matches(".* -?\\d+"))
-.map(line -> line.split("[ {]", 2)[0])
-.containsExactlyInAnyOrderElementsOf(names);
-}
+        assertThat(text.lines().filter(line -> !line.startsWith("#")))
+                .contains(
+                        "corduroy_destination_sent_total{partition=\"2\",kind=\"queue\",name=\"a \\\\\\n$1}\"} 12345678901")
+                .allMatch(line -> line.matches(".* -?\\d+"))
+                .map(line -> line.split("[ {]", 2)[0])
+                .containsExactlyInAnyOrderElementsOf(names);
+    }
 
-@Test
-void onlyTheMetricsPortNeedsTheRegistry() throws Exception {
-List<URL> classPath = new ArrayList<>();
-for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-if (!entry.contains("micrometer-registry-prometheus")) {
-classPath.add(Path.of(entry).toUri().toURL());
-}
-}
-Supplier<CompletableFuture<?>> source = CompletableFuture::new;
-try (URLClassLoader loader = new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-Method start = loader.loadClass(NodeMetrics.class.getName()).getMethod("start", Supplier.class, Optional.class, int.class);
+    @Test
+    void onlyTheMetricsPortNeedsTheRegistry() throws Exception {
+        List<URL> classPath = new ArrayList<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            if (!entry.contains("micrometer-registry-prometheus")) {
+                classPath.add(Path.of(entry).toUri().toURL());
+            }
+        }
+        Supplier<CompletableFuture<?>> source = CompletableFuture::new;
+        try (URLClassLoader loader =
+                new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            Method start = loader.loadClass(NodeMetrics.class.getName())
+                    .getMethod("start", Supplier.class, Optional.class, int.class);
 
-((AutoCloseable) start.invoke(null, source, Optional.empty(), 0)).close();
+            ((AutoCloseable) start.invoke(null, source, Optional.empty(), 0)).close();
 
-assertThatThrownBy(() -> start.invoke(null, source, Optional.empty(), 1)).cause().isInstanceOf(IOException.class)
-.hasMessageContainingAll("metrics.http-port", "micrometer-registry-prometheus");
-}
-}
+            assertThatThrownBy(() -> start.invoke(null, source, Optional.empty(), 1))
+                    .cause()
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContainingAll("metrics.http-port", "micrometer-registry-prometheus");
+        }
+    }
 }

@@ -20,45 +20,48 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TextLinesTest {
-@TempDir
-private Path directory;
+    @TempDir
+    private Path directory;
 
-@ParameterizedTest
-@ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-void byteOrderMarkAndLineEndsAreNotContent(String encoding) throws IOException {
-assertThat(TextLines.read(file("\uFEFFZoë\r\n\r\nĊ🚀\rlast\n", encoding))).containsExactly("Zoë", "", "Ċ🚀", "last");
-assertThat(TextLines.read(file("\uFEFF", encoding))).isEmpty();
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void byteOrderMarkAndLineEndsAreNotContent(String encoding) throws IOException {
+        assertThat(TextLines.read(file("\uFEFFZoë\r\n\r\nĊ🚀\rlast\n", encoding)))
+                .containsExactly("Zoë", "", "Ċ🚀", "last");
+        assertThat(TextLines.read(file("\uFEFF", encoding))).isEmpty();
+    }
 
-@ParameterizedTest
-@CsvSource({"ISO-8859-1,2", "UTF-16LE,1", "UTF-16BE,1"})
-void otherEncodingsAreRejectedWithTheLine(String encoding, int line) throws IOException {
-Path file = file("node:\n# Zoë\n", encoding);
+    @ParameterizedTest
+    @CsvSource({"ISO-8859-1,2", "UTF-16LE,1", "UTF-16BE,1"})
+    void otherEncodingsAreRejectedWithTheLine(String encoding, int line) throws IOException {
+        Path file = file("node:\n# Zoë\n", encoding);
 
-assertThatThrownBy(() -> NodeConfig.read(file)).hasMessageStartingWith(file + ": line " + line + " is not UTF-8");
-}
+        assertThatThrownBy(() -> NodeConfig.read(file))
+                .hasMessageStartingWith(file + ": line " + line + " is not UTF-8");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"", "# staff: two\r\n"})
-void usersFileMayBeginWithAByteOrderMark(String comment) throws IOException {
-String hash = PasswordHash.of("secret", 1, new SecureRandom()).toText();
+    @ParameterizedTest
+    @ValueSource(strings = {"", "# staff: two\r\n"})
+    void usersFileMayBeginWithAByteOrderMark(String comment) throws IOException {
+        String hash = PasswordHash.of("secret", 1, new SecureRandom()).toText();
 
-Users users = Users.read(file("\uFEFF" + comment + "ann:" + hash + "\r\nben : " + hash, "UTF-8"));
+        Users users = Users.read(file("\uFEFF" + comment + "ann:" + hash + "\r\nben : " + hash, "UTF-8"));
 
-assertThat(users.names()).containsExactly("ann", "ben");
-}
+        assertThat(users.names()).containsExactly("ann", "ben");
+    }
 
-@Test
-void aPendingLineFeedIsNotMoreInput() throws IOException {
-TextLines lines = new TextLines(new ByteArrayInputStream("a\r\nb\r\n".getBytes(StandardCharsets.UTF_8)), "test");
+    @Test
+    void aPendingLineFeedIsNotMoreInput() throws IOException {
+        TextLines lines =
+                new TextLines(new ByteArrayInputStream("a\r\nb\r\n".getBytes(StandardCharsets.UTF_8)), "test");
 
-assertThat(lines.next()).contains("a");
-assertThat(lines.ready()).isTrue();
-assertThat(lines.next()).contains("b");
-assertThat(lines.ready()).isFalse();
-}
+        assertThat(lines.next()).contains("a");
+        assertThat(lines.ready()).isTrue();
+        assertThat(lines.next()).contains("b");
+        assertThat(lines.ready()).isFalse();
+    }
 
-private Path file(String text, String encoding) throws IOException {
-return Files.writeString(directory.resolve("input"), text, Charset.forName(encoding));
-}
+    private Path file(String text, String encoding) throws IOException {
+        return Files.writeString(directory.resolve("input"), text, Charset.forName(encoding));
+    }
 }

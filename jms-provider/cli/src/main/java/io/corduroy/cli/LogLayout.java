@@ -1,0 +1,36 @@
+package io.corduroy.cli;
+
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.LayoutBase;
+import io.corduroy.server.text.Printable;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** One dated line per event. Control characters are escaped and stack traces indented, so a client's text cannot pose as an event. */
+final class LogLayout extends LayoutBase<ILoggingEvent> {
+
+    private final DateTimeFormatter time;
+
+    LogLayout(ZoneId zone) {
+        time = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSXXX", Locale.ROOT)
+                .withZone(zone);
+    }
+
+    @Override
+    public String doLayout(ILoggingEvent event) {
+        String logger = event.getLoggerName();
+        String line = String.format(
+                "%s %-5s %-18s %s%n",
+                time.format(event.getInstant()),
+                event.getLevel(),
+                logger.substring(logger.lastIndexOf('.') + 1),
+                Printable.line(String.valueOf(event.getFormattedMessage())));
+        return event.getThrowableProxy() == null
+                ? line
+                : line
+                        + Printable.lines(ThrowableProxyUtil.asString(event.getThrowableProxy()))
+                                .indent(2);
+    }
+}

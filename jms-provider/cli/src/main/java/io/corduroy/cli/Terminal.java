@@ -1,0 +1,38 @@
+package io.corduroy.cli;
+
+import java.io.Console;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** The process's standard streams, in UTF-8 whatever the locale. */
+final class Terminal {
+
+    private Terminal() {}
+
+    /** Standard output; {@link PrintWriter#checkError()} reports a closed pipe or a full device. */
+    static PrintWriter out() {
+        return new PrintWriter(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+    }
+
+    static PrintWriter err() {
+        return new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+    }
+
+    /** The interactive console. Since Java 22 a console may exist without a terminal, which only a newer method reveals. */
+    @SuppressWarnings("SystemConsoleNull")
+    static Optional<Console> console() {
+        Console console = System.console();
+        if (console == null) {
+            return Optional.empty();
+        }
+        try {
+            boolean isTerminal = (boolean) Console.class.getMethod("isTerminal").invoke(console);
+            return isTerminal ? Optional.of(console) : Optional.empty();
+        } catch (ReflectiveOperationException e) {
+            return Optional.of(console); // Java 17 has a console only at a terminal
+        }
+    }
+}
