@@ -114,7 +114,18 @@ public enum AdminColumn {
     /** Something under way. */
     MOVE("move", "What is under way: who has copies of a partition and who is to have them, or which node leaves."),
     /** How far it is. */
-    PROGRESS("progress", "How much those have that are copying, in percent; empty if nobody is.");
+    PROGRESS("progress", "How much those have that are copying, in percent; empty if nobody is."),
+    /** A node. */
+    OFFLINE("offline", "Partitions with a replica on this node that have no working leader."),
+    /** A node. */
+    UNDER_REPLICATED("under-replicated", "Partitions whose replica on this node is not in sync; 0 is the metadata."),
+    /** A partition. */
+    HEALTH("health", "ok, under-replicated or offline."),
+    /** A partition. */
+    OUT_OF_SYNC(
+            "out-of-sync", "Replicas that are not in sync, as NODE:STATE; lagging, unreachable, damaged or stopped."),
+    /** A partition. */
+    LAG_BYTES("lag-bytes", "Committed bytes that the slowest replica has not acknowledged; empty if unknown.");
 
     private final String key;
     private final String description;

@@ -221,7 +221,9 @@ public enum AdminVerb {
                     AdminColumn.BEHIND,
                     AdminColumn.RELEASE,
                     AdminColumn.LEVEL,
-                    AdminColumn.NEWEST_LEVEL)),
+                    AdminColumn.NEWEST_LEVEL,
+                    AdminColumn.OFFLINE,
+                    AdminColumn.UNDER_REPLICATED)),
     /** A row per partition. Answered as {@link #CLUSTER_STATUS}. */
     CLUSTER_PARTITIONS(
             "cluster.partitions",
@@ -235,7 +237,10 @@ public enum AdminVerb {
                     AdminColumn.EPOCH,
                     AdminColumn.REPLICAS,
                     AdminColumn.MOVE,
-                    AdminColumn.PROGRESS)),
+                    AdminColumn.PROGRESS,
+                    AdminColumn.HEALTH,
+                    AdminColumn.OUT_OF_SYNC,
+                    AdminColumn.LAG_BYTES)),
     /** Returns when it is decided; leaders move in the seconds after. Returns nothing. */
     CLUSTER_DRAIN(
             "cluster.drain",

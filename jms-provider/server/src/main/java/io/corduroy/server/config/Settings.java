@@ -130,6 +130,28 @@ public final class Settings {
             64 * MIB,
             "Maximum bytes per second for fetching whole logs and for writing backups.");
 
+    /** Local address for connections from other nodes. */
+    public static final Setting<Optional<ListenAddress>> CLUSTER_BIND = Setting.of(
+            "cluster.bind",
+            ValueType.addressOrNone(),
+            Optional.empty(),
+            "Local address for connections from other nodes, such as 0.0.0.0:9760 behind NAT; the next port is bound too.",
+            "Empty: this node's entry in cluster.nodes, which is always the address that is advertised.");
+
+    /** Scrub speed. */
+    public static final Setting<Long> CLUSTER_SCRUB_RATE = Setting.of(
+            "cluster.scrub-rate",
+            ValueType.bytes(0, 1_024 * GIB),
+            4 * MIB,
+            "Bytes per second that this node reads at most to verify the checksums of its replicas. 0 disables the scrub.");
+
+    /** Pause between scrubs. */
+    public static final Setting<Long> CLUSTER_SCRUB_INTERVAL = Setting.of(
+            "cluster.scrub-interval",
+            ValueType.durationMs("100ms", "8760h"),
+            60_000L,
+            "Pause between the end of one scrub of a replica and the start of the next.");
+
     /** Listen address. */
     public static final Setting<ListenAddress> LISTEN_ADDRESS = Setting.of(
             "listen.address",
@@ -404,11 +426,14 @@ public final class Settings {
             NODE_LOOPS,
             NODE_SHUTDOWN_TIMEOUT,
             CLUSTER_NODES,
+            CLUSTER_BIND,
             CLUSTER_NAME,
             CLUSTER_DISCOVERY,
             CLUSTER_STACK,
             CLUSTER_KEEP_FOR_ABSENT,
             CLUSTER_COPY_RATE,
+            CLUSTER_SCRUB_RATE,
+            CLUSTER_SCRUB_INTERVAL,
             CLUSTER_SECRET);
 
     private static final List<Setting<?>> BEFORE_DESTINATIONS = List.of(

@@ -133,6 +133,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
         /** Whether nobody else can have begun to lead it by now. */
         boolean mayHandOut();
+
+        /** Offers a failure to the replica. If it returns true, it has dropped the engine and will open a new one. */
+        default boolean recoversFrom(Throwable failure) {
+            return false;
+        }
     }
 
     /** Begins, with an engine that follows. On the loop. */
@@ -608,7 +613,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     }
 
     private void fail(Throwable why) {
-        if (failure != null) {
+        if (failure != null || (replica != null && replica.recoversFrom(why))) {
             return;
         }
         failure = why;
