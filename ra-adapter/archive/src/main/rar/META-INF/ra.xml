@@ -2,7 +2,7 @@
 <connector xmlns="https://jakarta.ee/xml/ns/jakartaee" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
            xsi:schemaLocation="https://jakarta.ee/xml/ns/jakartaee https://jakarta.ee/xml/ns/jakartaee/connector_2_1.xsd"
            version="2.1" metadata-complete="true">
-    <description>Connections to Corduroy, and messages from it for message-driven beans</description>
+    <description>Corduroy connection factories and message delivery to message-driven beans</description>
     <display-name>Corduroy</display-name>
     <vendor-name>Corduroy</vendor-name>
     <eis-type>Jakarta Messaging 3.1 provider</eis-type>
@@ -10,17 +10,17 @@
     <resourceadapter>
         <resourceadapter-class>io.corduroy.ra.CorduroyResourceAdapter</resourceadapter-class>
         <config-property>
-            <description>Where the broker is, with options: corduroy://host:9750,host2:9750?prefetch=10; for everybody who does not say so</description>
+            <description>Broker URL, such as corduroy://host:9750,host2:9750?prefetch=10; the default for connection factories and message-driven beans</description>
             <config-property-name>Url</config-property-name>
             <config-property-type>java.lang.String</config-property-type>
         </config-property>
         <config-property>
-            <description>As whom to connect; for everybody who does not say so</description>
+            <description>User name; the default for connection factories and message-driven beans</description>
             <config-property-name>User</config-property-name>
             <config-property-type>java.lang.String</config-property-type>
         </config-property>
         <config-property>
-            <description>The user's password; for everybody who does not say so</description>
+            <description>Password; the default for connection factories and message-driven beans</description>
             <config-property-name>Password</config-property-name>
             <config-property-type>java.lang.String</config-property-type>
         </config-property>
@@ -28,23 +28,33 @@
             <connection-definition>
                 <managedconnectionfactory-class>io.corduroy.ra.outbound.CorduroyManagedConnectionFactory</managedconnectionfactory-class>
                 <config-property>
-                    <description>Where the broker is, with options: corduroy://host:9750,host2:9750?prefetch=10</description>
+                    <description>Broker URL, such as corduroy://host:9750,host2:9750?prefetch=10</description>
                     <config-property-name>Url</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>As whom to connect</description>
+                    <description>User name</description>
                     <config-property-name>User</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>The user's password</description>
+                    <description>Password</description>
                     <config-property-name>Password</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>The JMS client identifier; the pool must hold one connection then</description>
+                    <description>JMS client identifier; requires a pool size of 1</description>
                     <config-property-name>ClientId</config-property-name>
+                    <config-property-type>java.lang.String</config-property-type>
+                </config-property>
+                <config-property>
+                    <description>Alias of User</description>
+                    <config-property-name>UserName</config-property-name>
+                    <config-property-type>java.lang.String</config-property-type>
+                </config-property>
+                <config-property>
+                    <description>XATransaction (default), LocalTransaction or NoTransaction</description>
+                    <config-property-name>TransactionSupportLevel</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <connectionfactory-interface>jakarta.jms.ConnectionFactory</connectionfactory-interface>
@@ -55,23 +65,33 @@
             <connection-definition>
                 <managedconnectionfactory-class>io.corduroy.ra.outbound.QueueManagedConnectionFactory</managedconnectionfactory-class>
                 <config-property>
-                    <description>Where the broker is, with options: corduroy://host:9750,host2:9750?prefetch=10</description>
+                    <description>Broker URL, such as corduroy://host:9750,host2:9750?prefetch=10</description>
                     <config-property-name>Url</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>As whom to connect</description>
+                    <description>User name</description>
                     <config-property-name>User</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>The user's password</description>
+                    <description>Password</description>
                     <config-property-name>Password</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>The JMS client identifier; the pool must hold one connection then</description>
+                    <description>JMS client identifier; requires a pool size of 1</description>
                     <config-property-name>ClientId</config-property-name>
+                    <config-property-type>java.lang.String</config-property-type>
+                </config-property>
+                <config-property>
+                    <description>Alias of User</description>
+                    <config-property-name>UserName</config-property-name>
+                    <config-property-type>java.lang.String</config-property-type>
+                </config-property>
+                <config-property>
+                    <description>XATransaction (default), LocalTransaction or NoTransaction</description>
+                    <config-property-name>TransactionSupportLevel</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <connectionfactory-interface>jakarta.jms.QueueConnectionFactory</connectionfactory-interface>
@@ -82,23 +102,33 @@
             <connection-definition>
                 <managedconnectionfactory-class>io.corduroy.ra.outbound.TopicManagedConnectionFactory</managedconnectionfactory-class>
                 <config-property>
-                    <description>Where the broker is, with options: corduroy://host:9750,host2:9750?prefetch=10</description>
+                    <description>Broker URL, such as corduroy://host:9750,host2:9750?prefetch=10</description>
                     <config-property-name>Url</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>As whom to connect</description>
+                    <description>User name</description>
                     <config-property-name>User</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>The user's password</description>
+                    <description>Password</description>
                     <config-property-name>Password</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>The JMS client identifier; the pool must hold one connection then</description>
+                    <description>JMS client identifier; requires a pool size of 1</description>
                     <config-property-name>ClientId</config-property-name>
+                    <config-property-type>java.lang.String</config-property-type>
+                </config-property>
+                <config-property>
+                    <description>Alias of User</description>
+                    <config-property-name>UserName</config-property-name>
+                    <config-property-type>java.lang.String</config-property-type>
+                </config-property>
+                <config-property>
+                    <description>XATransaction (default), LocalTransaction or NoTransaction</description>
+                    <config-property-name>TransactionSupportLevel</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <connectionfactory-interface>jakarta.jms.TopicConnectionFactory</connectionfactory-interface>
@@ -127,12 +157,12 @@
             <adminobject-interface>jakarta.jms.Queue</adminobject-interface>
             <adminobject-class>io.corduroy.ra.AdministeredQueue</adminobject-class>
             <config-property>
-                <description>The name of the queue at the broker</description>
+                <description>The name of the queue on the broker</description>
                 <config-property-name>Name</config-property-name>
                 <config-property-type>java.lang.String</config-property-type>
             </config-property>
             <config-property>
-                <description>The same, for definitions of an application</description>
+                <description>Alias of Name for application-defined destinations</description>
                 <config-property-name>DestinationName</config-property-name>
                 <config-property-type>java.lang.String</config-property-type>
             </config-property>
@@ -141,12 +171,12 @@
             <adminobject-interface>jakarta.jms.Topic</adminobject-interface>
             <adminobject-class>io.corduroy.ra.AdministeredTopic</adminobject-class>
             <config-property>
-                <description>The name of the topic at the broker</description>
+                <description>The name of the topic on the broker</description>
                 <config-property-name>Name</config-property-name>
                 <config-property-type>java.lang.String</config-property-type>
             </config-property>
             <config-property>
-                <description>The same, for definitions of an application</description>
+                <description>Alias of Name for application-defined destinations</description>
                 <config-property-name>DestinationName</config-property-name>
                 <config-property-type>java.lang.String</config-property-type>
             </config-property>

@@ -34,7 +34,7 @@ public abstract class AdministeredObject implements AdministeredDestination, Ref
         return name;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getDestinationName}. */
     @ConfigProperty
     public final void setDestinationName(String newName) {
         name = newName;
@@ -49,7 +49,7 @@ public abstract class AdministeredObject implements AdministeredDestination, Ref
     public final Reference getReference() throws NamingException {
         Reference present = reference;
         if (present == null) {
-            throw new NamingException("the server has not bound " + name);
+            throw new NamingException("destination " + name + " is not bound in JNDI");
         }
         return present;
     }

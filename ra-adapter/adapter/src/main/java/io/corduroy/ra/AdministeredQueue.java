@@ -9,7 +9,7 @@ import jakarta.jms.Queue;
 public final class AdministeredQueue extends AdministeredObject implements Queue {
     private static final long serialVersionUID = 1L;
 
-    /** As the server makes it. */
+    /** Called by the application server. */
     public AdministeredQueue() {}
 
     @Override

@@ -9,7 +9,7 @@ import jakarta.jms.Topic;
 public final class AdministeredTopic extends AdministeredObject implements Topic {
     private static final long serialVersionUID = 1L;
 
-    /** As the server makes it. */
+    /** Called by the application server. */
     public AdministeredTopic() {}
 
     @Override

@@ -2,11 +2,16 @@ package io.corduroy.ra;
 
 import jakarta.resource.spi.ConfigProperty;
 import java.io.Serializable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the resource adapter, a pool and a bean can each say of the broker. Public, since servers set properties by reflection. */
+/** Connection properties of the resource adapter, its connection factories and activation specs. Public, since servers set properties by reflection. */
 public abstract class BrokerProperties implements Serializable {
     private static final long serialVersionUID = 1L;
+
+    /** Open Liberty normalizes the properties of a JMSConnectionFactoryDefinition as paths, which turns "://" into ":/". */
+    private static final Pattern COLLAPSED_SLASHES =
+            Pattern.compile("((?:^|^failover:|[(,])(?:corduroy|tcp|ssl|nio|vm)(?:\\+ssl)?:/)(?!/)");
 
     private @Nullable String url;
     private @Nullable String user;
@@ -17,23 +22,23 @@ public abstract class BrokerProperties implements Serializable {
         return new BrokerAccess(url, user, password, clientId);
     }
 
-    /** Where the broker is, null as the resource adapter says; the system property {@code corduroy.url} or the default if it says nothing. */
+    /** The broker URL. Null selects the resource adapter's, then the system property {@code corduroy.url}, then the default. */
     public final @Nullable String getUrl() {
         return url;
     }
 
-    /** Sets where the broker is. */
+    /** Sets the broker URL. */
     @ConfigProperty
     public final void setUrl(@Nullable String newUrl) {
-        url = newUrl;
+        url = newUrl == null ? null : COLLAPSED_SLASHES.matcher(newUrl).replaceAll("$1/");
     }
 
-    /** As whom to connect if neither the application nor the server says so, null for nobody. */
+    /** The user name to use if neither the application nor the server supplies one; null if not set. */
     public final @Nullable String getUser() {
         return user;
     }
 
-    /** Sets as whom to connect. */
+    /** Sets the user name. */
     @ConfigProperty
     public final void setUser(@Nullable String newUser) {
         user = newUser;

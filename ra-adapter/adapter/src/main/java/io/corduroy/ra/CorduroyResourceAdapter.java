@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * The annotations here and of other beans say what {@code ra.xml} does, for servers that read them; WildFly needs the file.
  */
 @Connector(
-        description = "Connections to Corduroy, and messages from it for message-driven beans",
+        description = "Corduroy connection factories and message delivery to message-driven beans",
         displayName = "Corduroy",
         vendorName = "Corduroy",
         eisType = "Jakarta Messaging 3.1 provider",
@@ -72,7 +72,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         }
     }
 
-    /** As the server makes it. */
+    /** Called by the application server. */
     public CorduroyResourceAdapter() {}
 
     // Configuration
@@ -95,7 +95,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
             throw new ResourceAdapterInternalException("the resource adapter cannot start: " + e.getMessage(), e);
         }
         show("ResourceAdapter", access().broker(), new Figures());
-        LOG.info("started: {}", access());
+        LOG.info("resource adapter started: {}", access());
     }
 
     @Override
@@ -122,7 +122,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
             shown.forEach(Shown::close);
             shown.clear();
         }
-        LOG.info("stopped");
+        LOG.info("resource adapter stopped");
     }
 
     /** WildFly keeps ended timers, and with a thread's class loader the application that has defined what this was started for. */
@@ -137,7 +137,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         try {
             timer.schedule(last, 0);
         } catch (IllegalStateException e) {
-            LOG.debug("the server has ended the timer before", e);
+            LOG.debug("the server has already cancelled the timer", e);
         }
     }
 
@@ -163,7 +163,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
             try {
                 return CorduroyXAConnectionFactory.metaData().getProviderVersion();
             } catch (JMSException e) {
-                throw new IllegalStateException("it says this without a broker", e);
+                throw new IllegalStateException("cannot read the provider version", e);
             }
         }
 
@@ -184,7 +184,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
             throw new jakarta.resource.spi.IllegalStateException("the resource adapter is not started");
         }
         if (!(spec instanceof CorduroyActivationSpec ours)) {
-            throw new NotSupportedException("the activation spec is of another resource adapter: " + spec);
+            throw new NotSupportedException("the activation spec belongs to another resource adapter: " + spec);
         }
         ours.validate();
         EndpointActivation activation =

@@ -43,7 +43,8 @@ final class RecoveryResource extends ForwardingResource {
         } catch (JMSException e) {
             disconnect();
             throw unreachable(
-                    "the broker cannot be reached, and is asked again by the next recovery: " + e.getMessage(), e);
+                    "cannot connect to the broker for XA recovery; the next recovery scan retries: " + e.getMessage(),
+                    e);
         }
     }
 
@@ -77,7 +78,7 @@ final class RecoveryResource extends ForwardingResource {
             try {
                 former.close();
             } catch (JMSException e) {
-                LOG.debug("the connection for recovery was lost already", e);
+                LOG.debug("could not close the XA recovery connection", e);
             }
         }
     }

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages for message-driven beans (Jakarta Connectors 2.1, 13; Jakarta Messaging 3.1, 13). */
 @Timeout(60)
@@ -180,13 +181,14 @@ class InboundTest {
         assertThat(next()).isEqualTo("1 again");
     }
 
-    @Test
-    void aBeanThatIsNotActiveMissesNothingOfItsDurableSubscription() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBeanThatIsNotActiveMissesNothingOfItsDurableSubscription(boolean hasClientId) throws Exception {
         Topic news = application.createTopic("news");
         CorduroyActivationSpec spec = of(Topic.class, "news");
         spec.setSubscriptionDurability("Durable");
         spec.setSubscriptionName("reader");
-        spec.setClientId("server 1");
+        spec.setClientId(hasClientId ? "server 1" : null);
         TestServer.Bean bean = new TestServer.Bean(true, message -> seen.add(text(message)));
         adapter.endpointActivation(bean, spec);
         while (seen.isEmpty()) { // it subscribes some time
@@ -354,7 +356,7 @@ class InboundTest {
         assertThatThrownBy(spec::validate)
                 .isInstanceOf(InvalidPropertyException.class)
                 .hasMessageContainingAll(
-                        "destinationLookup: say where",
+                        "destinationLookup: set exactly one",
                         "subscriptionDurability: is \"durably\", expected Durable or NonDurable",
                         "maxSessions: is 0, expected 1 or more",
                         "maxDeliveries: option maxDeliveries is \"0\", expected a number from 1 to",

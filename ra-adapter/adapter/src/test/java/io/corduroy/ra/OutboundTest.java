@@ -19,6 +19,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.resource.spi.LocalTransaction;
 import jakarta.resource.spi.ManagedConnection;
+import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
 import jakarta.resource.spi.security.PasswordCredential;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -165,6 +166,55 @@ class OutboundTest {
     }
 
     @Test
+    void aSessionIsTransactedOnlyInsideATransaction() throws Exception {
+        ManagedConnection managed = configuration.createManagedConnection(null, null);
+        try (Connection connection = factoryOver(managed).createConnection();
+                JMSContext context = factoryOver(managed).createContext(JMSContext.DUPS_OK_ACKNOWLEDGE)) {
+            Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
+            LocalTransaction transaction = managed.getLocalTransaction();
+
+            transaction.begin();
+            assertThat(session.getTransacted()).isTrue();
+            assertThat(context.getSessionMode()).isEqualTo(JMSContext.SESSION_TRANSACTED);
+            transaction.commit();
+
+            session.recover();
+            assertThat(session.getTransacted()).isFalse();
+            assertThat(session.getAcknowledgeMode()).isEqualTo(Session.AUTO_ACKNOWLEDGE);
+            assertThat(context.getTransacted()).isFalse();
+            assertThat(context.getSessionMode()).isEqualTo(JMSContext.DUPS_OK_ACKNOWLEDGE);
+            assertThatThrownBy(session::commit).isInstanceOf(jakarta.jms.IllegalStateException.class);
+            assertThatThrownBy(context::rollback).isInstanceOf(IllegalStateRuntimeException.class);
+        }
+        managed.destroy();
+    }
+
+    @Test
+    void transactionSupportIsXaUnlessConfigured() {
+        assertThat(configuration.getTransactionSupport()).isEqualTo(TransactionSupportLevel.XATransaction);
+
+        configuration.setTransactionSupportLevel("notransaction");
+        assertThat(configuration.getTransactionSupport()).isEqualTo(TransactionSupportLevel.NoTransaction);
+
+        configuration.setTransactionSupportLevel("XA");
+        assertThatThrownBy(configuration::getTransactionSupport).hasMessageContaining("expected XATransaction");
+    }
+
+    @Test
+    void restoresTheSlashesThatLibertyCollapses() {
+        for (String url : List.of(
+                "corduroy://a:1,b:2",
+                "corduroy+ssl://a?tls.trustStore=C:/trust.p12",
+                "failover:(tcp://a:1,tcp://b:2)",
+                "corduroy:embedded:/var/lib/orders")) {
+            for (String passed : List.of(url, url.replace("//", "/"))) {
+                configuration.setUrl(passed);
+                assertThat(configuration.getUrl()).isEqualTo(url);
+            }
+        }
+    }
+
+    @Test
     void aLocalTransactionIsCommittedOrRolledBack() throws Exception {
         Queue queue = outside.createQueue("local");
         ManagedConnection managed = configuration.createManagedConnection(null, null);
@@ -198,7 +248,7 @@ class OutboundTest {
             assertThatThrownBy(() -> connection.setClientID("me")).isInstanceOf(IllegalStateException.class);
             assertThatThrownBy(() -> consumer.setMessageListener(message -> {}))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("setMessageListener is the server's affair");
+                    .hasMessageContaining("setMessageListener is not allowed in a web or EJB container");
             assertThatThrownBy(() -> context.createContext(Session.AUTO_ACKNOWLEDGE))
                     .isInstanceOf(IllegalStateRuntimeException.class);
         }

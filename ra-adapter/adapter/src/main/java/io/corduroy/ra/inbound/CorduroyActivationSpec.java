@@ -59,7 +59,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
     private Integer reconnectAttempts = -1;
     private Integer stopTimeoutMs = 30_000;
 
-    /** As the server makes it. */
+    /** Called by the application server. */
     public CorduroyActivationSpec() {}
 
     // Checking
@@ -70,7 +70,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         if ((destinationLookup == null) == (destination == null)) {
             problems.put(
                     "destinationLookup",
-                    "say where messages come from: either the JNDI name of a queue or topic, or its own name as"
+                    "set exactly one of this JNDI name of a queue or topic, and its name on the broker as"
                             + " \"destination\"");
         }
         if (destinationType != null && isTopicType(destinationType) == isQueueType(destinationType)) {
@@ -78,12 +78,12 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         } else if (destination != null && destinationType == null) {
             problems.put(
                     "destinationType",
-                    "needed with \"destination\": " + Queue.class.getName() + " or " + Topic.class.getName());
+                    "required with \"destination\": " + Queue.class.getName() + " or " + Topic.class.getName());
         }
         require(problems, "acknowledgeMode", acknowledgeMode, AUTO, DUPS_OK);
         require(problems, "subscriptionDurability", subscriptionDurability, DURABLE, NON_DURABLE);
         if ((isDurable() || shareSubscriptions) && subscriptionName == null) {
-            problems.put("subscriptionName", "needed for a durable or shared subscription");
+            problems.put("subscriptionName", "required for a durable or shared subscription");
         }
         requireAtLeast(problems, "maxSessions", maxSessions, 1);
         requireAtLeast(problems, "sessionIdleMs", sessionIdleMs, 1);
@@ -121,7 +121,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
     }
 
     private static InvalidPropertyException invalid(Map<String, String> problems) {
-        StringBuilder text = new StringBuilder("activation configuration:");
+        StringBuilder text = new StringBuilder("invalid activation configuration:");
         problems.forEach((name, problem) ->
                 text.append(' ').append(name).append(": ").append(problem).append(';'));
         InvalidPropertyException failure = new InvalidPropertyException(text.substring(0, text.length() - 1));
@@ -199,7 +199,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
     @Override
     public void setResourceAdapter(ResourceAdapter newAdapter) throws ResourceException {
         if (!(newAdapter instanceof CorduroyResourceAdapter ours)) {
-            throw new InvalidPropertyException("the resource adapter is another one: " + newAdapter);
+            throw new InvalidPropertyException("expected Corduroy's resource adapter, but got " + newAdapter);
         }
         adapter = ours;
     }
@@ -218,7 +218,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return destinationLookup;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getDestinationLookup}. */
     public void setDestinationLookup(@Nullable String newDestinationLookup) {
         destinationLookup = newDestinationLookup;
     }
@@ -228,7 +228,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return destination;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getDestination}. */
     public void setDestination(@Nullable String newDestination) {
         destination = newDestination;
     }
@@ -238,7 +238,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return destinationType;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getDestinationType}. */
     public void setDestinationType(@Nullable String newDestinationType) {
         destinationType = newDestinationType;
     }
@@ -248,17 +248,17 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return connectionFactoryLookup;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getConnectionFactoryLookup}. */
     public void setConnectionFactoryLookup(@Nullable String newConnectionFactoryLookup) {
         connectionFactoryLookup = newConnectionFactoryLookup;
     }
 
-    /** Which messages. */
+    /** The message selector, or null. */
     public @Nullable String getMessageSelector() {
         return messageSelector;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getMessageSelector}. */
     public void setMessageSelector(@Nullable String newMessageSelector) {
         messageSelector = newMessageSelector;
     }
@@ -268,7 +268,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return acknowledgeMode;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getAcknowledgeMode}. */
     public void setAcknowledgeMode(String newAcknowledgeMode) {
         acknowledgeMode = newAcknowledgeMode;
     }
@@ -278,7 +278,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return subscriptionDurability;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getSubscriptionDurability}. */
     public void setSubscriptionDurability(String newSubscriptionDurability) {
         subscriptionDurability = newSubscriptionDurability;
     }
@@ -288,7 +288,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return subscriptionName;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getSubscriptionName}. */
     public void setSubscriptionName(@Nullable String newSubscriptionName) {
         subscriptionName = newSubscriptionName;
     }
@@ -298,7 +298,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return shareSubscriptions;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getShareSubscriptions}. */
     public void setShareSubscriptions(Boolean newShareSubscriptions) {
         shareSubscriptions = newShareSubscriptions;
     }
@@ -308,130 +308,130 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return clientId;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getClientId}. */
     public void setClientId(@Nullable String newClientId) {
         clientId = newClientId;
     }
 
-    /** How many messages are fetched ahead for the bean, 0 or more; null as the URL says. */
+    /** How many messages are prefetched for the bean, 0 or more; null uses the URL's option. */
     public @Nullable Integer getPrefetch() {
         return prefetch;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getPrefetch}. */
     public void setPrefetch(@Nullable Integer newPrefetch) {
         prefetch = newPrefetch;
     }
 
-    /** After how many deliveries a message that the bean never completes is a dead letter, −1: never; null as its queue or topic says. */
+    /** The number of deliveries after which a message is dead-lettered, −1: never; null uses the destination's setting. */
     public @Nullable Integer getMaxDeliveries() {
         return maxDeliveries;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getMaxDeliveries}. */
     public void setMaxDeliveries(@Nullable Integer newMaxDeliveries) {
         maxDeliveries = newMaxDeliveries;
     }
 
-    /** How long such a message rests before it is delivered again, in milliseconds; null as its queue or topic says. */
+    /** The delay before the first redelivery, in milliseconds; null uses the destination's setting. */
     public @Nullable Long getRedeliveryDelayMs() {
         return redeliveryDelayMs;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getRedeliveryDelayMs}. */
     public void setRedeliveryDelayMs(@Nullable Long newRedeliveryDelayMs) {
         redeliveryDelayMs = newRedeliveryDelayMs;
     }
 
-    /** By how much that grows with each delivery, 1 or more; null as its queue or topic says. */
+    /** The factor by which the delay grows with each redelivery, 1 or more; null uses the destination's setting. */
     public @Nullable Double getRedeliveryBackoff() {
         return redeliveryBackoff;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getRedeliveryBackoff}. */
     public void setRedeliveryBackoff(@Nullable Double newRedeliveryBackoff) {
         redeliveryBackoff = newRedeliveryBackoff;
     }
 
-    /** How long it can get, in milliseconds; null as its queue or topic says. */
+    /** The maximum redelivery delay, in milliseconds; null uses the destination's setting. */
     public @Nullable Long getRedeliveryMaxDelayMs() {
         return redeliveryMaxDelayMs;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getRedeliveryMaxDelayMs}. */
     public void setRedeliveryMaxDelayMs(@Nullable Long newRedeliveryMaxDelayMs) {
         redeliveryMaxDelayMs = newRedeliveryMaxDelayMs;
     }
 
-    /** The name of the queue that dead letters of the bean go to; null as its queue or topic says. */
+    /** The name of the queue that dead letters of the bean go to; null uses the destination's setting. */
     public @Nullable String getDeadLetterQueue() {
         return deadLetterQueue;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getDeadLetterQueue}. */
     public void setDeadLetterQueue(@Nullable String newDeadLetterQueue) {
         deadLetterQueue = newDeadLetterQueue;
     }
 
-    /** How many messages the bean works on at a time, 1 or more. */
+    /** The maximum number of concurrent deliveries, 1 or more. */
     public Integer getMaxSessions() {
         return maxSessions;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getMaxSessions}. */
     public void setMaxSessions(Integer newMaxSessions) {
         maxSessions = newMaxSessions;
     }
 
-    /** How long a session that has nothing to do is kept, in milliseconds, 1 or more; it may be up to twice as long. */
+    /** How long an idle session is kept, in milliseconds, 1 or more; it may be up to twice as long. */
     public Integer getSessionIdleMs() {
         return sessionIdleMs;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getSessionIdleMs}. */
     public void setSessionIdleMs(Integer newSessionIdleMs) {
         sessionIdleMs = newSessionIdleMs;
     }
 
     /**
-     * How long the bean is left alone at most, in milliseconds, when it fails whatever it gets, as while its database is away; 0: not at all, and everything
-     * that waits uses up its deliveries in a moment.
+     * The maximum back-off in milliseconds while every delivery fails, as when a database is down. 0 disables it, and the backlog
+     * is then dead-lettered quickly.
      */
     public Integer getLongestPauseMs() {
         return longestPauseMs;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getLongestPauseMs}. */
     public void setLongestPauseMs(Integer newLongestPauseMs) {
         longestPauseMs = newLongestPauseMs;
     }
 
-    /** How long to wait before the broker is tried again, in milliseconds. */
+    /** The pause between reconnect attempts, in milliseconds. */
     public Integer getReconnectIntervalMs() {
         return reconnectIntervalMs;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getReconnectIntervalMs}. */
     public void setReconnectIntervalMs(Integer newReconnectIntervalMs) {
         reconnectIntervalMs = newReconnectIntervalMs;
     }
 
-    /** How often the broker is tried again, −1 for ever. */
+    /** The number of reconnect attempts; −1 is unlimited. */
     public Integer getReconnectAttempts() {
         return reconnectAttempts;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getReconnectAttempts}. */
     public void setReconnectAttempts(Integer newReconnectAttempts) {
         reconnectAttempts = newReconnectAttempts;
     }
 
-    /** How long messages in work may take when the bean is stopped, in milliseconds. */
+    /** How long deactivation waits for deliveries in progress, in milliseconds. */
     public Integer getStopTimeoutMs() {
         return stopTimeoutMs;
     }
 
-    /** Sets that. */
+    /** Sets {@link #getStopTimeoutMs}. */
     public void setStopTimeoutMs(Integer newStopTimeoutMs) {
         stopTimeoutMs = newStopTimeoutMs;
     }

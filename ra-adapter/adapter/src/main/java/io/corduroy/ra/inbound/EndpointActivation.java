@@ -144,7 +144,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean {
                 }
             }
             if (served) {
-                LOG.info("a message-driven bean is served: {}", spec);
+                LOG.info("message-driven bean connected: {}", spec);
             } else {
                 begun.end(spec.getStopTimeoutMs());
                 connectLater(); // unless it is stopped or paused
@@ -167,7 +167,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean {
             leave();
         }
         deliveries.lastFailure.set(why);
-        LOG.warn("the broker is lost, and is sought again: {}: {}", spec, why.getMessage());
+        LOG.warn("message-driven bean lost its connection; reconnecting: {}: {}", spec, why.getMessage());
         lost.end(spec.getStopTimeoutMs());
         connectLater();
     }
@@ -183,18 +183,21 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean {
             failures++;
             first = failures == 1;
             if (spec.getReconnectAttempts() >= 0 && failures > spec.getReconnectAttempts()) {
-                LOG.error("a message-driven bean gets no messages; resume it when this is mended: {}", spec, why);
+                LOG.error(
+                        "message-driven bean has used up its reconnectAttempts; fix the cause and call resume() on its MBean: {}",
+                        spec,
+                        why);
                 return;
             }
         }
         if (first) {
             LOG.warn(
-                    "a message-driven bean gets no messages yet, and it is tried again every {} ms: {}: {}",
+                    "message-driven bean cannot connect; retrying every {} ms: {}: {}",
                     spec.getReconnectIntervalMs(),
                     spec,
                     why.toString());
         } else {
-            LOG.debug("no messages yet: {}", spec, why);
+            LOG.debug("message-driven bean still cannot connect: {}", spec, why);
         }
         connectLater();
     }
@@ -222,7 +225,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean {
         try {
             threads.run(() -> present.pool().closeIdle(spec.getSessionIdleMs()));
         } catch (WorkException | RuntimeException e) { // which would end the timer of all beans
-            LOG.debug("the server has no time to close idle sessions; they are closed later: {}", spec, e);
+            LOG.debug("could not schedule the closing of idle sessions; retrying later: {}", spec, e);
         }
     }
 
@@ -244,7 +247,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean {
         }
         if (last != null) {
             last.end(spec.getStopTimeoutMs());
-            LOG.info("a message-driven bean is served no more: {}", spec);
+            LOG.info("message-driven bean deactivated: {}", spec);
         }
     }
 
@@ -266,7 +269,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean {
             paused = true;
             last = leave();
         }
-        LOG.info("a message-driven bean is paused: {}", spec);
+        LOG.info("message-driven bean paused: {}", spec);
         if (last != null) {
             last.end(spec.getStopTimeoutMs());
         }
@@ -278,7 +281,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean {
             paused = false;
             failures = 0;
         }
-        LOG.info("a message-driven bean is resumed: {}", spec);
+        LOG.info("message-driven bean resumed: {}", spec);
         connectSoon();
     }
 

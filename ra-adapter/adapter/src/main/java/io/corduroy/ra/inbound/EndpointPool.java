@@ -61,7 +61,8 @@ final class EndpointPool implements ServerSessionPool {
         try {
             this.transacted = endpoints.isDeliveryTransacted(ON_MESSAGE);
         } catch (NoSuchMethodException e) {
-            throw new ResourceException("the bean is no " + MessageListener.class.getName(), e);
+            throw new ResourceException(
+                    "the message-driven bean does not implement " + MessageListener.class.getName(), e);
         }
     }
 
@@ -69,7 +70,7 @@ final class EndpointPool implements ServerSessionPool {
         try {
             return MessageListener.class.getMethod("onMessage", Message.class);
         } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("the messaging API is not whole", e);
+            throw new IllegalStateException("MessageListener.onMessage is missing from the JMS API", e);
         }
     }
 
@@ -126,7 +127,7 @@ final class EndpointPool implements ServerSessionPool {
             breaker.succeeded();
         }
         if (first) {
-            LOG.info("a message-driven bean does its work again: {}", spec);
+            LOG.info("message-driven bean recovered; delivery is no longer throttled: {}", spec);
         }
     }
 
@@ -145,7 +146,7 @@ final class EndpointPool implements ServerSessionPool {
         }
         if (first) {
             LOG.warn(
-                    "a message-driven bean fails whatever it gets; until it does its work it gets one message at a time, after pauses of up to"
+                    "message-driven bean keeps failing; until a delivery succeeds it gets one message at a time, with a back-off of up to"
                             + " {} ms: {}: {}",
                     spec.getLongestPauseMs(),
                     spec,

@@ -67,7 +67,7 @@ final class EndpointSession implements ServerSession, MessageListener {
         try {
             threads.run(this::deliver);
         } catch (WorkException e) {
-            LOG.warn("the server has no thread for a message, which comes again", e);
+            LOG.warn("the server's work manager rejected a delivery; the message will be redelivered", e);
             close(); // the message goes back
             pool.onFailure(begunNs, null);
             pool.onDone(null);
@@ -93,7 +93,7 @@ final class EndpointSession implements ServerSession, MessageListener {
             reusable = true;
         } catch (ResourceException | NoSuchMethodException | RuntimeException | Error e) {
             LOG.warn(
-                    "a message could not be given to its bean, or its transaction not be ended; if it is not, it comes again",
+                    "could not deliver a message or complete its transaction; it will be redelivered unless the transaction committed",
                     e);
             deliveries.lastFailure.set(e);
         } finally {
@@ -108,7 +108,7 @@ final class EndpointSession implements ServerSession, MessageListener {
     @Override
     public void onMessage(Message present) {
         if (!(endpoint instanceof MessageListener bean)) {
-            throw new IllegalStateException("the server has made no message listener, but " + endpoint);
+            throw new IllegalStateException("the server's endpoint is not a MessageListener: " + endpoint);
         }
         deliveries.delivered.incrementAndGet();
         message = present;
@@ -121,7 +121,7 @@ final class EndpointSession implements ServerSession, MessageListener {
                 deliveries.givenBack.incrementAndGet();
                 throw e; // the client gives the message back
             }
-            LOG.debug("a bean has failed, and its transaction is rolled back", e);
+            LOG.debug("message-driven bean failed; its transaction is rolled back", e);
         }
     }
 
@@ -142,7 +142,7 @@ final class EndpointSession implements ServerSession, MessageListener {
         try {
             return message == null ? null : message.getJMSMessageID();
         } catch (JMSException e) {
-            LOG.debug("a message does not know what it is called", e);
+            LOG.debug("could not read a message's ID", e);
             return null;
         }
     }
@@ -156,7 +156,7 @@ final class EndpointSession implements ServerSession, MessageListener {
         try {
             session.close();
         } catch (JMSException e) {
-            LOG.debug("a session of a bean was lost already", e);
+            LOG.debug("could not close a session of a message-driven bean", e);
         }
     }
 }

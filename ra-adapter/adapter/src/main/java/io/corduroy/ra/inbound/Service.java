@@ -63,7 +63,7 @@ record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer co
         if (found instanceof Destination destination) {
             return CorduroyDestination.ofOurs(destination);
         }
-        throw new NamingException("destinationLookup: " + jndiName + " is no queue or topic, but " + found);
+        throw new NamingException("destinationLookup: " + jndiName + " is not a queue or topic: " + found);
     }
 
     @SuppressWarnings("BanJNDI") // the name is the deployer's
@@ -87,7 +87,7 @@ record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer co
                     .factory();
         }
         throw new NamingException(
-                "connectionFactoryLookup: " + jndiName + " is no connection factory of this provider, but " + found);
+                "connectionFactoryLookup: " + jndiName + " is not a Corduroy connection factory: " + found);
     }
 
     private static ConnectionConsumer consume(
@@ -99,7 +99,8 @@ record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer co
             return connection.createConnectionConsumer(source, selector, pool, 1);
         }
         if (spec.isDurable()) {
-            return spec.getShareSubscriptions()
+            // A bean needs no client identifier (13.1), but only a shared subscription can do without one.
+            return spec.getShareSubscriptions() || connection.getClientID() == null
                     ? connection.createSharedDurableConnectionConsumer(topic, name, selector, pool, 1)
                     : connection.createDurableConnectionConsumer(topic, name, selector, pool, 1);
         }
@@ -113,13 +114,13 @@ record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer co
         try {
             consumer.close();
         } catch (JMSException e) {
-            LOG.debug("the broker has not heard that a bean is served no more", e);
+            LOG.debug("could not close the consumer of a message-driven bean", e);
         }
         pool.close(timeoutMs);
         try {
             connection.close();
         } catch (JMSException e) {
-            LOG.debug("the connection of a bean was lost already", e);
+            LOG.debug("could not close the connection of a message-driven bean", e);
         }
     }
 }

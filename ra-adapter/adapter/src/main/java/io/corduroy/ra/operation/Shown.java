@@ -41,7 +41,7 @@ public final class Shown implements AutoCloseable {
                 server().registerMBean(bean, name);
                 return name;
             } catch (InstanceAlreadyExistsException e) {
-                LOG.debug("there is another one: {}", name);
+                LOG.debug("MBean name is in use: {}", name);
             }
         }
     }
@@ -58,7 +58,7 @@ public final class Shown implements AutoCloseable {
         try {
             server().unregisterMBean(name);
         } catch (JMException e) {
-            LOG.debug("an MBean was gone already: {}", name, e);
+            LOG.debug("MBean was already unregistered: {}", name, e);
         }
     }
 }

@@ -17,9 +17,11 @@ import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.ManagedConnectionFactory;
 import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.ResourceAdapterAssociation;
+import jakarta.resource.spi.TransactionSupport;
 import jakarta.resource.spi.ValidatingManagedConnectionFactory;
 import jakarta.resource.spi.security.PasswordCredential;
 import java.io.PrintWriter;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -36,16 +38,20 @@ import org.jspecify.annotations.Nullable;
         connection = Connection.class,
         connectionImpl = PooledConnection.class)
 public class CorduroyManagedConnectionFactory extends BrokerProperties
-        implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
+        implements ManagedConnectionFactory,
+                ValidatingManagedConnectionFactory,
+                ResourceAdapterAssociation,
+                TransactionSupport {
     private static final long serialVersionUID = 1L;
 
     private @Nullable String clientId;
+    private @Nullable String transactionSupportLevel;
     private @Nullable CorduroyResourceAdapter adapter;
     private transient @Nullable PrintWriter logWriter;
     private transient @Nullable PoolFigures figures; // guarded by this
     private transient volatile boolean lazy;
 
-    /** As the server makes it. */
+    /** Called by the application server. */
     public CorduroyManagedConnectionFactory() {}
 
     // Configuration
@@ -61,6 +67,49 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         clientId = newClientId;
     }
 
+    /** Alias of {@link #getUser}: GlassFish passes the user of a {@code JMSConnectionFactoryDefinition} under this name. */
+    public @Nullable String getUserName() {
+        return getUser();
+    }
+
+    /** Sets the user name. Null and the empty string, which servers pass for an unset alias, leave it unchanged. */
+    @ConfigProperty
+    public void setUserName(@Nullable String newUser) {
+        if (newUser != null && !newUser.isEmpty()) {
+            setUser(newUser);
+        }
+    }
+
+    /** {@code XATransaction}, {@code LocalTransaction} or {@code NoTransaction}; null means the first. */
+    public @Nullable String getTransactionSupportLevel() {
+        return transactionSupportLevel;
+    }
+
+    /** Sets {@link #getTransactionSupportLevel}. */
+    @ConfigProperty
+    public void setTransactionSupportLevel(@Nullable String newLevel) {
+        transactionSupportLevel = newLevel;
+    }
+
+    /**
+     * The level that servers use instead of their pool's. Without it, GlassFish never enlists the sessions of a
+     * {@code JMSConnectionFactoryDefinition}.
+     *
+     * @throws IllegalArgumentException if the configured level is unknown
+     */
+    @Override
+    public TransactionSupportLevel getTransactionSupport() {
+        String name = transactionSupportLevel;
+        if (name == null || name.isBlank()) {
+            return TransactionSupportLevel.XATransaction;
+        }
+        return Arrays.stream(TransactionSupportLevel.values())
+                .filter(level -> level.name().equalsIgnoreCase(name.strip()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("transactionSupportLevel is \"" + name
+                        + "\", expected XATransaction, LocalTransaction or NoTransaction"));
+    }
+
     @Override
     public @Nullable ResourceAdapter getResourceAdapter() {
         return adapter;
@@ -69,7 +118,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
     @Override
     public void setResourceAdapter(ResourceAdapter newAdapter) throws ResourceException {
         if (!(newAdapter instanceof CorduroyResourceAdapter ours)) {
-            throw new InvalidPropertyException("the resource adapter is another one: " + newAdapter);
+            throw new InvalidPropertyException("expected Corduroy's resource adapter, but got " + newAdapter);
         }
         adapter = ours;
     }
@@ -137,7 +186,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
             figures().onFailed(e);
             throw Failures.of(e);
         } catch (IllegalArgumentException e) {
-            throw new InvalidPropertyException("the connection factory is not configured right: " + e.getMessage(), e);
+            throw new InvalidPropertyException("invalid connection factory configuration: " + e.getMessage(), e);
         }
     }
 
@@ -185,6 +234,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
     public boolean equals(@Nullable Object other) {
         return other instanceof CorduroyManagedConnectionFactory factory
                 && factory.getClass() == getClass()
+                && Objects.equals(factory.transactionSupportLevel, transactionSupportLevel)
                 && factory.access().equals(access());
     }
 

@@ -33,6 +33,10 @@ final class Guard implements InvocationHandler {
             JMSConsumer.class, Set.of("setMessageListener", "getMessageListener"),
             JMSContext.class, Set.of("createContext", "setClientID", "setExceptionListener", "stop"));
 
+    /** Methods whose result depends on the session mode. The pooled XA session always calls itself transacted. */
+    private static final Set<String> MODE_DEPENDENT =
+            Set.of("getTransacted", "getAcknowledgeMode", "getSessionMode", "commit", "rollback", "recover");
+
     private static final Map<Method, Rule> RULES =
             new ConcurrentHashMap<>(); // as many as the messaging API has methods
 
@@ -81,6 +85,12 @@ final class Guard implements InvocationHandler {
         try {
             Rule rule = Rule.of(method);
             requireAllowed(rule, method, arguments);
+            if (made == null && MODE_DEPENDENT.contains(method.getName()) && !use.isInTransaction()) {
+                return outsideTransaction(method.getName());
+            }
+            if (method.getName().equals("getSessionMode")) {
+                return JMSContext.SESSION_TRANSACTED;
+            }
             if (rule.isWork) {
                 use.enlist(); // which may give it another session
             }
@@ -101,6 +111,18 @@ final class Guard implements InvocationHandler {
         }
     }
 
+    /** Outside a transaction a session is not transacted (Jakarta Messaging 3.1, 12.3). */
+    private @Nullable Object outsideTransaction(String method) throws IllegalStateException {
+        return switch (method) {
+            case "getTransacted" -> false;
+            case "getAcknowledgeMode", "getSessionMode" -> use.modeOutsideTransaction();
+            case "recover" -> null; // every received message is acknowledged already
+            default ->
+                throw new IllegalStateException("cannot " + method
+                        + ": the session is not transacted; in a web or EJB container, use a JTA transaction");
+        };
+    }
+
     private @Nullable Object ofObject(Object proxy, Method method, Object @Nullable [] arguments) {
         return switch (method.getName()) {
             case "equals" -> arguments != null && arguments[0] == proxy;
@@ -119,7 +141,7 @@ final class Guard implements InvocationHandler {
                 && Arrays.stream(arguments).anyMatch(argument -> argument instanceof CompletionListener);
         if (rule.isForbidden || asynchronous) {
             throw new IllegalStateException(method.getName() + (asynchronous ? " with a CompletionListener" : "")
-                    + " is the server's affair: applications in a web or EJB container must not call it");
+                    + " is not allowed in a web or EJB container (Jakarta Messaging 3.1, 12.2)");
         }
     }
 

@@ -95,7 +95,7 @@ class ManagedSession implements ManagedConnection {
     public Object getConnection(@Nullable Subject subject, @Nullable ConnectionRequestInfo request)
             throws ResourceException {
         if (lost) {
-            throw new IllegalStateException("the link of this connection was lost; the pool has to make another one");
+            throw new IllegalStateException("this pooled connection has lost the broker; the pool must replace it");
         }
         SessionUse use = new SessionUse(this);
         uses.add(use);
@@ -151,7 +151,7 @@ class ManagedSession implements ManagedConnection {
     private void onLost(JMSException why) {
         lost = true;
         figures.onFailed(why);
-        LOG.debug("a pooled connection is lost: {}", access, why);
+        LOG.debug("pooled connection lost: {}", access, why);
         ConnectionEvent event = new ConnectionEvent(this, ConnectionEvent.CONNECTION_ERROR_OCCURRED, why);
         listeners.forEach(listener -> listener.connectionErrorOccurred(event));
     }

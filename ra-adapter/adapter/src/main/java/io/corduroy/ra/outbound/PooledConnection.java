@@ -46,21 +46,21 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
 
     private static IllegalStateException forbidden(String what) {
         return new IllegalStateException(
-                what + " is the server's affair: applications in a web or EJB container must not call it");
+                what + " is not allowed in a web or EJB container (Jakarta Messaging 3.1, 12.2)");
     }
 
     // Sessions
 
-    private synchronized Object open() throws JMSException {
+    private synchronized Object open(int mode) throws JMSException {
         requireOpen();
         SessionUse present = session;
         if (present != null && present.isOpen()) {
             throw new IllegalStateException(
-                    "an application in a web or EJB container can have one session of a connection"
-                            + " at a time: close the first one, or make another connection");
+                    "an application in a web or EJB container can have one session per connection"
+                            + " at a time: close the open session or create another connection");
         }
         Object given = pool.allocate();
-        Object made = SessionUse.open(given, pool, false, started);
+        Object made = SessionUse.open(given, pool, false, started, mode);
         if (present != null && present.hasTemporary()) {
             before.add(present);
         }
@@ -68,30 +68,30 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
         return made;
     }
 
-    /** Arguments say nothing here: the session is in the caller's transaction, else it acknowledges by itself. */
+    /** The session is in the caller's transaction if there is one, and otherwise acknowledges automatically (12.3). */
     @Override
     public Session createSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return (Session) open();
+        return (Session) open(acknowledgeMode);
     }
 
     @Override
     public Session createSession(int sessionMode) throws JMSException {
-        return (Session) open();
+        return (Session) open(sessionMode);
     }
 
     @Override
     public Session createSession() throws JMSException {
-        return (Session) open();
+        return (Session) open(Session.AUTO_ACKNOWLEDGE);
     }
 
     @Override
     public QueueSession createQueueSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return (QueueSession) open();
+        return (QueueSession) open(acknowledgeMode);
     }
 
     @Override
     public TopicSession createTopicSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return (TopicSession) open();
+        return (TopicSession) open(acknowledgeMode);
     }
 
     // Life

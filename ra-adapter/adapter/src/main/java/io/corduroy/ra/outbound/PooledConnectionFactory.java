@@ -101,7 +101,7 @@ public final class PooledConnectionFactory
     public JMSContext createContext(@Nullable String user, @Nullable String password, int sessionMode) {
         ServerPool sessions = poolFor(user, password);
         try {
-            return (JMSContext) SessionUse.open(sessions.allocate(), sessions, true, true);
+            return (JMSContext) SessionUse.open(sessions.allocate(), sessions, true, true, sessionMode);
         } catch (JMSException e) {
             throw new JMSRuntimeException(e.getMessage(), e.getErrorCode(), e);
         }
@@ -118,7 +118,7 @@ public final class PooledConnectionFactory
     public Reference getReference() throws NamingException {
         Reference present = reference;
         if (present == null) {
-            throw new NamingException("the server has not bound this connection factory");
+            throw new NamingException("this connection factory is not bound in JNDI");
         }
         return present;
     }

@@ -13,6 +13,6 @@ import jakarta.resource.spi.ConnectionDefinition;
 public final class QueueManagedConnectionFactory extends CorduroyManagedConnectionFactory {
     private static final long serialVersionUID = 1L;
 
-    /** As the server makes it. */
+    /** Called by the application server. */
     public QueueManagedConnectionFactory() {}
 }

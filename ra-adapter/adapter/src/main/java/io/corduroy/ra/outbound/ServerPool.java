@@ -14,7 +14,7 @@ record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory co
     private static final List<String> UNFIT =
             List.of("org.jboss.jca.", "org.apache.geronimo.connector.", "org.apache.openejb.");
 
-    private static final String NO_SESSION = "the server's pool gives no connection to the broker";
+    private static final String NO_SESSION = "cannot allocate a connection from the server's pool";
 
     /** Whether the server of this one is given {@link LazySession}s. */
     static boolean takesLazySessions(ConnectionManager manager) {
@@ -58,7 +58,7 @@ record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory co
             try {
                 lazy.lazyEnlist(session);
             } catch (ResourceException e) {
-                throw Failures.of("the server does not take the session into the transaction", e);
+                throw Failures.of("cannot enlist the session in the transaction", e);
             }
         }
     }

@@ -5,6 +5,7 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.QueueSession;
+import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TopicSession;
@@ -26,13 +27,15 @@ final class SessionUse {
 
     private final Object handle;
     /** Shown if it is never closed. */
-    private final Throwable place = new Throwable("it was obtained here");
+    private final Throwable place = new Throwable("allocated here");
     /** Whether the application has a JMSContext, which the server's pool does not know. */
     private volatile boolean simplified;
     /** Where it comes from; null if no application has it at all: WildFly's recovery takes handles for itself, and closes none. */
     private volatile @Nullable ServerPool pool;
     /** Whether messages come, now and in the next session. */
     private volatile boolean started;
+
+    private volatile boolean dupsOk;
 
     // Guarded by this
     /** Null if the server has taken it away, until the next call of the application. */
@@ -71,9 +74,11 @@ final class SessionUse {
      *
      * @param given the handle as the server has given it, which has to live as long: some servers take back what nobody holds
      * @param start whether messages come at once
+     * @param mode the session mode that the application asked for
      */
-    static Object open(Object given, ServerPool pool, boolean simplified, boolean start) throws JMSException {
+    static Object open(Object given, ServerPool pool, boolean simplified, boolean start, int mode) throws JMSException {
         SessionUse use = of(given);
+        use.dupsOk = mode == Session.DUPS_OK_ACKNOWLEDGE;
         use.simplified = simplified;
         use.started = start;
         use.pool = pool;
@@ -110,7 +115,8 @@ final class SessionUse {
             present = present();
         }
         if (present == null) {
-            throw new IllegalStateException("the server has taken the session away, and gives no other one");
+            throw new IllegalStateException(
+                    "the server dissociated the session from its pooled connection and provided no replacement");
         }
         return present;
     }
@@ -127,6 +133,17 @@ final class SessionUse {
         if (asked != null) {
             asked.enlist(managed());
         }
+    }
+
+    /** Whether the caller has a transaction. A server that enlists lazily reveals that only by enlisting the session. */
+    boolean isInTransaction() throws JMSException {
+        enlist();
+        return managed().isInTransaction();
+    }
+
+    /** Containers have neither local transactions nor client acknowledgment (12.3). */
+    int modeOutsideTransaction() {
+        return dupsOk ? Session.DUPS_OK_ACKNOWLEDGE : Session.AUTO_ACKNOWLEDGE;
     }
 
     void setStarted(boolean start) throws JMSException {
@@ -176,7 +193,7 @@ final class SessionUse {
             try {
                 each.close();
             } catch (Exception e) {
-                LOG.debug("cannot close what an application has left open: {}", each, e);
+                LOG.debug("could not close an object that the application left open: {}", each, e);
             }
         }
     }
@@ -193,7 +210,7 @@ final class SessionUse {
             try {
                 each.delete();
             } catch (JMSException e) {
-                LOG.debug("a temporary destination stays until its pooled connection ends", e);
+                LOG.debug("could not delete a temporary destination; it remains until its pooled connection closes", e);
             }
         }
     }
@@ -252,7 +269,7 @@ final class SessionUse {
     boolean onTakenBack() {
         if (pool != null) {
             LOG.warn(
-                    "an application has not closed a {}; it is closed now",
+                    "connection leak: the application did not close a {}; closing it now",
                     simplified ? "JMSContext" : "Session or its Connection",
                     place);
         }

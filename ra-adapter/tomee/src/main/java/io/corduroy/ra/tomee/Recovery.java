@@ -55,7 +55,7 @@ public final class Recovery implements InboundRecovery {
 
     private static SystemException cannotAsk(String name, Exception why) {
         SystemException failure =
-                new SystemException("cannot ask " + name + " what it has prepared: " + why.getMessage());
+                new SystemException("cannot list the prepared transactions of " + name + ": " + why.getMessage());
         failure.initCause(why);
         return failure;
     }
