@@ -49,6 +49,9 @@
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
         <micrometer.version>1.16.8</micrometer.version>
         <jackson.version>2.22.4</jackson.version>
+        <spring-boot3.version>3.5.16</spring-boot3.version>
+        <spring-boot4.version>4.2.0</spring-boot4.version>
+        <jsr305.version>3.0.2</jsr305.version>
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <jmh.version>1.37</jmh.version>
         <async-profiler.version>4.6</async-profiler.version>

@@ -21,5 +21,7 @@
         <module>client</module>
         <module>client-javax</module>
         <module>cli</module>
+        <module>spring-boot-starter</module>
+        <module>junit</module>
     </modules>
 </project>

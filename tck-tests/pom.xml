@@ -25,6 +25,7 @@
         <module>conformance-javax</module>
         <module>tck</module>
         <module>drop-in</module>
+        <module>examples</module>
         <module>faults</module>
         <module>global-transactions</module>
         <module>scale</module>

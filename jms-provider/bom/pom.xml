@@ -92,6 +92,16 @@
                 <version>${project.version}</version>
                 <type>rar</type>
             </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-spring-boot-starter</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-junit</artifactId>
+                <version>${project.version}</version>
+            </dependency>
         </dependencies>
     </dependencyManagement>
     <build>
