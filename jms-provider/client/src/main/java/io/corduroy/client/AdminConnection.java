@@ -10,30 +10,30 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 
-/** What every connection of this provider can do besides, for administrators: cast to it. */
+/** Administrative operations. Every connection from a {@link CorduroyConnectionFactory} can be cast to this type. */
 public interface AdminConnection extends Connection {
 
     /**
-     * Asks the broker to do what only administrators do; needs no {@link #start()}. Not repeated when the link is lost
-     * meanwhile: look before trying again.
+     * Runs an administrative operation. The connection need not be started. If the connection is lost during the
+     * call, the outcome can be unknown: check the state before you retry.
      *
-     * @param verb what to do
-     * @param arguments by the names of the verb's arguments
-     * @return a row per thing, cells by the verb's columns; those of all partitions one after the other
-     * @throws JMSException if it was refused, with the reason, or the outcome is not known
+     * @param verb the operation
+     * @param arguments values by argument name, as the verb defines them
+     * @return the result rows of all partitions, each a map from column name to value
+     * @throws JMSException if the broker rejects the operation or the outcome is unknown
      */
     List<Map<String, String>> administer(AdminVerb verb, Map<String, String> arguments) throws JMSException;
 
     /**
-     * Looks at everything that a queue or topic has, without taking it: what waits, what is in flight, and what has been
-     * consumed and is retained ({@code retention-time}, {@code retention-size}). Highest priority first; each
-     * message once, unless the connection has to be made again meanwhile.
+     * Browses all messages of a queue or topic without consuming them: waiting, in flight, and consumed but retained
+     * ({@code retention-time}, {@code retention-size}). Higher priorities come first. After a reconnect, messages
+     * can repeat.
      *
-     * @param session an open session of this connection; what is not enumerated to its end ends with the session
-     * @param destination a queue or topic of this provider
-     * @param selector empty for all messages
-     * @return what is there now
-     * @throws JMSException if the destination does not exist and may not be created, or the selector is wrong
+     * @param session an open session of this connection; closing it ends the enumeration
+     * @param destination a Corduroy queue or topic
+     * @param selector a message selector, or empty for all messages
+     * @return the messages present at the time of the call
+     * @throws JMSException if the selector is invalid, or the destination does not exist and cannot be auto-created
      */
     Enumeration<Message> browseRetained(Session session, Destination destination, String selector) throws JMSException;
 }

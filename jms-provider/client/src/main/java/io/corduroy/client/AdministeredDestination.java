@@ -2,16 +2,13 @@ package io.corduroy.client;
 
 import jakarta.jms.Destination;
 
-/**
- * A destination that is configured where applications find it, as an application server's administered objects are, and stands for
- * one of this provider: it may be used wherever that may.
- */
+/** An application server's administered object that wraps a Corduroy destination and can be used in its place. */
 public interface AdministeredDestination extends Destination {
 
     /**
-     * What it stands for.
+     * Returns the wrapped destination.
      *
-     * @throws IllegalArgumentException if it has no name, or too long a one
+     * @throws IllegalArgumentException if the configured name is empty or too long
      */
     CorduroyDestination destination();
 }

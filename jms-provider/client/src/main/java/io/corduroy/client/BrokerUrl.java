@@ -1,7 +1,7 @@
 package io.corduroy.client;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import io.corduroy.client.url.ForeignUrls;
+import io.corduroy.client.url.UrlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +34,8 @@ record BrokerUrl(Scheme scheme, List<String> addresses, Map<String, String> opti
     private static final String TLS_PREFIX = "corduroy+ssl://";
     private static final String EMBEDDED_PREFIX = "corduroy:embedded:";
     private static final String NODE_PREFIX = "node.";
+    private static final List<String> TLS_FILES =
+            List.of("tls.trustStore", "tls.trustedCertificates", "tls.keyStore", "tls.certificates");
 
     /** How the broker is reached. */
     enum Scheme {
@@ -63,7 +65,7 @@ record BrokerUrl(Scheme scheme, List<String> addresses, Map<String, String> opti
             }
         }
         if (place.startsWith(EMBEDDED_PREFIX)) {
-            String directory = decode(place.substring(EMBEDDED_PREFIX.length()));
+            String directory = UrlText.decode(place.substring(EMBEDDED_PREFIX.length()));
             return new BrokerUrl(Scheme.EMBEDDED, List.of(directory), options, nodeOptions);
         }
         if (place.startsWith(TLS_PREFIX)) {
@@ -74,16 +76,26 @@ record BrokerUrl(Scheme scheme, List<String> addresses, Map<String, String> opti
                     nodeOptions);
         }
         if (place.startsWith(TCP_PREFIX)) {
+            requireNoTls(written, options);
             return new BrokerUrl(
                     Scheme.TCP, addresses(place.substring(TCP_PREFIX.length()), DEFAULT_PORT), options, nodeOptions);
         }
-        throw new IllegalArgumentException("the broker URL \"" + withoutPasswords(url) + "\" begins with none of "
-                + TCP_PREFIX + "host:port, " + TLS_PREFIX + "host:port and " + EMBEDDED_PREFIX + "directory");
+        throw new IllegalArgumentException(
+                "the broker URL \"" + UrlText.withoutPasswords(url) + "\" begins with none of " + TCP_PREFIX
+                        + "host:port, " + TLS_PREFIX + "host:port and " + EMBEDDED_PREFIX + "directory");
     }
 
-    /** What may be shown. */
-    static String withoutPasswords(String url) {
-        return url.replaceAll("(?i)(password=)[^&)]*", "$1***");
+    /** A URL with TLS settings never connects in plaintext. */
+    private static void requireNoTls(String written, Map<String, String> options) {
+        boolean hasTlsOption = options.entrySet().stream()
+                .anyMatch(option -> TLS_FILES.contains(option.getKey())
+                        && !option.getValue().isEmpty());
+        // After a wrong separator, sslEnabled is part of the value of another option.
+        if (hasTlsOption || written.matches("(?is).*sslEnabled=true.*")) {
+            throw new IllegalArgumentException("the broker URL \"" + UrlText.withoutPasswords(written)
+                    + "\" has TLS options but would connect in plaintext; use " + TLS_PREFIX
+                    + " or remove the options");
+        }
     }
 
     private static Map<String, String> query(String text) {
@@ -93,9 +105,9 @@ record BrokerUrl(Scheme scheme, List<String> addresses, Map<String, String> opti
             if (!part.isEmpty()) {
                 if (equals < 1) {
                     throw new IllegalArgumentException(
-                            "\"" + part + "\" in the broker URL is no option, expected name=value");
+                            "\"" + part + "\" in the broker URL is not an option, expected name=value");
                 }
-                options.put(decode(part.substring(0, equals)), decode(part.substring(equals + 1)));
+                options.put(UrlText.decode(part.substring(0, equals)), UrlText.decode(part.substring(equals + 1)));
             }
         }
         return options;
@@ -118,13 +130,10 @@ record BrokerUrl(Scheme scheme, List<String> addresses, Map<String, String> opti
         boolean portIsNumber =
                 port.matches("\\d{1,5}") && Integer.parseInt(port) >= 1 && Integer.parseInt(port) <= 65_535;
         if (host.isEmpty() || !portIsNumber || (host.indexOf(':') >= 0 && !host.startsWith("["))) {
-            throw new IllegalArgumentException("\"" + text + "\" in the broker URL is no address, expected host:port"
-                    + " (an IPv6 address in square brackets)");
+            throw new IllegalArgumentException(
+                    "\"" + UrlText.withoutPasswords(text) + "\" in the broker URL is not an address, expected host:port"
+                            + " (an IPv6 address in square brackets)");
         }
         return host + ":" + port;
-    }
-
-    private static String decode(String text) {
-        return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 }

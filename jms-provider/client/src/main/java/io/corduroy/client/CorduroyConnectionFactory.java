@@ -1,6 +1,8 @@
 package io.corduroy.client;
 
 import io.corduroy.client.jndi.AdministeredObjects;
+import io.corduroy.client.url.UrlText;
+import io.corduroy.protocol.BooleanText;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
@@ -17,7 +19,7 @@ import javax.naming.Referenceable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes connections to a broker: the only class of this provider that an application has to name.
+ * Creates connections to a Corduroy broker. URLs of ActiveMQ Classic and Artemis are accepted too.
  *
  * <pre>
  *   new CorduroyConnectionFactory("corduroy://host:9750,host2:9750?prefetch=10")
@@ -26,28 +28,28 @@ import org.jspecify.annotations.Nullable;
  *   new CorduroyConnectionFactory("corduroy:embedded:")
  * </pre>
  *
- * <p>A bean: what is set by a setter wins over the same option in the URL. Changes concern connections made afterwards.
- * Thread-safe once configured.
+ * <p>A setter overrides the same option in the URL and applies to connections created afterwards. The factory is
+ * thread-safe once it is configured.
  */
 public class CorduroyConnectionFactory
         implements ConnectionFactory, QueueConnectionFactory, TopicConnectionFactory, Referenceable, Serializable {
     private static final long serialVersionUID = 1L;
 
-    /** Where a broker is looked for if nothing is said. */
+    /** The URL of a factory that is given none. */
     public static final String DEFAULT_URL = "corduroy://localhost:" + BrokerUrl.DEFAULT_PORT;
 
     private String url;
     private final TreeMap<String, String> options = new TreeMap<>();
 
-    /** For {@link #DEFAULT_URL}, or to be configured by setters. */
+    /** Creates a factory for {@link #DEFAULT_URL}. */
     public CorduroyConnectionFactory() {
         this.url = DEFAULT_URL;
     }
 
     /**
-     * For a URL.
+     * Creates a factory for a URL, without connecting.
      *
-     * @throws IllegalArgumentException if it is none, or an option in it is unknown; the text says what was probably meant
+     * @throws IllegalArgumentException if the URL is malformed, or an option is unknown or out of range
      */
     public CorduroyConnectionFactory(String url) {
         this.url = checked(url);
@@ -145,24 +147,24 @@ public class CorduroyConnectionFactory
 
     // Bean
 
-    /** Where the broker is. */
+    /** Returns the broker URL as it was set, including any password in it. */
     public String getUrl() {
         return url;
     }
 
     /**
-     * Sets where the broker is.
+     * Sets the broker URL.
      *
-     * @throws IllegalArgumentException as the constructor does
+     * @throws IllegalArgumentException if the URL is malformed, or an option is unknown or out of range
      */
     public void setUrl(String newUrl) {
         url = checked(newUrl);
     }
 
     /**
-     * Sets any option by its name, as it could stand in the URL.
+     * Sets any URL option by name. The value is not percent-encoded.
      *
-     * @throws IllegalArgumentException if it is unknown or its value out of range
+     * @throws IllegalArgumentException if the option is unknown or the value is out of range
      */
     public void setOption(String name, String value) {
         TreeMap<String, String> changed = new TreeMap<>(options);
@@ -171,7 +173,7 @@ public class CorduroyConnectionFactory
         options.put(name, value);
     }
 
-    /** The value of an option as set here or in the URL, else its default. */
+    /** Returns the effective value of an option: from a setter, else from the URL, else the default. */
     public String getOption(String name) {
         ClientOptions.requireKnown(name);
         String own = options.get(name);
@@ -182,18 +184,18 @@ public class CorduroyConnectionFactory
         return inUrl != null ? inUrl : ClientOptions.defaultOf(name).orElse("");
     }
 
-    /** Whether an option is set here or in the URL, so that its default does not count. */
+    /** Returns whether an option is set explicitly, by a setter or in the URL. */
     public boolean hasOption(String name) {
         ClientOptions.requireKnown(name);
         return options.containsKey(name) || BrokerUrl.parse(url).options().containsKey(name);
     }
 
-    /** The user to connect as, empty for anonymous. */
+    /** Returns the user name; empty for anonymous connections. */
     public String getUser() {
         return getOption("user");
     }
 
-    /** Sets the user to connect as. */
+    /** Sets the user name for connections that are created without credentials. */
     public void setUser(String user) {
         setOption("user", user);
     }
@@ -203,53 +205,53 @@ public class CorduroyConnectionFactory
         setOption("password", password);
     }
 
-    /** The JMS client identifier of connections, empty if they set their own or need none. */
+    /** Returns the JMS client ID; empty if none is set. */
     public String getClientID() {
         return getOption("clientID");
     }
 
-    /** Sets the JMS client identifier of connections; only one of them can be open at a time then. */
+    /** Sets the JMS client ID. Only one connection at a time can use it, unless {@link #setSharedLink} is on. */
     public void setClientID(String clientId) {
         setOption("clientID", clientId);
     }
 
-    /** How many messages may wait at each consumer. */
+    /** Returns the maximum number of messages buffered per consumer. */
     public int getPrefetch() {
         return Integer.parseInt(getOption("prefetch"));
     }
 
-    /** Sets how many messages may wait at each consumer; 0: each receive asks for one. */
+    /** Sets the maximum number of messages buffered per consumer (default 256). With 0, each receive fetches one. */
     public void setPrefetch(int prefetch) {
         setOption("prefetch", Integer.toString(prefetch));
     }
 
-    /** How many messages a session may send ahead of their confirmation. */
+    /** Returns the maximum number of unconfirmed sends per session. */
     public int getSendWindow() {
         return Integer.parseInt(getOption("sendWindow"));
     }
 
-    /** Sets how many messages a session may send ahead of their confirmation. */
+    /** Sets the maximum number of unconfirmed sends per session (1 to 8192, default 1024). Further sends block. */
     public void setSendWindow(int messages) {
         setOption("sendWindow", Integer.toString(messages));
     }
 
-    /** Whether connections that are made alike share their links. */
+    /** Returns whether identically configured connections share their TCP connections. */
     public boolean isSharedLink() {
-        return Boolean.parseBoolean(getOption("sharedLink"));
+        return BooleanText.require("sharedLink", getOption("sharedLink"));
     }
 
     /**
-     * Sets whether connections of this process with the same URL, options, user and client identifier share their links to the broker: for
-     * pools, whose connections would have one each. To the broker they are one client then: without a client identifier there are no
-     * consumers with {@code noLocal}, and when the links are lost for good, all connections hear of it.
+     * Sets whether connections with the same URL, options, user and client ID share their TCP connections (default
+     * false). This suits pools. The broker sees one client, so the connections fail together, {@code noLocal}
+     * requires a client ID, and the client ID can be set only on the factory.
      */
     public void setSharedLink(boolean sharedLink) {
         setOption("sharedLink", Boolean.toString(sharedLink));
     }
 
-    /** Whether AUTO_ACKNOWLEDGE waits until each acknowledgment is durable. */
+    /** Returns whether AUTO_ACKNOWLEDGE waits until each acknowledgment is durable. */
     public boolean isAckSync() {
-        return Boolean.parseBoolean(getOption("ackSync"));
+        return BooleanText.require("ackSync", getOption("ackSync"));
     }
 
     /** Sets whether AUTO_ACKNOWLEDGE waits until each acknowledgment is durable. */
@@ -257,77 +259,87 @@ public class CorduroyConnectionFactory
         setOption("ackSync", Boolean.toString(ackSync));
     }
 
-    /** How long a lost connection is sought again, in milliseconds. */
+    /** Returns how long the client tries to reconnect, in milliseconds. */
     public long getReconnectTimeoutMs() {
         return Long.parseLong(getOption("reconnectTimeoutMs"));
     }
 
-    /** Sets how long a lost connection is sought again while calls wait; 0: not at all, −1: for ever. */
+    /**
+     * Sets the time limit for reconnecting, in milliseconds (default 60000; 0 disables, -1 is unlimited). Calls
+     * block during a reconnect. When the limit is reached, they throw and the connection calls its
+     * ExceptionListener.
+     */
     public void setReconnectTimeoutMs(long timeoutMs) {
         setOption("reconnectTimeoutMs", Long.toString(timeoutMs));
     }
 
-    /** Classes that object messages may hold beyond the usual values. */
+    /** Returns the additional class patterns for ObjectMessage deserialization. */
     public String getDeserialization() {
         return getOption("deserialization");
     }
 
-    /** Sets which classes object messages may hold beyond the usual values: {@code com.acme.Order, com.acme.model.*}. */
+    /**
+     * Allows classes in an ObjectMessage besides the JDK's value types and collections.
+     *
+     * @param patterns {@link java.io.ObjectInputFilter} patterns, separated by commas or semicolons, such as {@code
+     *     com.acme.Order,com.acme.model.*}
+     */
     public void setDeserialization(String patterns) {
         setOption("deserialization", patterns);
     }
 
-    /** How the bodies of messages that are sent are compressed. */
+    /** Returns the compression algorithm for sent bodies. */
     public String getCompression() {
         return getOption("compression");
     }
 
     /**
-     * Sets how the bodies of messages that are sent are compressed: {@code lz4}; {@code zstd}, which needs
-     * com.github.luben:zstd-jni on the class paths of senders and receivers; or {@code none}. Receivers need no setting.
+     * Sets the compression algorithm for sent bodies. Consumers need no setting.
      *
-     * @throws IllegalArgumentException if it is none of these
+     * @param algorithm {@code none} (default), {@code lz4} or {@code zstd}; producers and consumers need {@code
+     *     com.github.luben:zstd-jni} for {@code zstd}
+     * @throws IllegalArgumentException for any other value
      */
     public void setCompression(String algorithm) {
         setOption("compression", algorithm);
     }
 
-    /** From which length on bodies are compressed. */
+    /** Returns the minimum size of a body to compress, in bytes. */
     public int getCompressionMinBytes() {
         return Integer.parseInt(getOption("compressionMinBytes"));
     }
 
-    /** Sets from which length on bodies are compressed, if {@link #setCompression} says how; 1 or more. */
+    /** Sets the minimum size of a body to compress, in bytes (at least 1, default 1024). */
     public void setCompressionMinBytes(int bytes) {
         setOption("compressionMinBytes", Integer.toString(bytes));
     }
 
-    /** Which of the optional JMSX properties connections fill in. */
+    /** Returns the optional JMSX properties that the client sets. */
     public String getJmsxProperties() {
         return getOption("jmsxProperties");
     }
 
     /**
-     * Sets which of the properties that providers may set (Jakarta Messaging 3.1, 3.5.9) connections fill in: names with commas
-     * between them, or {@code all}. {@code JMSXUserID} is the user that the broker has let in, if it knows users;
-     * {@code JMSXAppID} the client identifier; {@code JMSXProducerTXID} and {@code JMSXConsumerTXID} name the transaction;
-     * {@code JMSXRcvTimestamp} is when the message was handed to the application.
+     * Selects the optional JMSX properties that the client sets (Jakarta Messaging 3.1, 3.5.9; default none). {@code
+     * JMSXUserID} is the authenticated user, {@code JMSXAppID} the client ID, and {@code JMSXRcvTimestamp} the time
+     * of delivery. {@code JMSXProducerTXID} and {@code JMSXConsumerTXID} identify the transactions.
      *
-     * @throws IllegalArgumentException if one is not known
+     * @param names comma-separated property names, or {@code all}
+     * @throws IllegalArgumentException if a name is unknown
      */
     public void setJmsxProperties(String names) {
         setOption("jmsxProperties", names);
     }
 
-    /** For directories that keep references instead of objects; the password is in it, if one was set. */
+    /** Returns a JNDI reference to this factory. It contains the password, if one is set. */
     @Override
     public Reference getReference() {
         return AdministeredObjects.referenceTo(this, options);
     }
 
-    /** The URL, without passwords. */
+    /** Returns a description with the URL, passwords masked. */
     @Override
     public String toString() {
-        return "CorduroyConnectionFactory[" + BrokerUrl.withoutPasswords(url) + "]";
+        return "CorduroyConnectionFactory[" + UrlText.withoutPasswords(url) + "]";
     }
 }

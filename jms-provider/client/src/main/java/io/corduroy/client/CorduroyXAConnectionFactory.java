@@ -18,21 +18,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes connections whose sessions take part in global transactions (X/Open XA; Jakarta Messaging 3.1, 11.3): for
- * transaction managers, and for application servers and pools that bring one. Configured as a {@link CorduroyConnectionFactory},
- * and one too: its ordinary connections have nothing to do with global transactions.
+ * Creates connections for XA transactions (Jakarta Messaging 3.1, 11.3), for use with a transaction manager. It
+ * is configured like a {@link CorduroyConnectionFactory}; the inherited methods create non-XA connections.
  */
 public class CorduroyXAConnectionFactory extends CorduroyConnectionFactory
         implements XAConnectionFactory, XAQueueConnectionFactory, XATopicConnectionFactory {
     private static final long serialVersionUID = 1L;
 
-    /** For {@link #DEFAULT_URL}, or to be configured by setters. */
+    /** Creates a factory for {@link #DEFAULT_URL}. */
     public CorduroyXAConnectionFactory() {}
 
     /**
-     * For a URL.
+     * Creates a factory for a URL, without connecting.
      *
-     * @throws IllegalArgumentException if it is none, or an option in it is unknown; the text says what was probably meant
+     * @throws IllegalArgumentException if the URL is malformed, or an option is unknown or out of range
      */
     public CorduroyXAConnectionFactory(String url) {
         super(url);
@@ -86,12 +85,11 @@ public class CorduroyXAConnectionFactory extends CorduroyConnectionFactory
     }
 
     /**
-     * The simplified interface over a session that somebody else keeps, such as the pool of an application server: do not close it, but
-     * the connection.
+     * Wraps an existing XA session, such as a pooled one, in a JMSContext. Close the connection, not the context.
      *
-     * @param connection made by such a factory
-     * @param session made by that connection
-     * @throws IllegalArgumentException if they are not
+     * @param connection a Corduroy XA connection
+     * @param session a session of that connection
+     * @throws IllegalArgumentException if the connection is not Corduroy's or the session belongs to another one
      */
     public static JMSContext contextOver(XAConnection connection, XASession session) {
         if (connection instanceof CorduroyXAConnection ours
@@ -103,17 +101,17 @@ public class CorduroyXAConnectionFactory extends CorduroyConnectionFactory
     }
 
     /**
-     * Starts an embedded broker, or takes part in the one that runs, so that it goes on while nobody is connected.
+     * Starts or joins the URL's embedded broker and keeps it running while there are no connections.
      *
-     * @return to be closed in the end; empty if the broker is elsewhere
-     * @throws JMSException if it cannot be started
+     * @return a handle to close when the broker is no longer needed; empty if the URL names a remote broker
+     * @throws JMSException if the broker cannot start
      */
     public Optional<EmbeddedNodes.Share> shareEmbedded() throws JMSException {
         BrokerUrl url = BrokerUrl.parse(getUrl());
         return url.scheme() == BrokerUrl.Scheme.EMBEDDED ? Optional.of(Dialer.share(url)) : Optional.empty();
     }
 
-    /** What connections say of their provider, without one. */
+    /** Returns the provider's metadata without connecting. */
     public static ConnectionMetaData metaData() {
         return new CorduroyMetaData(List.of());
     }

@@ -3,6 +3,11 @@ package io.corduroy.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.client.url.ForeignUrls;
+import io.corduroy.transport.TlsOptions.KeyStoreFile;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,31 +20,70 @@ class ForeignUrlsTest {
     @CsvSource(delimiter = '|', textBlock = """
             tcp://broker:61616                                             | corduroy://broker:61616
             ssl://broker:61617?keyStorePath=a.p12                          | corduroy+ssl://broker:61617?tls.keyStore=a.p12
-            failover:tcp://a:61616                                         | corduroy://a:61616
-            failover:(tcp://a:61616,tcp://b:61616)                         | corduroy://a:61616,b:61616
-            failover://(tcp://a:1,tcp://b:2)?randomize=false&timeout=3000  | corduroy://a:1,b:2?reconnectTimeoutMs=3000
-            failover:(nio://a:1?wireFormat.maxInactivityDuration=9)?jms.prefetchPolicy.all=10 | corduroy://a:1?prefetch=10
-            failover:(corduroy://a:9750,corduroy://b:9750)                 | corduroy://a:9750,b:9750
+            failover:tcp://a:61616                                         | corduroy://a:61616?connectAttempts=-1&reconnectTimeoutMs=-1
+            failover:(tcp://a:61616,tcp://b:61616)                         | corduroy://a:61616,b:61616?connectAttempts=-1&reconnectTimeoutMs=-1
+            failover://(tcp://a:1,tcp://b:2)?randomize=false&timeout=3000  | corduroy://a:1,b:2?reconnectSendTimeoutMs=3000&connectAttempts=-1&reconnectTimeoutMs=-1
+            failover:(nio://a:1?wireFormat.maxInactivityDuration=9)?jms.prefetchPolicy.all=10 | corduroy://a:1?prefetch=10&connectAttempts=-1&reconnectTimeoutMs=-1
+            failover:(corduroy://a:9750,corduroy://b:9750)                 | corduroy://a:9750,b:9750?connectAttempts=-1&reconnectTimeoutMs=-1
             (tcp://a:61616,tcp://b:61616)?ha=true&reconnectAttempts=-1     | corduroy://a:61616,b:61616?reconnectTimeoutMs=-1
             tcp://a:61616?consumerWindowSize=0&blockOnAcknowledge=true     | corduroy://a:61616?prefetch=0&ackSync=true
             tcp://a:61616?consumerWindowSize=1048576                       | corduroy://a:61616?prefetchBytes=1048576
             tcp://a:61616?sslEnabled=true&trustStorePath=t.jks&trustStorePassword=x | corduroy+ssl://a:61616?tls.trustStore=t.jks&tls.trustStorePassword=x
-            tcp://a:61616?initialConnectAttempts=-1&retryInterval=500      | corduroy://a:61616?connectAttempts=1000000
+            tcp://a:61616?initialConnectAttempts=-1&retryInterval=500      | corduroy://a:61616?connectAttempts=-1
             tcp://a:61616?compressLargeMessage=true&minLargeMessageSize=5000 | corduroy://a:61616?compression=lz4&compressionMinBytes=5000
-            failover:(tcp://a:61616)?jms.useCompression=true               | corduroy://a:61616?compression=lz4
+            failover:(tcp://a:61616)?jms.useCompression=true               | corduroy://a:61616?compression=lz4&connectAttempts=-1&reconnectTimeoutMs=-1
             tcp://a:61616?jms.userName=u&jms.password=p&jms.clientID=c     | corduroy://a:61616?user=u&password=p&clientID=c
-            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=3           | corduroy://a:1?maxDeliveries=4
-            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=-1          | corduroy://a:1?maxDeliveries=-1
-            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=2147483647  | corduroy://a:1?maxDeliveries=-1
-            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=500      | corduroy://a:1?redeliveryDelayMs=500&redeliveryBackoff=1
-            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=0&jms.redeliveryPolicy.redeliveryDelay=900&jms.redeliveryPolicy.backOffMultiplier=3 | corduroy://a:1?redeliveryDelayMs=900&redeliveryBackoff=1
-            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=10&jms.redeliveryPolicy.redeliveryDelay=900&jms.redeliveryPolicy.useExponentialBackOff=true | corduroy://a:1?redeliveryDelayMs=10&redeliveryBackoff=5
-            tcp://a:1?jms.redeliveryPolicy.useExponentialBackOff=true&jms.redeliveryPolicy.backOffMultiplier=3&jms.redeliveryPolicy.maximumRedeliveryDelay=9000 | corduroy://a:1?redeliveryBackoff=3&redeliveryMaxDelayMs=9000
+            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=3           | corduroy://a:1?maxDeliveries=4&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000
+            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=-1          | corduroy://a:1?maxDeliveries=-1&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000
+            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=2147483647  | corduroy://a:1?maxDeliveries=-1&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000
+            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=500      | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=500&redeliveryBackoff=1&redeliveryMaxDelayMs=500
+            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=0&jms.redeliveryPolicy.redeliveryDelay=900&jms.redeliveryPolicy.backOffMultiplier=3 | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=900&redeliveryBackoff=1&redeliveryMaxDelayMs=900
+            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=10&jms.redeliveryPolicy.redeliveryDelay=900&jms.redeliveryPolicy.useExponentialBackOff=true | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=10&redeliveryBackoff=5&redeliveryMaxDelayMs=2592000000
+            tcp://a:1?jms.redeliveryPolicy.useExponentialBackOff=true&jms.redeliveryPolicy.backOffMultiplier=3&jms.redeliveryPolicy.maximumRedeliveryDelay=9000 | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=1000&redeliveryBackoff=3&redeliveryMaxDelayMs=9000
             tcp://a:1?jms.redeliveryPolicy.useCollisionAvoidance=true      | corduroy://a:1
+            tcp://a:1?sslEnabled=TRUE;trustStorePath=t;trustStorePassword=x; | corduroy+ssl://a:1?tls.trustStore=t&tls.trustStorePassword=x
+            (tcp://a:1,tcp://b:2)?sslEnabled=true                          | corduroy+ssl://a:1,b:2
+            tcp://a:1?sslEnabled=false&trustStorePath=t                    | corduroy://a:1
+            tcp://a:1?type=CF#tcp://b:2                                    | corduroy://a:1,b:2
+            ssl://a:1?verifyHostName=TRUE&javax.net.ssl.keyStore=k         | corduroy+ssl://a:1?tls.verifyHostName=true&tls.keyStore=k
+            failover:(ssl://a:1)?nested.verifyHostName=false               | corduroy+ssl://a:1?tls.verifyHostName=false&connectAttempts=-1&reconnectTimeoutMs=-1
+            tcp://a:1?jms.password=a;b=c%26+                               | corduroy://a:1?password=a;b=c%26+
+            tcp://a:1?connectionTimeout=0&daemon=false                     | corduroy://a:1?connectTimeoutMs=3600000&keepJvmAlive=true
+            failover:(tcp://a:1)?startupMaxReconnectAttempts=0             | corduroy://a:1?connectAttempts=1&reconnectTimeoutMs=-1
+            failover:(tcp://a:1)?maxReconnectAttempts=0                    | corduroy://a:1?connectAttempts=1&reconnectTimeoutMs=0
+            failover:(tcp://a:1)?maxReconnectAttempts=11&connectAttempts=2 | corduroy://a:1?connectAttempts=2&reconnectTimeoutMs=10230
+            tcp://a:1?reconnectAttempts=101&callTimeout=9                  | corduroy://a:1?sendTimeoutMs=9&reconnectTimeoutMs=200000
+            tcp://a:1?deserializationAllowList=a,b.C;deserializationDenyList=a.x | corduroy://a:1?deserialization=!a.x,!a.x.**,a,a.**,b.C,b.C.**
+            vm://0                                                         | corduroy:embedded:?node.name=vm:0&node.keep-open=true
+            vm://a?broker.persistent=false&broker.useJmx=false             | corduroy:embedded:?node.name=vm:a&node.keep-open=true
+            vm://a                                                         | corduroy:embedded:corduroy-data/a?node.name=vm:a&node.keep-open=true
             """)
     void isReadAs(String theirs, String ours) {
         assertThat(ForeignUrls.toOurs(theirs)).contains(ours);
         assertThat(BrokerUrl.parse(theirs)).isEqualTo(BrokerUrl.parse(ours));
+        assertThat(new CorduroyConnectionFactory(theirs).getUrl()).isEqualTo(theirs);
+    }
+
+    @Test
+    void hostNameVerificationIsOffOnlyForFalse() {
+        Map.of("TRUE", true, "true ", true, "False", false)
+                .forEach((text, expected) -> assertThat(
+                                ClientTls.of(ClientOptions.of(Map.of("tls.verifyHostName", text)), new Properties())
+                                        .verifyHostName())
+                        .isEqualTo(expected));
+    }
+
+    @Test
+    void theKeyStoreOfTheJvmIsTheDefault() {
+        Properties system = new Properties();
+        system.setProperty("javax.net.ssl.keyStore", "jvm.p12");
+        system.setProperty("javax.net.ssl.keyStorePassword", "pw");
+
+        assertThat(ClientTls.of(ClientOptions.of(Map.of()), system).identity())
+                .contains(new KeyStoreFile(Path.of("jvm.p12"), "pw"));
+        assertThat(ClientTls.of(ClientOptions.of(Map.of("tls.keyStore", "own.p12")), system)
+                        .identity())
+                .contains(new KeyStoreFile(Path.of("own.p12"), ""));
     }
 
     @ParameterizedTest
@@ -55,7 +99,8 @@ class ForeignUrlsTest {
                         "failover:(tcp://a:1,tcp://b:2)?timeout=9&jms.redeliveryPolicy.maximumRedeliveries=many"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("jms.redeliveryPolicy.maximumRedeliveries=many")
-                .hasMessageContaining("write \"corduroy://a:1,b:2?reconnectTimeoutMs=9\"");
+                .hasMessageContaining(
+                        "write \"corduroy://a:1,b:2?reconnectSendTimeoutMs=9&connectAttempts=-1&reconnectTimeoutMs=-1\"");
         assertThatThrownBy(() -> new CorduroyConnectionFactory("tcp://a:1?preAcknowledge=true"))
                 .hasMessageContaining("preAcknowledge=true")
                 .hasMessageContaining("write \"corduroy://a:1\"");
@@ -79,6 +124,22 @@ class ForeignUrlsTest {
                 "failover:(tcp://a:1,ssl://b:2)",
                 "failover:",
                 "tcp://",
+                "tcp://a:1?sslEnabled",
+                "tcp://a:1?sslEnabled=yes",
+                "tcp://a:1?sslEnabled=",
+                "tcp://a:1;sslEnabled=true",
+                "tcp://a:1?password=x;sslEnable=true",
+                "tcp://a:1?ha=true?sslEnabled=true",
+                "tcp://a:1?ha=true,sslEnabled=true",
+                "tcp://a:1?trustStorePath=t",
+                "ssl://a:1?sslEnabled=false",
+                "(tcp://a:1?sslEnabled=false,tcp://b:2)?sslEnabled=true",
+                "corduroy://a?tls.trustStore=t",
+                "corduroy://a?user=u;sslEnabled=true",
+                "corduroy+ssl://a?tls.verifyHostName=yes",
+                "tcp://a:1?jms.useCompression=1",
+                "vm://../a",
+                "vm://a?brokerConfig=xbean:a.xml",
                 "(amqp://a:5672)"
             })
     void whatCannotBeReadIsRefused(String url) {

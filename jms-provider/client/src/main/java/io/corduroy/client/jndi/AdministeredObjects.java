@@ -17,18 +17,18 @@ import javax.naming.spi.ObjectFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Factories and destinations as JNDI references, for directories that keep those instead of objects (LDAP, application servers,
- * Tomcat's resources). The addresses of a reference: {@code url} and options of a factory by their names, {@code name} of a
- * destination.
+ * Converts connection factories and destinations to and from JNDI references, for LDAP, Tomcat resources and
+ * application servers. A factory's reference has the address {@code url} and one address per option. A
+ * destination's reference has the address {@code name}.
  */
 public final class AdministeredObjects implements ObjectFactory {
     private static final String URL = "url";
     private static final String NAME = "name";
 
-    /** As JNDI makes it. */
+    /** Called by JNDI. */
     public AdministeredObjects() {}
 
-    /** A reference to a factory that is configured like this one, its password included. */
+    /** Returns a reference with the factory's URL and the given options, including any password. */
     public static Reference referenceTo(CorduroyConnectionFactory factory, Map<String, String> options) {
         Reference reference = reference(
                 factory instanceof CorduroyXAConnectionFactory
@@ -39,7 +39,7 @@ public final class AdministeredObjects implements ObjectFactory {
         return reference;
     }
 
-    /** A reference to a queue or topic. */
+    /** Returns a reference to a queue or topic. */
     public static Reference referenceTo(Class<?> type, String name) {
         Reference reference = reference(type);
         reference.add(new StringRefAddr(NAME, name));
@@ -51,10 +51,10 @@ public final class AdministeredObjects implements ObjectFactory {
     }
 
     /**
-     * Makes what a reference stands for.
+     * Creates the object that a reference describes.
      *
-     * @return null if it is no reference to one of our classes, as the interface asks
-     * @throws NamingException if it lacks what is needed, or an option is unknown
+     * @return null if the argument is not a reference to a Corduroy class
+     * @throws NamingException if a required address is missing or an option is invalid
      */
     @Override
     public @Nullable Object getObjectInstance(

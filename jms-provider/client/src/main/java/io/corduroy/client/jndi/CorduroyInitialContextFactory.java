@@ -1,47 +1,58 @@
 package io.corduroy.client.jndi;
 
-import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
-import io.corduroy.client.CorduroyXAConnectionFactory;
+import java.util.ArrayList;
 import java.util.Hashtable;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import javax.naming.ConfigurationException;
 import javax.naming.Context;
 import javax.naming.spi.InitialContextFactory;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Makes an initial context from properties alone, given to {@code new InitialContext(…)} or in {@code jndi.properties}:
+ * Creates a read-only JNDI context from the properties passed to {@code new InitialContext(…)} or in {@code jndi.properties}:
  *
  * <pre>
  *   java.naming.factory.initial = io.corduroy.client.jndi.CorduroyInitialContextFactory
- *   java.naming.provider.url    = corduroy://host:9750           (of factories that name no URL of their own)
+ *   java.naming.provider.url    = corduroy://host:9750           (default URL)
  *   connectionFactory.jms/CF    = corduroy://host:9750?prefetch=10
  *   xaConnectionFactory.jms/XA  = corduroy://host:9750           (for transaction managers)
  *   queue.jms/orders            = orders
  *   topic.jms/prices            = prices
  * </pre>
  *
- * <p>An empty value of {@code connectionFactory.NAME} stands for the provider's URL. Always there, unless properties say
- * something else: {@code ConnectionFactory}, {@code QueueConnectionFactory}, {@code TopicConnectionFactory} and
- * {@code XAConnectionFactory} for the provider's URL, and below {@code dynamicQueues/} and {@code dynamicTopics/} a queue or topic of any name. Other keys are not
- * ours and mean nothing here.
+ * <p>An empty value of {@code connectionFactory.NAME} means the default URL. {@code ConnectionFactory},
+ * {@code QueueConnectionFactory}, {@code TopicConnectionFactory} and {@code XAConnectionFactory} are always bound.
+ * {@code dynamicQueues/NAME} and {@code dynamicTopics/NAME} resolve to a destination of any name.
+ *
+ * <p>The keys of ActiveMQ Classic work too: {@code connectionFactoryNames}, {@code brokerURL}, {@code userName},
+ * {@code password}, {@code xa} and other factory properties, also per factory as {@code connection.NAME.KEY}. Unknown
+ * keys are logged and ignored.
  */
 public final class CorduroyInitialContextFactory implements InitialContextFactory {
+    private static final Logger LOG = LoggerFactory.getLogger(CorduroyInitialContextFactory.class);
+
+    /** Keys that the JDK and containers add to the environment. */
+    private static final Pattern PLATFORM_KEY = Pattern.compile("(?:javax?|jdk|sun|com|org|jboss)\\..*");
+
     private static final String FACTORY = "connectionFactory.";
     private static final String XA_FACTORY = "xaConnectionFactory.";
     private static final String QUEUE = "queue.";
     private static final String TOPIC = "topic.";
 
-    /** As JNDI makes it. */
+    /** Called by JNDI. */
     public CorduroyInitialContextFactory() {}
 
     /**
-     * Makes the context; no broker is contacted.
+     * Creates the context without contacting a broker.
      *
-     * @throws ConfigurationException if a value is no URL or no name, with the key and what is wrong with it
+     * @throws ConfigurationException if a URL, name or property is invalid
      */
     @Override
     @SuppressWarnings("JdkObsolete") // JNDI's own interface has tables of this kind
@@ -50,46 +61,49 @@ public final class CorduroyInitialContextFactory implements InitialContextFactor
         if (environment != null) {
             environment.forEach((key, value) -> copy.put(String.valueOf(key), value));
         }
-        String url = String.valueOf(copy.getOrDefault(Context.PROVIDER_URL, CorduroyConnectionFactory.DEFAULT_URL));
+        FactoryProperties factories = new FactoryProperties(copy);
         Map<String, Object> bindings = new TreeMap<>();
-        for (String name : new String[] {"ConnectionFactory", "QueueConnectionFactory", "TopicConnectionFactory"}) {
-            bindings.put(name, factory(Context.PROVIDER_URL, url));
+        for (String name : factories.names()) {
+            bindings.put(name, named(name, () -> factories.create(name, "", false)));
         }
-        bindings.put("XAConnectionFactory", xaFactory(Context.PROVIDER_URL, url));
+        List<String> unknown = new ArrayList<>();
         for (Map.Entry<String, Object> each : copy.entrySet()) {
-            bind(bindings, each.getKey(), String.valueOf(each.getValue()).trim(), url);
+            if (!bind(bindings, each.getKey(), String.valueOf(each.getValue()).trim(), factories)) {
+                unknown.add(each.getKey());
+            }
+        }
+        unknown.removeIf(
+                key -> factories.hasUsed(key) || PLATFORM_KEY.matcher(key).matches());
+        if (!unknown.isEmpty()) {
+            LOG.warn("ignoring unknown JNDI properties: {}", unknown.toString().replaceAll("\\p{Cc}", "?"));
         }
         return new PropertiesContext(bindings, copy, "");
     }
 
-    private static void bind(Map<String, Object> bindings, String key, String value, String url)
+    /** Returns whether the key defines a binding. */
+    private static boolean bind(Map<String, Object> bindings, String key, String value, FactoryProperties factories)
             throws ConfigurationException {
-        if (key.startsWith(FACTORY)) {
-            bindings.put(nameIn(key, FACTORY), factory(key, value.isEmpty() ? url : value));
-        } else if (key.startsWith(XA_FACTORY)) {
-            bindings.put(nameIn(key, XA_FACTORY), xaFactory(key, value.isEmpty() ? url : value));
+        boolean xa = key.startsWith(XA_FACTORY);
+        if (xa || key.startsWith(FACTORY)) {
+            String name = nameIn(key, xa ? XA_FACTORY : FACTORY);
+            bindings.put(name, named(key, () -> factories.create(name, value, xa)));
         } else if (key.startsWith(QUEUE)) {
             bindings.put(nameIn(key, QUEUE), named(key, () -> new CorduroyQueue(value)));
         } else if (key.startsWith(TOPIC)) {
             bindings.put(nameIn(key, TOPIC), named(key, () -> new CorduroyTopic(value)));
+        } else {
+            return false;
         }
+        return true;
     }
 
     private static String nameIn(String key, String prefix) throws ConfigurationException {
         String name = key.substring(prefix.length());
         if (name.isEmpty() || name.startsWith("/") || name.endsWith("/")) {
             throw new ConfigurationException(
-                    "\"" + key + "\" names nothing: after \"" + prefix + "\" a name is expected");
+                    "\"" + key + "\" is incomplete: after \"" + prefix + "\" a name is expected");
         }
         return name;
-    }
-
-    private static Object factory(String key, String url) throws ConfigurationException {
-        return named(key, () -> new CorduroyConnectionFactory(url));
-    }
-
-    private static Object xaFactory(String key, String url) throws ConfigurationException {
-        return named(key, () -> new CorduroyXAConnectionFactory(url));
     }
 
     private interface Maker {

@@ -54,7 +54,7 @@ public final class CorduroyObjectMessage extends CorduroyMessage implements Obje
             return null;
         }
         try (FilteredObjectInputStream in = new FilteredObjectInputStream(bytes, allowList)) {
-            return (Serializable) in.readObject();
+            return (Serializable) in.readBody();
         } catch (IOException | ClassNotFoundException | RuntimeException | StackOverflowError e) {
             throw failed("the object cannot be deserialised: " + e, e);
         }

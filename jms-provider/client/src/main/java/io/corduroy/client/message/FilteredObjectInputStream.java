@@ -2,6 +2,7 @@ package io.corduroy.client.message;
 
 import java.io.IOException;
 import java.io.InvalidClassException;
+import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectStreamClass;
 import java.lang.reflect.Proxy;
@@ -13,23 +14,52 @@ import java.nio.ByteBuffer;
  */
 final class FilteredObjectInputStream extends ObjectInputStream {
     private final ObjectAllowList allowList;
+    private final AllocationLimits limits;
+    private String rejection = "";
 
     FilteredObjectInputStream(ByteBuffer bytes, ObjectAllowList allowList) throws IOException {
         super(new ByteBufferInputStream(bytes));
         this.allowList = allowList;
-        setObjectInputFilter(allowList.filterFor(bytes.remaining()));
+        this.limits = new AllocationLimits(bytes.remaining());
+        ObjectInputFilter ofProcess = ObjectInputFilter.Config.getSerialFilter();
+        setObjectInputFilter(ofProcess == null ? this::check : ObjectInputFilter.merge(this::check, ofProcess));
+    }
+
+    /** Reads the object, and adds the reason to a rejection by the filter. */
+    Object readBody() throws IOException, ClassNotFoundException {
+        try {
+            return readObject();
+        } catch (InvalidClassException e) {
+            throw rejection.isEmpty() ? e : new IOException(rejection + " (" + e.getMessage() + ")", e);
+        }
+    }
+
+    private ObjectInputFilter.Status check(ObjectInputFilter.FilterInfo info) {
+        if (!limits.admit(info)) {
+            rejection = "it is nested too deeply, or declares more elements than its size allows";
+            return ObjectInputFilter.Status.REJECTED;
+        }
+        ObjectInputFilter.Status status = allowList.filter().checkInput(info);
+        if (status == ObjectInputFilter.Status.REJECTED) {
+            Class<?> type = info.serialClass();
+            rejection = type == null || allowList.allows(type.getName())
+                    ? "it violates a limit or a module pattern of the option deserialization: " + allowList
+                    : notAllowed(type);
+        }
+        return status;
+    }
+
+    private String notAllowed(Class<?> type) {
+        if (type.isArray()) {
+            return notAllowed(type.getComponentType());
+        }
+        return "class " + type.getName() + " is not on the allow-list (" + allowList
+                + "); if you trust the senders, add the URL option deserialization=" + type.getName();
     }
 
     @Override
     protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
         String name = description.getName();
-        if (!allowList.allows(name)) {
-            // Before it is even loaded. The filter would refuse it as well, but could not say which class it was.
-            throw new InvalidClassException(
-                    name,
-                    "class is not on the client's allow-list (" + allowList
-                            + "); add it if its senders can be trusted");
-        }
         ClassLoader context = Thread.currentThread().getContextClassLoader();
         if (context != null) {
             try {
@@ -44,7 +74,7 @@ final class FilteredObjectInputStream extends ObjectInputStream {
     @Override
     protected Class<?> resolveProxyClass(String[] interfaces) throws IOException, ClassNotFoundException {
         if (!allowList.allows(Proxy.class.getName())) {
-            throw new InvalidClassException("a dynamic proxy is not on the client's allow-list (" + allowList + ")");
+            throw new InvalidClassException("dynamic proxy: " + notAllowed(Proxy.class));
         }
         return super.resolveProxyClass(interfaces);
     }

@@ -3,46 +3,63 @@ package io.corduroy.client.message;
 import java.io.ObjectInputFilter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The classes that a client deserialises from object messages. Whoever may send can choose the class, and some classes
- * do harm while they are read, so what is not listed is refused before an instance exists. Never changes.
+ * The classes that a client deserializes from an ObjectMessage. The sender chooses the classes and deserialization runs
+ * their code, so unlisted classes are rejected before they are initialized. Immutable.
  *
- * <p>A pattern is the name of a class, {@code com.acme.Order}; all classes of a package, {@code com.acme.*}; those of its
- * subpackages too, {@code com.acme.**}; or everything, {@code *}. A nested class belongs to the class and package around
- * it. Primitives and arrays of what is listed are always taken.
+ * <p>Patterns are those of {@link ObjectInputFilter.Config#createFilter}: {@code com.acme.Order}, {@code com.acme.*},
+ * {@code com.acme.**}, {@code !com.acme.Secret}, {@code java.sql/*}, {@code maxdepth=20}. The first match decides, and the
+ * defaults come last. Unlike in the JDK, commas separate patterns too, and a class name includes its nested classes.
  */
 public final class ObjectAllowList {
+    private static final String IDENTIFIER = "\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*";
+    private static final String NAME = IDENTIFIER + "(?:\\." + IDENTIFIER + ")*";
+
+    /** The JDK accepts patterns that can never match, such as a wildcard in the middle. */
     private static final Pattern FORMAT = Pattern.compile(
-            "\\*|\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*(?:\\.\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*)*(?:\\.\\*{1,2})?");
+            "max(?:depth|refs|bytes|array)=\\d+|!?(?:" + NAME + "/)?(?:\\*|" + NAME + "(?:\\.\\*{1,2}|\\*)?)");
 
-    /** Objects within objects; about what a thread's stack bears. */
-    private static final int MAX_DEPTH = 1_000;
+    private static final List<String> DEFAULT_PATTERNS = List.of(
+            "java.lang.*",
+            "java.util.*",
+            "java.math.*",
+            "java.time.*",
+            "java.sql.Date",
+            "java.sql.Time",
+            "java.sql.Timestamp");
 
-    /** An element takes a byte at least; hash tables are up to three times as long as what is in them. */
-    private static final long ELEMENTS_PER_BYTE = 4;
+    /** Internal classes in the serialized form of Calendar and TimeZone. */
+    private static final List<String> CALENDAR_PARTS =
+            List.of("sun.util.calendar.ZoneInfo", "sun.util.BuddhistCalendar");
 
-    private static final long SPARE_ELEMENTS = 1_024;
+    private static final Pattern PRIMITIVE =
+            Pattern.compile("\\[+[ZBSCIJFD]|boolean|byte|short|char|int|long|float|double|void");
+    private static final ObjectAllowList DEFAULT = new ObjectAllowList(List.of());
 
-    private static final ObjectAllowList DEFAULT =
-            new ObjectAllowList(List.of("java.lang.*", "java.util.*", "java.math.*", "java.time.*"));
+    private final List<String> added;
+    private final List<String> jdkPatterns;
+    private final ObjectInputFilter filter;
 
-    private static final Set<String> PRIMITIVES =
-            Set.of("boolean", "byte", "short", "char", "int", "long", "float", "double", "void");
+    private ObjectAllowList(List<String> added) {
+        this.added = added;
+        this.jdkPatterns = Stream.of(added, DEFAULT_PATTERNS, CALENDAR_PARTS, List.of("!*"))
+                .flatMap(List::stream)
+                .flatMap(ObjectAllowList::withNestedClasses)
+                .toList();
+        this.filter = ObjectInputFilter.Config.createFilter(String.join(";", jdkPatterns));
+    }
 
-    private final List<String> patterns;
-
-    private ObjectAllowList(List<String> patterns) {
-        this.patterns = patterns;
+    private static Stream<String> withNestedClasses(String pattern) {
+        return pattern.endsWith("*") || pattern.contains("=") ? Stream.of(pattern) : Stream.of(pattern, pattern + "$*");
     }
 
     /**
-     * Returns the list of a client that was told nothing: values of {@code java.lang}, {@code java.util}, {@code
-     * java.math} and {@code java.time}, not of their subpackages.
-     *
-     * @return always the same
+     * Returns the default list: {@code java.lang}, {@code java.util}, {@code java.math} and {@code java.time} without their
+     * subpackages, and the date and time classes of {@code java.sql}.
      */
     public static ObjectAllowList defaults() {
         return DEFAULT;
@@ -51,82 +68,52 @@ public final class ObjectAllowList {
     /**
      * Returns this list with more patterns.
      *
-     * @param commaSeparated patterns; white space around them is ignored, so is an empty one
-     * @return a new list
-     * @throws IllegalArgumentException naming a pattern that is none
+     * @param patterns separated by commas or semicolons; white space and empty patterns are ignored
+     * @throws IllegalArgumentException naming an invalid pattern
      */
-    public ObjectAllowList with(String commaSeparated) {
-        List<String> more = new ArrayList<>(patterns);
-        for (String part : commaSeparated.split(",", -1)) {
+    public ObjectAllowList with(String patterns) {
+        List<String> more = new ArrayList<>(added);
+        for (String part : patterns.split("[,;]", -1)) {
             String pattern = part.strip();
-            if (!pattern.isEmpty()) {
-                if (!FORMAT.matcher(pattern).matches()) {
-                    throw new IllegalArgumentException("\"" + pattern + "\" is no pattern for classes, expected"
-                            + " com.acme.Order, com.acme.*, com.acme.** or *");
-                }
+            if (FORMAT.matcher(pattern).matches()) {
                 more.add(pattern);
+            } else if (!pattern.isEmpty()) {
+                throw new IllegalArgumentException("option deserialization has the invalid pattern \"" + pattern
+                        + "\", expected com.acme.Order, com.acme.*, com.acme.** or *");
             }
         }
-        return new ObjectAllowList(List.copyOf(more));
+        return more.equals(added) ? this : new ObjectAllowList(List.copyOf(more));
     }
 
     /**
-     * Returns whether instances of a class may be deserialised.
+     * Tests a class name without loading the class, which the JDK's filter cannot do. Patterns with a module do not count.
      *
-     * @param className as {@link Class#getName()} gives it; of an array its elements' class counts
-     * @return true for primitives and what a pattern names
+     * @param className as from {@link Class#getName()}; for an array, its element type decides
      */
     public boolean allows(String className) {
-        int dimensions = className.lastIndexOf('[') + 1;
-        boolean isArrayOfObjects = dimensions > 0 && className.startsWith("L", dimensions) && className.endsWith(";");
-        if (dimensions > 0 && !isArrayOfObjects) {
-            return true; // of primitives
-        }
-        String name = isArrayOfObjects ? className.substring(dimensions + 1, className.length() - 1) : className;
-        return PRIMITIVES.contains(name) || patterns.stream().anyMatch(pattern -> isMatch(pattern, name));
+        String name = className.replaceFirst("^\\[+L(.*);$", "$1");
+        return PRIMITIVE.matcher(name).matches()
+                || jdkPatterns.stream()
+                        .filter(pattern -> matches(pattern.replace("!", ""), name))
+                        .limit(1)
+                        .anyMatch(pattern -> !pattern.startsWith("!"));
     }
 
-    private static boolean isMatch(String pattern, String name) {
-        if (pattern.equals("*")) {
-            return true;
-        }
-        if (pattern.endsWith(".**")) {
-            return name.startsWith(pattern.substring(0, pattern.length() - 2));
-        }
-        if (pattern.endsWith(".*")) {
-            int dot = name.lastIndexOf('.');
-            return dot == pattern.length() - 2 && name.startsWith(pattern.substring(0, dot + 1));
-        }
-        return name.equals(pattern) || name.startsWith(pattern + "$");
+    private static boolean matches(String pattern, String name) {
+        String prefix = pattern.replace("*", "");
+        return pattern.endsWith("*")
+                ? name.startsWith(prefix) && (!pattern.endsWith(".*") || name.indexOf('.', prefix.length()) < 0)
+                : name.equals(pattern);
     }
 
-    /**
-     * Makes the filter for one stream. Besides classes it bounds what a short stream can claim: an array cannot have
-     * more elements than the stream has bytes, all together hardly more, nor can objects be nested without end.
-     */
-    ObjectInputFilter filterFor(int streamBytes) {
-        int maxArrayLength = streamBytes + 64; // collections allocate a little more than they hold
-        // Arrays within arrays are allocated before anything is read: a thousand, each within its bound, fill a heap.
-        long[] elementsLeft = {SPARE_ELEMENTS + ELEMENTS_PER_BYTE * streamBytes};
-        ObjectInputFilter ours = info -> {
-            elementsLeft[0] -= Math.max(0, info.arrayLength());
-            boolean isTooLarge = info.arrayLength() > maxArrayLength || elementsLeft[0] < 0 || info.depth() > MAX_DEPTH;
-            if (isTooLarge) {
-                return ObjectInputFilter.Status.REJECTED;
-            }
-            Class<?> type = info.serialClass();
-            if (type == null) {
-                return ObjectInputFilter.Status.UNDECIDED; // only numbers to be judged, which are in range
-            }
-            return allows(type.getName()) ? ObjectInputFilter.Status.ALLOWED : ObjectInputFilter.Status.REJECTED;
-        };
-        ObjectInputFilter wholeProcess = ObjectInputFilter.Config.getSerialFilter();
-        return wholeProcess == null ? ours : ObjectInputFilter.merge(ours, wholeProcess);
+    /** The filter that decides during deserialization. */
+    ObjectInputFilter filter() {
+        return filter;
     }
 
-    /** The patterns, in the form that {@link #with(String)} takes. */
+    /** Returns the patterns in order of precedence, in the form that {@link #with(String)} takes. */
     @Override
     public String toString() {
-        return String.join(", ", patterns);
+        return Stream.concat(added.stream(), DEFAULT_PATTERNS.stream()).collect(Collectors.joining(", "));
     }
 }

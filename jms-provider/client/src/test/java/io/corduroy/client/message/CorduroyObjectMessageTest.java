@@ -15,6 +15,7 @@ import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.net.URL;
 import java.nio.ByteBuffer;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -22,7 +23,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Calendar;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -149,7 +153,8 @@ class CorduroyObjectMessageTest {
         assertThatThrownBy(message::getObject)
                 .isInstanceOf(MessageFormatException.class)
                 .hasMessageContaining(Order.class.getName())
-                .hasMessageContaining("allow-list (java.lang.*, java.util.*, java.math.*, java.time.*)");
+                .hasMessageContaining("allow-list (java.lang.*, java.util.*, java.math.*, java.time.*, java.sql.Date")
+                .hasMessageContaining("deserialization=" + Order.class.getName());
         assertThat(Order.deserialised).isZero();
         assertThat(message.isBodyAssignableTo(Object.class)).isFalse();
         assertThatThrownBy(() -> message.getBody(Object.class)).isInstanceOf(MessageFormatException.class);
@@ -369,12 +374,59 @@ class CorduroyObjectMessageTest {
     }
 
     @Test
+    void calendarsTimestampsAndRepeatedElementsPassByDefault() throws JMSException {
+        for (Object value : List.of(
+                Calendar.getInstance(TimeZone.getTimeZone("Europe/Berlin")),
+                new Timestamp(5),
+                Collections.nCopies(100_000, "x"))) {
+            CorduroyObjectMessage message = new CorduroyObjectMessage(ObjectAllowList.defaults());
+            message.setObject((Serializable) value);
+
+            assertThat(message.getObject()).isEqualTo(value);
+        }
+    }
+
+    @Test
+    void repeatedElementsAreLimitedToo() throws JMSException {
+        CorduroyObjectMessage message = new CorduroyObjectMessage(ObjectAllowList.defaults());
+        message.setObject((Serializable) Collections.nCopies(Integer.MAX_VALUE, "x"));
+
+        assertThatThrownBy(message::getObject).hasMessageContaining("more elements");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "java.io.File, true",
+        "java.io.*, true",
+        "java.*, false",
+        "java.**, true",
+        "java.io.Fi*, true",
+        "java.io.Fi, false",
+        "java.base/*, true",
+        "java.sql/*, false",
+        "!java.io.File;*, false",
+        "*;!java.io.File, true",
+        "!java.util.ArrayList;*, false",
+        "*;maxdepth=1, false",
+        "*;maxdepth=5, true"
+    })
+    void jdkFilterPatternsDecide(String patterns, boolean isAllowed) throws JMSException {
+        CorduroyObjectMessage message =
+                new CorduroyObjectMessage(ObjectAllowList.defaults().with(patterns));
+        message.setObject(new ArrayList<>(List.of(new File("x"))));
+
+        assertThat(message.isBodyAssignableTo(List.class)).isEqualTo(isAllowed);
+    }
+
+    @Test
     void patternsAreSeparatedByCommas() {
         ObjectAllowList list = ObjectAllowList.defaults().with(" com.acme.A , ,com.acme.b.** ");
 
         assertThat(list.allows("com.acme.A")).isTrue();
         assertThat(list.allows("com.acme.b.c.D")).isTrue();
-        assertThat(list).hasToString("java.lang.*, java.util.*, java.math.*, java.time.*, com.acme.A, com.acme.b.**");
+        assertThat(list)
+                .hasToString("com.acme.A, com.acme.b.**, java.lang.*, java.util.*, java.math.*, java.time.*,"
+                        + " java.sql.Date, java.sql.Time, java.sql.Timestamp");
         assertThat(ObjectAllowList.defaults().allows("com.acme.A")).isFalse();
     }
 
@@ -387,7 +439,7 @@ class CorduroyObjectMessageTest {
                 "com acme",
                 "**",
                 "com.acme.***",
-                "!com.acme.*",
+                "!!com.acme.*",
                 "com/acme/Order"
             })
     void textThatIsNoPatternIsRefused(String pattern) {

@@ -1,0 +1,133 @@
+package io.corduroy.client.url;
+
+import io.corduroy.protocol.BooleanText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Collects options of ActiveMQ Classic and Artemis. Each is translated, ignored with a warning, or rejected. */
+public final class ForeignOptions {
+    private static final String FACTORY_PREFIX = "jms.";
+    private static final String NESTED_PREFIX = "nested.";
+    private static final Pattern SSL_ENABLED = Pattern.compile("(?:\\w+\\.)*sslenabled");
+
+    private final Map<String, String> translated = new LinkedHashMap<>();
+    private final ForeignValues values = new ForeignValues();
+    private final List<String> rejected = new ArrayList<>();
+    private boolean enablesTls;
+    private boolean disablesTls;
+
+    ForeignOptions() {}
+
+    /** Whether this is a supported bean property of Classic's connection factory, such as {@code userName}. */
+    public static boolean isFactoryProperty(String name) {
+        return isKnown(FACTORY_PREFIX + name)
+                && !SSL_ENABLED.matcher(keyOf(name)).matches();
+    }
+
+    /**
+     * Translates bean properties of Classic's connection factory to Corduroy options.
+     *
+     * @throws IllegalArgumentException naming the unsupported properties
+     */
+    public static Map<String, String> ofFactoryProperties(Map<String, String> properties) {
+        ForeignOptions options = new ForeignOptions();
+        properties.forEach((name, value) -> {
+            if (isFactoryProperty(name)) {
+                options.add(FACTORY_PREFIX + name, value);
+            } else {
+                options.rejected.add(name);
+            }
+        });
+        if (!options.rejected.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "unsupported properties: " + String.join(", ", options.rejected) + "; see docs/migration.md");
+        }
+        return options.toOurs(false);
+    }
+
+    static boolean isKnown(String name) {
+        String key = keyOf(name);
+        return SSL_ENABLED.matcher(key).matches()
+                || OptionMappings.find(key).isPresent()
+                || ForeignValues.isKnown(key)
+                || UrlOption.exists(name)
+                || IgnoredOptions.contains(key);
+    }
+
+    private static String keyOf(String name) {
+        return name.toLowerCase(Locale.ROOT);
+    }
+
+    void add(String name, String value) {
+        String shown = UrlText.withoutPasswords(name + "=" + UrlText.encode(value));
+        try {
+            if (!accept(name, value)) {
+                rejected.add(shown);
+            }
+        } catch (NumberFormatException e) {
+            rejected.add(shown + " (expected a number)");
+        } catch (IllegalArgumentException e) {
+            rejected.add(shown + " (" + e.getMessage() + ")");
+        }
+    }
+
+    private boolean accept(String name, String value) {
+        String key = keyOf(name);
+        Optional<OptionMappings.Mapping> mapping = OptionMappings.find(key);
+        if (SSL_ENABLED.matcher(key).matches()) {
+            enablesTls |= BooleanText.parse(value).orElse(true); // never suggest a plaintext URL for a typo
+            disablesTls |= !BooleanText.require("the value", value);
+        } else if (key.startsWith(NESTED_PREFIX) && isKnown(name.substring(NESTED_PREFIX.length()))) {
+            return accept(name.substring(NESTED_PREFIX.length()), value); // applies to every address
+        } else if (mapping.isPresent()) {
+            mapping.get().apply(value).forEach(this::put);
+        } else if (ForeignValues.isKnown(key)) {
+            values.put(key, value);
+        } else if (UrlOption.exists(name)) {
+            put(name, value);
+        } else if (IgnoredOptions.contains(key)) {
+            IgnoredOptions.log(name);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private void put(String name, String value) {
+        if (name.equals("deserialization")) { // the first match decides, and a deny list wins
+            translated.merge(
+                    name, value, (old, added) -> added.startsWith("!") ? added + "," + old : old + "," + added);
+        } else {
+            translated.put(name, value);
+        }
+    }
+
+    /** Returns a modifiable map. A Corduroy option in the URL wins over a value derived from foreign defaults. */
+    Map<String, String> toOurs(boolean failover) {
+        Map<String, String> ours = new LinkedHashMap<>(translated);
+        ForeignRetries.toOurs(values, failover).forEach(ours::putIfAbsent);
+        ForeignRedelivery.toOurs(values).forEach(ours::putIfAbsent);
+        return ours;
+    }
+
+    ForeignValues values() {
+        return values;
+    }
+
+    List<String> rejected() {
+        return rejected;
+    }
+
+    boolean enablesTls() {
+        return enablesTls;
+    }
+
+    boolean disablesTls() {
+        return disablesTls;
+    }
+}
