@@ -66,6 +66,21 @@ public final class LaneMemory {
         return withoutBound;
     }
 
+    /** Reads what checkpoints keep. */
+    public Reader reader() {
+        return reader;
+    }
+
+    /** How many entries a full chunk has. */
+    public int entriesPerChunk() {
+        return 1 << chunkShift;
+    }
+
+    /** What full chunks may take before they are paged out. */
+    public long allowedBytes() {
+        return allowedBytes;
+    }
+
     int chunkShift() {
         return chunkShift;
     }

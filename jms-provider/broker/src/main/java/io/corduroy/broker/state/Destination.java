@@ -22,7 +22,8 @@ public final class Destination {
     private final LaneMemory laneMemory;
     private DestinationSettings settings;
     private boolean deleted;
-    private int scheduledCount;
+    private long durableDelayedCount;
+    private long transientDelayedCount;
 
     Destination(int id, DestinationName name, long owner, DestinationSettings settings, LaneMemory laneMemory) {
         this.id = id;
@@ -55,16 +56,28 @@ public final class Destination {
 
     /** Messages that were sent here and may not be delivered yet: no subscription has them before that. */
     public int scheduledCount() {
-        return scheduledCount;
+        return (int) Math.min(Integer.MAX_VALUE, delayedCount());
     }
 
-    void addScheduled(int change) {
-        scheduledCount += change;
+    long delayedCount() {
+        return durableDelayedCount + transientDelayedCount;
+    }
+
+    long durableDelayedCount() {
+        return durableDelayedCount;
+    }
+
+    void addScheduled(boolean transientLog, long change) {
+        if (transientLog) {
+            transientDelayedCount += change;
+        } else {
+            durableDelayedCount += change;
+        }
     }
 
     /** Messages that somebody still has to consume, each counted once however many subscriptions need it, and delayed ones. */
     public long waitingCount() {
-        long count = scheduledCount;
+        long count = delayedCount();
         for (Lane lane : lanes) {
             count += lane == null ? 0 : lane.waitingCount();
         }

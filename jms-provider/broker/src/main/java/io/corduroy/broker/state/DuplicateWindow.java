@@ -1,7 +1,6 @@
 package io.corduroy.broker.state;
 
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -10,12 +9,12 @@ import java.util.Set;
  * together; beyond that, those destinations lose their oldest that have had no new one for longest.
  */
 final class DuplicateWindow {
-    /** About 25 MB. */
+    /** About 7 MB. */
     private static final int MOST_OF_ALL = 250_000;
 
     private final int mostOfAll;
     /** By destination, the one that had a new one last at the end; each with its oldest first. */
-    private final Map<Integer, LinkedHashSet<DuplicateId>> byDestination = new LinkedHashMap<>();
+    private final Map<Integer, IdRing> byDestination = new LinkedHashMap<>();
 
     private int count;
 
@@ -34,7 +33,7 @@ final class DuplicateWindow {
     }
 
     boolean contains(int destination, DuplicateId id) {
-        LinkedHashSet<DuplicateId> ids = byDestination.get(destination);
+        IdRing ids = byDestination.get(destination);
         return ids != null && ids.contains(id);
     }
 
@@ -48,10 +47,10 @@ final class DuplicateWindow {
         if (contains(destination, id)) {
             return false;
         }
-        LinkedHashSet<DuplicateId> ids = byDestination.remove(destination);
-        ids = ids == null ? new LinkedHashSet<>() : ids;
+        IdRing ids = byDestination.remove(destination);
+        ids = ids == null ? new IdRing() : ids;
         byDestination.put(destination, ids);
-        ids.add(id);
+        ids.addNewest(id);
         count++;
         while (ids.size() > most) {
             dropOldest(ids);
@@ -63,7 +62,7 @@ final class DuplicateWindow {
     }
 
     private void dropOldestOfQuietest() {
-        Map.Entry<Integer, LinkedHashSet<DuplicateId>> quietest =
+        Map.Entry<Integer, IdRing> quietest =
                 byDestination.entrySet().iterator().next();
         dropOldest(quietest.getValue());
         if (quietest.getValue().isEmpty()) {
@@ -71,14 +70,14 @@ final class DuplicateWindow {
         }
     }
 
-    private void dropOldest(Set<DuplicateId> ids) {
-        ids.remove(ids.iterator().next());
+    private void dropOldest(IdRing ids) {
+        ids.removeOldest();
         count--;
     }
 
     /** A destination remembers nothing any more. */
     void forget(int destination) {
-        LinkedHashSet<DuplicateId> ids = byDestination.remove(destination);
+        IdRing ids = byDestination.remove(destination);
         count -= ids == null ? 0 : ids.size();
     }
 
@@ -90,5 +89,11 @@ final class DuplicateWindow {
     /** How many there are. */
     int count() {
         return count;
+    }
+
+    /** Whether a new ID would take more memory, instead of replacing an old one. */
+    boolean wouldGrow(int destination, int most) {
+        IdRing ids = byDestination.get(destination);
+        return count < mostOfAll && (ids == null || ids.size() < most);
     }
 }

@@ -2,6 +2,7 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.RelocatedRecord;
+import io.corduroy.broker.schedule.DelayedMessage;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,19 +73,22 @@ public final class Holders {
      */
     public int visitScheduled(
             boolean transientLog, int fromSlot, long lowPosition, long highPosition, int atMost, Visitor visitor) {
-        Schedule schedule = schedules.of(transientLog);
-        return schedule.visitBetween(
-                fromSlot,
-                lowPosition,
-                highPosition,
-                atMost,
-                slot -> visitor.visit(
-                        RelocatedRecord.SCHEDULED,
-                        schedule.destination(slot),
-                        schedule.lane(slot),
-                        RelocatedRecord.address(schedule.position(slot), schedule.recordIndex(slot)),
-                        schedule.position(slot),
-                        schedule.recordIndex(slot)));
+        long from = lowPosition + fromSlot;
+        for (int visited = 0; visited < atMost; visited++) {
+            DelayedMessage next = schedules.of(transientLog).firstBetween(from, highPosition);
+            if (next == null) {
+                return -1;
+            }
+            visitor.visit(
+                    RelocatedRecord.SCHEDULED,
+                    next.destination(),
+                    next.lane(),
+                    next.address(),
+                    next.position(),
+                    next.recordIndex());
+            from = next.address() + 1;
+        }
+        return Math.toIntExact(from - lowPosition);
     }
 
     private Transaction.@Nullable Sends sends(boolean transientLog, long transactionId) {
@@ -106,8 +110,8 @@ public final class Holders {
             return lane == null || lane.referencesOf(item) == 0 ? Lane.NONE : lane.positionOf(item);
         }
         if (holder == RelocatedRecord.SCHEDULED) {
-            int slot = schedules.of(transientLog).slotAt(item);
-            return slot < 0 ? Lane.NONE : schedules.of(transientLog).position(slot);
+            DelayedMessage message = schedules.of(transientLog).firstBetween(item, item + 1);
+            return message == null ? Lane.NONE : message.position();
         }
         if (holder == RelocatedRecord.PIECE) {
             return lanes.largeMessages(transientLog).positionOf(owner, item, part);
@@ -126,10 +130,7 @@ public final class Holders {
                 visitor.accept(sends.positions[i]);
             }
         });
-        Schedule schedule = schedules.of(false);
-        for (int slot : schedule.sortedSlots()) {
-            visitor.accept(schedule.position(slot));
-        }
+        schedules.of(false).visitNeeds(needs);
         lanes.largeMessages(false).forEachPosition(visitor);
     }
 
@@ -161,15 +162,13 @@ public final class Holders {
                 lane.relocate(head.item(), position, recordIndex);
             }
         } else if (head.holder() == RelocatedRecord.SCHEDULED) {
-            Schedule schedule = schedules.of(transientLog);
-            records.relocate(old, schedule.recordIndex(schedule.slotAt(head.item())), position, recordIndex);
-            schedule.relocate(head.item(), position, recordIndex);
+            DelayedMessage before = schedules.of(transientLog).relocate(head.item(), position, recordIndex);
+            records.relocate(old, before.recordIndex(), position, recordIndex);
         } else {
             Transaction.Sends sends = sends(transientLog, head.owner());
             if (sends != null) {
                 records.relocate(old, sends.recordIndexes[(int) head.item()], position, recordIndex);
-                sends.positions[(int) head.item()] = position;
-                sends.recordIndexes[(int) head.item()] = (char) recordIndex;
+                sends.relocate((int) head.item(), position, recordIndex);
             }
         }
     }

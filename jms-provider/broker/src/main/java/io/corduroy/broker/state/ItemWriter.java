@@ -1,6 +1,8 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.Varints;
+import io.corduroy.log.CheckpointState.Sink;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,20 @@ abstract class ItemWriter {
             out = larger.put(out.flip());
         }
         Varints.put(out, type);
+    }
+
+    /** Begins an item, and passes the entry before it to a sink if that is full. */
+    final void stream(Sink sink, int type, int atMostBytes) throws IOException {
+        begin(type, atMostBytes);
+        if (!entries.isEmpty()) {
+            write(takeFullEntries(), sink);
+        }
+    }
+
+    static void write(List<ByteBuffer> entries, Sink sink) throws IOException {
+        for (ByteBuffer entry : entries) {
+            sink.write(entry);
+        }
     }
 
     /** Entries that are full. */

@@ -3,6 +3,7 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
@@ -110,28 +111,30 @@ final class Lanes {
      * Appends a message that has become due. The selectors are asked when it is dispatched, for its bytes need not be
      * in memory; only those subscriptions get it that were there when it was sent.
      */
-    void enqueue(Destination destination, Schedule schedule, int slot) {
+    void enqueue(Destination destination, DelayedMessage message) {
+        DelayedMessage.Sender sender = message.sender();
         List<Subscription> subscriptions = destination.subscriptions();
         int needers = 0;
         makeRoom(subscriptions.size());
         for (int i = 0; i < subscriptions.size(); i++) {
             Subscription each = subscriptions.get(i);
-            wanted[i] =
-                    destination.isQueue() || (schedule.concerns(slot, each) && !each.isLocal(schedule.sender(slot)));
+            wanted[i] = destination.isQueue()
+                    || (message.concerns(each.id())
+                            && (sender == null || !each.isLocal(sender.instance(), sender.clientId())));
             if (wanted[i]) {
                 needers++;
                 if (each.selector() != null) {
-                    each.markUnfiltered(schedule.lane(slot));
+                    each.markUnfiltered(message.lane());
                 }
             }
         }
         append(
                 destination,
-                schedule.lane(slot),
-                schedule.position(slot),
-                schedule.recordIndex(slot),
-                schedule.recordBytes(slot),
-                schedule.expirationMs(slot),
+                message.lane(),
+                message.position(),
+                message.recordIndex(),
+                message.recordBytes(),
+                message.expirationMs(),
                 needers);
     }
 

@@ -15,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +65,7 @@ public final class PartitionState {
     public PartitionState(Liveness durable, Liveness transientLive, LaneMemory laneMemory) {
         this.laneMemory = laneMemory;
         lanes = new Lanes(durable, transientLive);
-        schedules = new Schedules(lanes);
+        schedules = new Schedules(lanes, laneMemory);
         attachments = new Attachments(lanes);
         duplicates = new Duplicates();
         retention = new Retention(lanes);
@@ -386,13 +385,7 @@ public final class PartitionState {
      * @return CRC32C of the state's bytes in the lower half, their length in the upper one
      */
     public long stateHash() {
-        CRC32C crc = new CRC32C();
-        long length = 0;
-        for (ByteBuffer entry : snapshot().entries()) {
-            length += entry.remaining();
-            crc.update(entry);
-        }
-        return length << 32 | crc.getValue();
+        return snapshot().hash();
     }
 
     /**

@@ -1,12 +1,23 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.schedule.DelayedMessage;
+import io.corduroy.broker.schedule.Schedule;
+
 /** Messages that may not be delivered yet: those of the partition's log, and those of the transient log. */
 final class Schedules {
-    private final Lanes lanes;
-    private final Schedule durable = new Schedule();
-    private final Schedule transientOnes = new Schedule();
+    /** With this much lane memory for each message of a page, a full buffer takes half as much as the lanes may. */
+    private static final int LANE_BYTES_PER_PAGE_ROW = 16 << 10;
 
-    Schedules(Lanes lanes) {
+    private final Lanes lanes;
+    private final Schedule durable;
+    private final Schedule transientOnes;
+
+    Schedules(Lanes lanes, LaneMemory memory) {
+        int pageSize =
+                (int) Math.min(memory.entriesPerChunk(), Math.max(2, memory.allowedBytes() / LANE_BYTES_PER_PAGE_ROW));
+        durable = new Schedule(pageSize, memory.reader());
+        transientOnes = new Schedule(pageSize, memory.reader());
         this.lanes = lanes;
     }
 
@@ -16,8 +27,10 @@ final class Schedules {
 
     /** Messages of a destination that is deleted. */
     void removeAll(Destination destination) {
-        durable.removeAll(destination.id(), lanes.records(0));
-        transientOnes.removeAll(destination.id(), lanes.records(Lanes.FIRST_TRANSIENT));
+        if (destination.delayedCount() > 0) {
+            durable.removeAll(destination.id(), this::releaseRecord);
+            transientOnes.removeAll(destination.id(), this::releaseRecord);
+        }
     }
 
     /**
@@ -38,33 +51,37 @@ final class Schedules {
             long subscriptionsBelow,
             int volatileAbove) {
         lanes.records(lane).add(position, index);
-        destination.addScheduled(1);
-        of(Lanes.isTransient(lane))
-                .add(
-                        dueMs,
-                        position,
-                        index,
-                        recordBytes,
-                        destination.id(),
-                        lane,
-                        expirationMs,
-                        (int) subscriptionsBelow,
-                        volatileAbove,
-                        destination.isQueue() ? null : sender);
+        destination.addScheduled(Lanes.isTransient(lane), 1);
+        Schedule schedule = of(Lanes.isTransient(lane));
+        schedule.add(new DelayedMessage(
+                dueMs,
+                schedule.nextOrdinal(),
+                position,
+                index,
+                recordBytes,
+                destination.id(),
+                lane,
+                expirationMs,
+                (int) subscriptionsBelow,
+                volatileAbove,
+                destination.isQueue() ? null : new DelayedMessage.Sender(sender.instance(), sender.clientId())));
     }
 
     /** Messages that may be delivered at a time enter their lanes, no more than so many. */
     void release(boolean transientLog, NumberMap<Destination> destinations, long timeMs, int atMost) {
         Schedule from = of(transientLog);
-        for (int i = 0; i < atMost && from.nextDueMs() <= timeMs; i++) {
-            int slot = from.first();
-            Destination destination = destinations.get(from.destination(slot));
+        for (int i = 0; i < atMost && !from.isEmpty() && from.nextDueMs() <= timeMs; i++) {
+            DelayedMessage message = from.removeFirst();
+            Destination destination = destinations.get(message.destination());
             if (destination != null) {
-                destination.addScheduled(-1);
-                lanes.enqueue(destination, from, slot);
+                destination.addScheduled(transientLog, -1);
+                lanes.enqueue(destination, message);
             }
-            lanes.records(from.lane(slot)).remove(from.position(slot), from.recordIndex(slot));
-            from.removeFirst();
+            releaseRecord(message);
         }
+    }
+
+    private void releaseRecord(DelayedMessage message) {
+        lanes.records(message.lane()).remove(message.position(), message.recordIndex());
     }
 }

@@ -4,6 +4,8 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.schedule.DelayedMessage;
+import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
@@ -74,6 +76,12 @@ public final class StateReader {
             case StateWriter.SETTINGS -> settings(in);
             case StateWriter.DELAYED_SEND -> delayedSend(in);
             case StateWriter.SCHEDULED -> scheduled(in);
+            case StateWriter.SCHEDULE_RUN -> state.schedules.of(false).restore(true, in);
+            case StateWriter.SCHEDULE_PAGE -> state.schedules.of(false).restore(false, in);
+            case StateWriter.DELAYED_COUNT -> destinationOf(Varints.get(in)).addScheduled(false, Varints.get(in));
+            case StateWriter.MORE_SENDS -> sends(transactionOf(Varints.get(in)), in);
+            case StateWriter.MORE_ACKNOWLEDGMENTS -> acknowledgments(transactionOf(Varints.get(in)), in);
+            case StateWriter.MORE_COUNTS -> counts(subscriptionOf(Varints.get(in)), in);
             case StateWriter.RESTING -> resting(in);
             case StateWriter.DEPARTED -> departed(in);
             case StateWriter.PREPARED -> state.preparations.applyPrepared(in);
@@ -179,12 +187,16 @@ public final class StateReader {
         if (Varints.get(in) != 0) {
             subscription.markUnfiltered(0);
         }
+        counts(subscription, in);
+        state.destinations.add(subscription);
+    }
+
+    private static void counts(Subscription subscription, ByteBuffer in) {
         int counts = Varints.getInt(in);
         for (int i = 0; i < counts; i++) {
             long key = Varints.get(in);
             subscription.deliveryCounts().put(key, Varints.getInt(in));
         }
-        state.destinations.add(subscription);
     }
 
     private void lane(ByteBuffer in) {
@@ -292,6 +304,12 @@ public final class StateReader {
         Client client = clientOf(Varints.get(in));
         int session = Varints.getInt(in);
         Transaction transaction = new Transaction(id, client, session, Varints.get(in));
+        sends(transaction, in);
+        acknowledgments(transaction, in);
+        state.transactions.open.put(id, transaction);
+    }
+
+    private static void sends(Transaction transaction, ByteBuffer in) {
         int sends = Varints.getInt(in);
         for (int i = 0; i < sends; i++) {
             long position = Varints.get(in);
@@ -301,11 +319,13 @@ public final class StateReader {
             long expirationMs = Varints.getZigzag(in);
             transaction.durableSends().add(position, recordIndex, Varints.getInt(in), of, lane, expirationMs, 0);
         }
+    }
+
+    private void acknowledgments(Transaction transaction, ByteBuffer in) {
         int acknowledgments = Varints.getInt(in);
         for (int i = 0; i < acknowledgments; i++) {
             acknowledgment(transaction, in);
         }
-        state.transactions.open.put(id, transaction);
     }
 
     private void delayedSend(ByteBuffer in) {
@@ -343,25 +363,25 @@ public final class StateReader {
         int lane = RecordFields.lane(in);
         long expirationMs = Varints.getZigzag(in);
         int subscriptionsBelow = Varints.getInt(in);
-        Client sender = null;
+        DelayedMessage.Sender sender = null;
         if (Varints.get(in) != 0) { // it may be gone: its names are what noLocal needs
             ClientInstanceId instance = new ClientInstanceId(in.getLong(), in.getLong());
-            sender = new Client(0, instance, false, Varints.getString(in));
+            sender = new DelayedMessage.Sender(instance, Varints.getString(in));
         }
-        of.addScheduled(1);
-        state.schedules
-                .of(false)
-                .add(
-                        dueMs,
-                        position,
-                        recordIndex,
-                        recordBytes,
-                        of.id(),
-                        lane,
-                        expirationMs,
-                        subscriptionsBelow,
-                        NO_VOLATILE_SUBSCRIPTION,
-                        sender);
+        of.addScheduled(false, 1);
+        Schedule schedule = state.schedules.of(false);
+        schedule.add(new DelayedMessage(
+                dueMs,
+                schedule.nextOrdinal(),
+                position,
+                recordIndex,
+                recordBytes,
+                of.id(),
+                lane,
+                expirationMs,
+                subscriptionsBelow,
+                NO_VOLATILE_SUBSCRIPTION,
+                sender));
     }
 
     private void resting(ByteBuffer in) {
@@ -426,6 +446,14 @@ public final class StateReader {
             throw new MalformedRecordException("a reference to client " + number + ", which is not there");
         }
         return client;
+    }
+
+    private Transaction transactionOf(long id) {
+        Transaction found = state.transactions.open.get(id);
+        if (found == null) {
+            throw new MalformedRecordException("a reference to transaction " + id + ", which is not there");
+        }
+        return found;
     }
 
     private Subscription subscriptionOf(long id) {

@@ -4,21 +4,19 @@ import io.corduroy.broker.lane.LaneImage;
 import io.corduroy.log.CheckpointState;
 import io.corduroy.log.KeptEntry;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.zip.CRC32C;
 
 /**
  * The durable state at a moment, for a checkpoint: taken on the partition's thread in the time that it takes to count its
  * chunks, and written down on another thread while the partition goes on.
  */
 public final class StateSnapshot implements CheckpointState {
-    private final List<ByteBuffer> before;
-    private final List<LaneWriter.FrozenLane> lanes;
-    private final List<LaneWriter.PagedLane> pagedLanes;
-    private final List<ByteBuffer> after;
+    private final List<SnapshotPart> parts;
     /** How much is needed of what older checkpoints keep. */
     private final TreeMap<Long, Long> keptBytes = new TreeMap<>();
     /** Those of them that are not needed after this one. */
@@ -26,25 +24,15 @@ public final class StateSnapshot implements CheckpointState {
 
     private long writtenBytes;
 
-    StateSnapshot(
-            List<ByteBuffer> before,
-            List<LaneWriter.FrozenLane> lanes,
-            List<LaneWriter.PagedLane> pagedLanes,
-            List<ByteBuffer> after) {
-        this.before = before;
-        this.lanes = lanes;
-        this.pagedLanes = pagedLanes;
-        this.after = after;
-        pagedLanes.forEach(lane -> lane.image().countKept(keptBytes));
+    StateSnapshot(List<SnapshotPart> parts) {
+        this.parts = parts;
+        parts.forEach(part -> part.countKept(keptBytes));
     }
 
     /** Takes over what small older checkpoints keep, so that there are never many. */
     void emptySmallOnes() {
-        long freshBytes = 0;
-        for (LaneWriter.PagedLane lane : pagedLanes) {
-            freshBytes += lane.image().freshBytes();
-        }
-        emptied = LaneImage.toEmpty(keptBytes, freshBytes);
+        emptied = LaneImage.toEmpty(
+                keptBytes, parts.stream().mapToLong(SnapshotPart::freshBytes).sum());
     }
 
     @Override
@@ -58,19 +46,8 @@ public final class StateSnapshot implements CheckpointState {
     @Override
     public void writeTo(Sink sink) throws IOException {
         CountingSink counting = new CountingSink(sink);
-        for (ByteBuffer entry : before) {
-            counting.write(entry);
-        }
-        LaneWriter writer = new LaneWriter(counting);
-        for (LaneWriter.FrozenLane lane : lanes) {
-            writer.write(lane);
-        }
-        for (LaneWriter.PagedLane lane : pagedLanes) {
-            writer.write(lane, emptied);
-        }
-        writer.end();
-        for (ByteBuffer entry : after) {
-            counting.write(entry);
+        for (SnapshotPart part : parts) {
+            part.writeTo(counting, emptied);
         }
         writtenBytes = counting.bytes;
     }
@@ -103,7 +80,7 @@ public final class StateSnapshot implements CheckpointState {
 
     /** The checkpoint has succeeded; on the partition's thread. */
     void settle() {
-        pagedLanes.forEach(lane -> lane.image().settle());
+        parts.forEach(SnapshotPart::settle);
     }
 
     /** How many bytes {@link #writeTo} wrote that are not kept; for the thread that was told that it has ended. */
@@ -111,14 +88,14 @@ public final class StateSnapshot implements CheckpointState {
         return writtenBytes;
     }
 
-    /** All entries at once. */
-    List<ByteBuffer> entries() {
-        List<ByteBuffer> entries = new ArrayList<>();
+    /** CRC32C of all entries in the lower half, their length in the upper one. */
+    long hash() {
+        CRC32C crc = new CRC32C();
         try {
-            writeTo(entries::add);
+            writeTo(crc::update);
         } catch (IOException e) {
-            throw new IllegalStateException("a list took no entry", e);
+            throw new UncheckedIOException(e);
         }
-        return entries;
+        return writtenBytes << 32 | crc.getValue();
     }
 }

@@ -7,10 +7,9 @@ import io.corduroy.broker.record.BranchFields;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.SettingsText;
 import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationSettings;
-import io.corduroy.protocol.LaneRange;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -76,6 +75,18 @@ import java.util.Set;
  * 31 RETAINED_COUNTS entries bytes unmeasured
  * 32 PAGED_PROGRESS subscription lane startSequence mark redeliveredBelow, how many entries are pending
  * </pre>
+ *
+ * <p>From version 2 a checkpoint pages a large schedule, and long lists continue in further items, since an entry has
+ * a maximum length:
+ *
+ * <pre>
+ * 50 SCHEDULE_RUN   a run of delayed messages, and where checkpoints keep its pages; with the next two instead of SCHEDULED
+ * 51 SCHEDULE_PAGE  length, a page of delayed messages that are in no run
+ * 52 DELAYED_COUNT  destination, how many delayed messages it has
+ * 53 MORE_SENDS     transaction sends { as in TRANSACTION }
+ * 54 MORE_ACKNOWLEDGMENTS transaction acknowledgments { as in TRANSACTION }
+ * 55 MORE_COUNTS    subscription counts { key count }
+ * </pre>
  */
 final class StateWriter extends ItemWriter {
     static final int VERSION = 2;
@@ -117,11 +128,20 @@ final class StateWriter extends ItemWriter {
     static final int REGISTRATIONS = 36;
     static final int EPOCH_ENDING = 37;
 
+    static final int SCHEDULE_RUN = 50;
+    static final int SCHEDULE_PAGE = 51;
+    static final int DELAYED_COUNT = 52;
+    static final int MORE_SENDS = 53;
+    static final int MORE_ACKNOWLEDGMENTS = 54;
+    static final int MORE_COUNTS = 55;
+
+    private static final int COUNTS_PER_ITEM = 4_096;
     private static final int PIECES_PER_ITEM = 4_096;
     private static final int DUPLICATES_PER_ITEM = 4_096;
 
     private final PartitionState state;
     private final boolean pages;
+    private final List<SnapshotPart> parts = new ArrayList<>();
     private final List<LaneWriter.FrozenLane> lanes = new ArrayList<>();
     private final List<LaneWriter.PagedLane> pagedLanes = new ArrayList<>();
 
@@ -132,7 +152,7 @@ final class StateWriter extends ItemWriter {
         this.pages = pages;
     }
 
-    /** What is small is written at once; the entries of lanes are, on whatever thread, when the snapshot is asked for them. */
+    /** What is small is written at once; lanes, transactions and the schedule are frozen, and streamed by the snapshot. */
     StateSnapshot snapshot() {
         state.destinations.all.forEach(this::lanes);
         header();
@@ -141,7 +161,7 @@ final class StateWriter extends ItemWriter {
         state.destinations.all.forEach(this::destination);
         state.destinations.subscriptions.forEach(this::subscription);
         state.dispatchHistory().write(this);
-        List<ByteBuffer> before = takeEntries();
+        defer(new LanesPart(lanes, pagedLanes));
         state.preparations.departed.forEach(this::departed);
         state.transactions.open.forEach(this::transaction);
         state.preparations.decisions().forEach(this::decision);
@@ -150,14 +170,33 @@ final class StateWriter extends ItemWriter {
             name(denied);
         });
         state.preparations.branches().forEachOutcome(this::outcome);
-        Schedule schedule = state.schedules.of(false);
-        for (int slot : schedule.sortedSlots()) {
-            scheduled(schedule, slot);
-        }
+        schedule();
         state.largeMessages(false).forEach(this::large);
         state.duplicates.durable.forEach(this::duplicates);
         begin(END, 0);
-        return new StateSnapshot(before, lanes, pagedLanes, takeEntries());
+        parts.add(SnapshotPart.of(takeEntries()));
+        return new StateSnapshot(parts);
+    }
+
+    private void defer(SnapshotPart part) {
+        parts.add(SnapshotPart.of(takeEntries()));
+        parts.add(part);
+    }
+
+    private void schedule() {
+        Schedule schedule = state.schedules.of(false);
+        if (!pages || version < 2 || schedule.runCount() == 0) {
+            defer(ScheduleWriter.whole(schedule.image()));
+            return;
+        }
+        defer(new ScheduleWriter.Paged(schedule.image(), version));
+        state.destinations.all.forEach(destination -> {
+            if (destination.durableDelayedCount() > 0) {
+                begin(DELAYED_COUNT, 0);
+                Varints.put(out, destination.id());
+                Varints.put(out, destination.durableDelayedCount());
+            }
+        });
     }
 
     private void header() {
@@ -227,7 +266,8 @@ final class StateWriter extends ItemWriter {
                 + subscription.spec().name().length()
                 + subscription.selectorText().length();
         long[] keys = durableCounts(subscription);
-        begin(SUBSCRIPTION, 3 * characters + 2 * Varints.MAX_BYTES * keys.length);
+        int first = version < 2 ? keys.length : Math.min(keys.length, COUNTS_PER_ITEM);
+        begin(SUBSCRIPTION, 3 * characters + 2 * Varints.MAX_BYTES * first);
         Varints.put(out, subscription.id());
         Varints.put(out, subscription.destination().id());
         Varints.put(out, subscription.spec().kind().ordinal());
@@ -236,16 +276,25 @@ final class StateWriter extends ItemWriter {
         Varints.put(out, subscription.spec().noLocal() ? 1 : 0);
         Varints.putString(out, subscription.selectorText());
         Varints.put(out, subscription.unfiltered() ? 1 : 0);
-        Varints.put(out, keys.length);
-        for (long key : keys) {
-            Varints.put(out, key);
-            Varints.put(out, subscription.deliveryCounts().get(key));
+        counts(subscription, keys, 0, first);
+        for (int from = first; from < keys.length; from += COUNTS_PER_ITEM) {
+            begin(MORE_COUNTS, 2 * Varints.MAX_BYTES * COUNTS_PER_ITEM);
+            Varints.put(out, subscription.id());
+            counts(subscription, keys, from, Math.min(keys.length, from + COUNTS_PER_ITEM));
         }
         resting(subscription);
         if (!pagedLanes.isEmpty()) {
             begin(SLOT, 0);
             Varints.put(out, subscription.id());
             Varints.put(out, subscription.slot());
+        }
+    }
+
+    private void counts(Subscription subscription, long[] keys, int from, int end) {
+        Varints.put(out, end - from);
+        for (int i = from; i < end; i++) {
+            Varints.put(out, keys[i]);
+            Varints.put(out, subscription.deliveryCounts().get(keys[i]));
         }
     }
 
@@ -311,37 +360,7 @@ final class StateWriter extends ItemWriter {
     }
 
     private void transaction(Transaction transaction) {
-        Transaction.Sends sends = transaction.durableSends();
-        int ranges = 0;
-        for (Transaction.Acknowledgment each : transaction.acknowledgments()) {
-            ranges += 2 + each.ranges().size();
-        }
-        begin(TRANSACTION, Varints.MAX_BYTES * (6 * sends.count + 3 * ranges));
-        Varints.put(out, transaction.id());
-        Varints.put(out, transaction.client().number());
-        Varints.put(out, transaction.session());
-        Varints.put(out, transaction.number());
-        Varints.put(out, sends.count);
-        for (int i = 0; i < sends.count; i++) {
-            Varints.put(out, sends.positions[i]);
-            Varints.put(out, sends.recordIndexes[i]);
-            Varints.put(out, sends.destinations[i]);
-            Varints.put(out, sends.lanes[i]);
-            Varints.putZigzag(out, sends.expirations[i]);
-            Varints.put(out, sends.recordBytes[i]);
-        }
-        Varints.put(out, transaction.acknowledgments().size());
-        for (Transaction.Acknowledgment each : transaction.acknowledgments()) {
-            Varints.put(out, each.subscription());
-            Varints.put(out, each.ranges().size());
-            for (LaneRange range : each.ranges()) {
-                Varints.put(out, range.lane());
-                Varints.put(out, range.firstSequence());
-                Varints.put(out, range.count());
-            }
-        }
-        delayedSends(transaction);
-        namedSends(transaction);
+        defer(TransactionWriter.frozen(transaction, version));
         prepared(transaction);
     }
 
@@ -394,31 +413,6 @@ final class StateWriter extends ItemWriter {
         partitions.forEach(partition -> Varints.put(out, partition));
     }
 
-    private void delayedSends(Transaction transaction) {
-        Transaction.Sends sends = transaction.durableSends();
-        for (int i = 0; i < sends.count; i++) {
-            if (sends.dueTimes[i] != 0) {
-                begin(DELAYED_SEND, 0);
-                Varints.put(out, transaction.id());
-                Varints.put(out, i);
-                Varints.putZigzag(out, sends.dueTimes[i]);
-            }
-        }
-    }
-
-    private void namedSends(Transaction transaction) {
-        Transaction.Sends sends = transaction.durableSends();
-        for (int i = 0; i < sends.count; i++) {
-            DuplicateId id = sends.duplicateId(i);
-            if (id != null) {
-                begin(NAMED_SEND, 0);
-                Varints.put(out, transaction.id());
-                Varints.put(out, i);
-                out.putLong(id.high()).putLong(id.low());
-            }
-        }
-    }
-
     private void duplicates(int destination, Set<DuplicateId> ids) {
         int left = ids.size();
         int room = 0;
@@ -432,24 +426,6 @@ final class StateWriter extends ItemWriter {
             out.putLong(id.high()).putLong(id.low());
             room--;
             left--;
-        }
-    }
-
-    private void scheduled(Schedule schedule, int slot) {
-        Client sender = schedule.sender(slot);
-        begin(SCHEDULED, sender == null ? 0 : 3 * sender.clientId().length());
-        Varints.putZigzag(out, schedule.dueMs(slot));
-        Varints.put(out, schedule.position(slot));
-        Varints.put(out, schedule.recordIndex(slot));
-        Varints.put(out, schedule.recordBytes(slot));
-        Varints.put(out, schedule.destination(slot));
-        Varints.put(out, schedule.lane(slot));
-        Varints.putZigzag(out, schedule.expirationMs(slot));
-        Varints.put(out, schedule.subscriptionsBelow(slot));
-        Varints.put(out, sender == null ? 0 : 1);
-        if (sender != null) {
-            out.putLong(sender.instance().high()).putLong(sender.instance().low());
-            Varints.putString(out, sender.clientId());
         }
     }
 

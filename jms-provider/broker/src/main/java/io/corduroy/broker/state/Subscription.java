@@ -116,10 +116,13 @@ public final class Subscription {
 
     /** Whether messages of this client are left out (3.1, 4.6: same connection, or same client identifier). */
     boolean isLocal(@Nullable Client sender) {
+        return sender != null && isLocal(sender.instance(), sender.clientId());
+    }
+
+    boolean isLocal(ClientInstanceId sender, String clientId) {
         return spec.noLocal()
-                && sender != null
-                && (sender.instance().equals(subscriber)
-                        || (!spec.clientId().isEmpty() && spec.clientId().equals(sender.clientId())));
+                && (sender.equals(subscriber)
+                        || (!spec.clientId().isEmpty() && spec.clientId().equals(clientId)));
     }
 
     /** The deliveries of the epoch before are over. */
@@ -180,6 +183,10 @@ public final class Subscription {
         } else if (!restsUntilMs.isEmpty()) {
             restsUntilMs.remove(key(lane, sequence));
         }
+    }
+
+    int restingCount() {
+        return restsUntilMs.size();
     }
 
     /** Told of what rests. */

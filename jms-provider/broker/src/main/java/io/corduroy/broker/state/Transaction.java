@@ -33,6 +33,9 @@ public final class Transaction {
         /** As long as the others, if one of them has an identifier. */
         private @Nullable DuplicateId[] duplicateIds = {};
 
+        /** A snapshot reads the same arrays, so addresses are copied before they change. */
+        private boolean addressesAreShared;
+
         void add(
                 long position,
                 int recordIndex,
@@ -42,7 +45,7 @@ public final class Transaction {
                 long expirationMs,
                 long dueMs) {
             if (count == positions.length) {
-                int length = 2 * count;
+                int length = count + count / 2;
                 positions = Arrays.copyOf(positions, length);
                 recordIndexes = Arrays.copyOf(recordIndexes, length);
                 recordBytes = Arrays.copyOf(recordBytes, length);
@@ -59,6 +62,36 @@ public final class Transaction {
             expirations[count] = expirationMs;
             dueTimes[count] = dueMs;
             count++;
+        }
+
+        /** A copy that another thread may read; it shares the arrays and ends before anything added later. */
+        Sends frozen() {
+            Sends copy = new Sends();
+            copy.count = count;
+            copy.positions = positions;
+            copy.recordIndexes = recordIndexes;
+            copy.recordBytes = recordBytes;
+            copy.destinations = destinations;
+            copy.lanes = lanes;
+            copy.expirations = expirations;
+            copy.dueTimes = dueTimes;
+            copy.duplicateIds = duplicateIds;
+            addressesAreShared = true;
+            return copy;
+        }
+
+        void relocate(int send, long position, int recordIndex) {
+            if (addressesAreShared) {
+                positions = positions.clone();
+                recordIndexes = recordIndexes.clone();
+                addressesAreShared = false;
+            }
+            positions[send] = position;
+            recordIndexes[send] = (char) recordIndex;
+        }
+
+        boolean hasDuplicateIds() {
+            return duplicateIds.length > 0;
         }
 
         void setDuplicateIdOfLast(DuplicateId id) {

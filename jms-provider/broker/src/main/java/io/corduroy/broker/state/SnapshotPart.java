@@ -1,0 +1,35 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.log.CheckpointState.Sink;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A frozen part of the state, which the checkpoint thread encodes entry by entry. */
+@FunctionalInterface
+interface SnapshotPart {
+    /**
+     * Writes the part; the same bytes each time.
+     *
+     * @param emptied older checkpoints whose kept entries move to this one
+     */
+    void writeTo(Sink sink, Set<Long> emptied) throws IOException;
+
+    /** Adds up how many bytes of it each older checkpoint keeps. */
+    default void countKept(Map<Long, Long> bytesByGeneration) {}
+
+    /** About how many bytes it will keep for the first time. */
+    default long freshBytes() {
+        return 0;
+    }
+
+    /** The checkpoint has succeeded; called on the partition's thread. */
+    default void settle() {}
+
+    /** Entries that are encoded already. */
+    static SnapshotPart of(List<ByteBuffer> entries) {
+        return (sink, emptied) -> ItemWriter.write(entries, sink);
+    }
+}

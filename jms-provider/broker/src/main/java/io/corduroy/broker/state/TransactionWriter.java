@@ -1,0 +1,114 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.state.Transaction.Acknowledgment;
+import io.corduroy.log.CheckpointState.Sink;
+import io.corduroy.protocol.LaneRange;
+import java.io.IOException;
+import java.util.List;
+
+/** Streams one open transaction of a snapshot; {@link StateWriter} describes the items. */
+final class TransactionWriter extends ItemWriter {
+    private static final int SENDS_PER_ITEM = 4_096;
+    private static final int MAX_SEND_BYTES = 34;
+
+    private final Sink sink;
+    /** Only its immutable identity is read. */
+    private final Transaction transaction;
+
+    private final Transaction.Sends sends;
+
+    private TransactionWriter(Sink sink, int version, Transaction transaction, Transaction.Sends sends) {
+        super(version);
+        this.sink = sink;
+        this.transaction = transaction;
+        this.sends = sends;
+    }
+
+    /** The transaction as it is now. */
+    static SnapshotPart frozen(Transaction transaction, int version) {
+        Transaction.Sends sends = transaction.durableSends().frozen();
+        List<Acknowledgment> acknowledgments = List.copyOf(transaction.acknowledgments());
+        return (sink, emptied) -> new TransactionWriter(sink, version, transaction, sends).writeAll(acknowledgments);
+    }
+
+    private void writeAll(List<Acknowledgment> all) throws IOException {
+        int firstSends = version < 2 ? sends.count : Math.min(sends.count, SENDS_PER_ITEM);
+        List<Acknowledgment> first = version < 2 ? all : List.of();
+        item(StateWriter.TRANSACTION, MAX_SEND_BYTES * firstSends + maxBytes(first));
+        Varints.put(out, transaction.client().number());
+        Varints.put(out, transaction.session());
+        Varints.put(out, transaction.number());
+        sends(0, firstSends);
+        acknowledgments(first);
+        for (int from = firstSends; from < sends.count; from += SENDS_PER_ITEM) {
+            item(StateWriter.MORE_SENDS, MAX_SEND_BYTES * SENDS_PER_ITEM);
+            sends(from, Math.min(sends.count, from + SENDS_PER_ITEM));
+        }
+        for (int i = first.size(); i < all.size(); i++) {
+            List<Acknowledgment> one = all.subList(i, i + 1); // it came from one record, so it fits an entry
+            item(StateWriter.MORE_ACKNOWLEDGMENTS, maxBytes(one));
+            acknowledgments(one);
+        }
+        delayedSends();
+        namedSends();
+        write(takeEntries(), sink);
+    }
+
+    private void item(int type, int atMostBytes) throws IOException {
+        stream(sink, type, atMostBytes);
+        Varints.put(out, transaction.id());
+    }
+
+    private void sends(int from, int end) {
+        Varints.put(out, end - from);
+        for (int i = from; i < end; i++) {
+            Varints.put(out, sends.positions[i]);
+            Varints.put(out, sends.recordIndexes[i]);
+            Varints.put(out, sends.destinations[i]);
+            Varints.put(out, sends.lanes[i]);
+            Varints.putZigzag(out, sends.expirations[i]);
+            Varints.put(out, sends.recordBytes[i]);
+        }
+    }
+
+    private static int maxBytes(List<Acknowledgment> acknowledgments) {
+        return acknowledgments.stream()
+                .mapToInt(each -> Varints.MAX_BYTES * (2 + 3 * each.ranges().size()))
+                .sum();
+    }
+
+    private void acknowledgments(List<Acknowledgment> acknowledgments) {
+        Varints.put(out, acknowledgments.size());
+        for (Acknowledgment each : acknowledgments) {
+            Varints.put(out, each.subscription());
+            Varints.put(out, each.ranges().size());
+            for (LaneRange range : each.ranges()) {
+                Varints.put(out, range.lane());
+                Varints.put(out, range.firstSequence());
+                Varints.put(out, range.count());
+            }
+        }
+    }
+
+    private void delayedSends() throws IOException {
+        for (int i = 0; i < sends.count; i++) {
+            if (sends.dueTimes[i] != 0) {
+                item(StateWriter.DELAYED_SEND, 0);
+                Varints.put(out, i);
+                Varints.putZigzag(out, sends.dueTimes[i]);
+            }
+        }
+    }
+
+    private void namedSends() throws IOException {
+        for (int i = 0; i < sends.count; i++) {
+            DuplicateId id = sends.duplicateId(i);
+            if (id != null) {
+                item(StateWriter.NAMED_SEND, 0);
+                Varints.put(out, i);
+                out.putLong(id.high()).putLong(id.low());
+            }
+        }
+    }
+}
