@@ -56,8 +56,8 @@ final class AdminCall implements Callable<Integer> {
             return ExitCode.OK;
         }
         if (rows.isEmpty() && verb.required().contains(AdminArgument.BRANCH)) {
-            throw new JMSException("no partition knows branch " + arguments.get(AdminArgument.BRANCH.key())
-                    + "; look at \"corduroy transaction list\"");
+            throw new JMSException("unknown XA branch " + arguments.get(AdminArgument.BRANCH.key())
+                    + "; see \"corduroy transaction list\"");
         }
         if (verb.destinationArgument().isEmpty()) { // the rows of several partitions, each sorted and limited by itself
             String first = verb.columns().get(0);

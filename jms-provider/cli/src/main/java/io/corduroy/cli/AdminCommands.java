@@ -19,11 +19,11 @@ import picocli.CommandLine.ParameterException;
 final class AdminCommands {
 
     private static final Map<String, String> GROUPS = Map.of(
-            "queue", "List, create, change, delete and look at queues.",
-            "topic", "List, create, change, delete and look at topics.",
-            "subscription", "List, create, delete and look at subscriptions of topics.",
-            "transaction", "Look at transactions, and decide about those that are in doubt.",
-            "node", "Look at the server.");
+            "queue", "List, create, alter, delete and inspect queues.",
+            "topic", "List, create, alter, delete and inspect topics.",
+            "subscription", "List, create, delete and inspect topic subscriptions.",
+            "transaction", "List transactions and resolve in-doubt XA branches.",
+            "node", "Inspect and back up the server.");
 
     private static final Map<AdminVerb, List<String>> EXAMPLES = Map.ofEntries(
             Map.entry(
@@ -38,26 +38,21 @@ final class AdminCommands {
             Map.entry(AdminVerb.MESSAGE_PURGE, List.of("corduroy message purge orders --selector \"country = 'NZ'\"")),
             Map.entry(
                     AdminVerb.TRANSACTION_COMMIT,
-                    List.of(
-                            "corduroy transaction commit 131077:0a1b:2c  # if its transaction manager is gone for ever")),
+                    List.of("corduroy transaction commit 131077:0a1b:2c  # if its transaction manager is lost")),
             Map.entry(
                     AdminVerb.CLUSTER_DRAIN,
-                    List.of("corduroy cluster drain 2", "corduroy cluster drain 2 --undo  # when the work is done")),
+                    List.of("corduroy cluster drain 2", "corduroy cluster drain 2 --undo  # after maintenance")),
             Map.entry(AdminVerb.CLUSTER_MOVE, List.of("corduroy cluster move 3 --to 4,2,1")),
             Map.entry(AdminVerb.CLUSTER_JOIN, List.of("corduroy cluster join 4  # when its server has been started")),
             Map.entry(
                     AdminVerb.CLUSTER_LEAVE,
-                    List.of(
-                            "corduroy cluster leave 2",
-                            "corduroy cluster leave 2 --force  # if there is no other node for its copies")),
+                    List.of("corduroy cluster leave 2", "corduroy cluster leave 2 --force  # accept fewer replicas")),
             Map.entry(
                     AdminVerb.CLUSTER_UPGRADE,
                     List.of("corduroy cluster upgrade  # when all servers run the new release")),
             Map.entry(
                     AdminVerb.NODE_BACKUP,
-                    List.of(
-                            "corduroy backup monday",
-                            "corduroy server start --data DATA/backups/monday  # has what was confirmed before")),
+                    List.of("corduroy backup monday", "corduroy server start --data DATA/backups/monday  # restore")),
             Map.entry(
                     AdminVerb.SUBSCRIPTION_CREATE,
                     List.of("corduroy subscription create news archive --client-id ops")));

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 /** {@code corduroy cluster}: several servers that keep copies of each other's partitions. */
 @Command(
         name = "cluster",
-        description = "Servers that keep copies of everything.",
+        description = "Inspect, resize and recover a cluster.",
         subcommands = {ClusterCommand.Demo.class, ClusterFound.class, ClusterRecover.class},
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
@@ -35,9 +35,9 @@ final class ClusterCommand implements Runnable {
     @Command(
             name = "demo",
             description = {
-                "Try a cluster on this machine: starts three servers, sends and receives, kills the leading one with -9"
-                        + " and starts it again, and accounts for every message.",
-                "Ends with status 1 if one was lost, or came twice without being marked."
+                "Run a local failover demo: start three servers, send and receive, kill and restart the leader,"
+                        + " and verify every message.",
+                "Exits with status 1 if a message is lost, or duplicated without JMSRedelivered."
             },
             mixinStandardHelpOptions = true,
             footerHeading = "%nExamples:%n",
@@ -53,27 +53,26 @@ final class ClusterCommand implements Runnable {
                 names = "--seconds",
                 paramLabel = "N",
                 defaultValue = "15",
-                description = "How long messages are sent (default: ${DEFAULT-VALUE}).")
+                description = "Duration in seconds (default: ${DEFAULT-VALUE}).")
         private int seconds;
 
         @Option(
                 names = "--kills",
                 paramLabel = "N",
                 defaultValue = "2",
-                description = "How many leaders die meanwhile (default: ${DEFAULT-VALUE}).")
+                description = "Number of leader kills (default: ${DEFAULT-VALUE}).")
         private int kills;
 
         @Option(
                 names = "--directory",
                 paramLabel = "DIR",
-                description =
-                        "Where the servers' data and logs go, and stay. Default: a directory that is deleted in the end.")
+                description = "Keep the servers' data and logs here. Default: a temporary directory.")
         private Optional<Path> directory = Optional.empty();
 
         @Override
         public Integer call() throws Exception {
             if (seconds < 1 || kills < 0) {
-                throw new ParameterException(spec.commandLine(), "--seconds is at least 1, --kills at least 0");
+                throw new ParameterException(spec.commandLine(), "--seconds must be at least 1, --kills at least 0");
             }
             PrintWriter out = spec.commandLine().getOut();
             Path place = directory.isPresent()

@@ -73,14 +73,14 @@ final class ClusterDemo {
             }
             if (dead > 0 && nowNs - deadSinceNs >= TimeUnit.MILLISECONDS.toNanos(RESTART_AFTER_MS)) {
                 servers.startAgain(dead);
-                say("       node %d is started again", dead);
+                say("       node %d restarted", dead);
                 dead = 0;
             }
             if (dead == 0 && killed < kills && nowNs - beginNs >= lengthNs * (killed + 1) / (kills + 1)) {
                 dead = servers.awaitLeader(QUEUE);
                 deadSinceNs = nowNs;
                 killed++;
-                say("       kill -9 %d: that was node %d, which led", servers.pid(dead), dead);
+                say("       kill -9 %d: node %d, the leader", servers.pid(dead), dead);
                 servers.kill(dead);
             }
         }
@@ -97,7 +97,7 @@ final class ClusterDemo {
             }
             received.set(number);
         } catch (JMSException e) {
-            throw new IllegalStateException("a message that cannot be read", e);
+            throw new IllegalStateException("cannot read a received message", e);
         }
     }
 

@@ -11,9 +11,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "found",
         description = {
-            "Let a server that was alone begin a cluster with everything that it has. Stop it first.",
-            "Do this for one server only: each begins a cluster of its own. The others start with empty directories, and"
-                    + " \"corduroy cluster join\" gives them copies while clients go on."
+            "Convert a stopped standalone server into the first node of a cluster, keeping its data.",
+            "Run this on one server only. Start the others with empty directories, then assign replicas to them"
+                    + " with \"corduroy cluster join\"."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -38,8 +38,8 @@ final class ClusterFound implements Callable<Integer> {
             node.foundCluster();
             PrintWriter out = spec.commandLine().getOut();
             out.println(
-                    "Node " + node.node() + " is a cluster of one, with everything that it has. Start it with"
-                            + " cluster.nodes, then the others with empty directories; \"corduroy cluster join\" gives them copies.");
+                    "Node " + node.node() + " is now a single-node cluster with all its data. Start it with"
+                            + " cluster.nodes, then the others with empty directories; \"corduroy cluster join\" assigns replicas to them.");
             out.flush();
         });
         return ExitCode.OK;

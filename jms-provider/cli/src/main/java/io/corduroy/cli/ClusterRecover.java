@@ -25,15 +25,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "recover",
         description = {
-            "Let a cluster go on with one server when a majority of its disks is lost for ever.",
-            "Without --yes it shows what this server has of each partition, and changes nothing. What the others had"
-                    + " confirmed and this one lacks is lost.",
-            "If several servers are left, name the directories of the others, or copies of them on this machine, with"
-                    + " --also: of each partition the best copy is taken, which is the one with the highest epoch, then the"
-                    + " highest end.",
-            "Stop the server first, and make sure that the lost ones stay away: started again with their old disks, they"
-                    + " are not let in, and end when they hear of the recovered cluster, but where they do not hear of it"
-                    + " they may serve clients of their own. With empty directories they are welcome."
+            "Rebuild a cluster from one server after permanent loss of the quorum.",
+            "Without --yes this is a dry run that lists the local replicas. Confirmed messages that they lack are lost.",
+            "If several servers survive, pass their directories (or local copies) with --also. For each partition"
+                    + " the replica with the highest epoch, then the highest end position, is used.",
+            "Stop the server first. Never restart the lost nodes with their old data: the recovered cluster rejects"
+                    + " them, but if they cannot reach it they may serve clients on their own (split brain). They can"
+                    + " rejoin with empty directories."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -61,13 +59,13 @@ final class ClusterRecover implements Callable<Integer> {
     @Option(
             names = "--also",
             paramLabel = "DIR",
-            description = "The data directory of another server that is left; may be given several times.")
+            description = "Data directory of another surviving server; repeatable.")
     private List<String> others = List.of();
 
-    @Option(names = "--yes", description = "Do it.")
+    @Option(names = "--yes", description = "Perform the recovery instead of a dry run.")
     private boolean yes;
 
-    @Option(names = "--alone", description = "Be a server without a cluster from now on.")
+    @Option(names = "--alone", description = "Recover as a standalone server.")
     private boolean alone;
 
     /** A copy, and whose it is. */
@@ -95,7 +93,7 @@ final class ClusterRecover implements Callable<Integer> {
                 err.println(done(node));
             } else {
                 askForOthers(nodes, best, err);
-                err.println("Nothing was changed. \"--yes\" does it.");
+                err.println("Nothing was changed. Add --yes to perform the recovery.");
             }
             err.flush();
         });
@@ -127,9 +125,9 @@ final class ClusterRecover implements Callable<Integer> {
     private String done(NodeAtRest node) {
         return "Node " + node.node()
                 + (alone
-                        ? " is alone now. Start it without cluster.nodes."
-                        : " is the cluster now. Start it as before, and others with empty directories in the place of those"
-                                + " that are lost; \"corduroy cluster join\" gives them copies.");
+                        ? " is now standalone. Start it without cluster.nodes."
+                        : " is now the cluster's only node. Start it as before, and start replacement nodes with empty"
+                                + " directories; \"corduroy cluster join\" assigns replicas to them.");
     }
 
     private static Map<String, String> row(Found found, boolean taken) {
@@ -158,16 +156,16 @@ final class ClusterRecover implements Callable<Integer> {
         Copy copy = found.copy();
         boolean hadVote = copy.voters().contains(found.node().node());
         if (copy.endPosition() == 0) {
-            err.println("Partition " + copy.partition() + ": no copy here. EVERYTHING IN IT WOULD BE LOST.");
+            err.println("Partition " + copy.partition() + ": no local replica. ALL ITS DATA WOULD BE LOST.");
         } else if (!hadVote && !copy.voters().isEmpty()) {
             err.println("Partition " + copy.partition()
-                    + ": this copy had begun, and did not count yet. MUCH MAY BE MISSING.");
+                    + ": this replica had not finished its initial sync. MUCH DATA MAY BE MISSING.");
         } else if (copy.voters().size() > 1) {
             err.println("Partition " + copy.partition()
-                    + ": what was confirmed after the last batch here would be lost,"
-                    + " if anything was: " + (copy.voters().size() / 2 + 1) + " of "
+                    + ": anything confirmed after this replica's last batch would be lost; "
+                    + (copy.voters().size() / 2 + 1) + " of "
                     + copy.voters().size()
-                    + " nodes were enough for that.");
+                    + " nodes formed a quorum.");
         }
     }
 
@@ -177,8 +175,8 @@ final class ClusterRecover implements Callable<Integer> {
         best.forEach(found -> missing.addAll(found.copy().voters()));
         nodes.forEach(node -> missing.remove(node.node()));
         if (!missing.isEmpty()) {
-            err.println("If the disk of any of these nodes is left, it may have more: " + numbers(missing)
-                    + ". Name its directory, or a copy of it, with \"--also\".");
+            err.println("These nodes may have newer data: " + numbers(missing)
+                    + ". If a disk survives, pass its directory with \"--also\".");
         }
     }
 }

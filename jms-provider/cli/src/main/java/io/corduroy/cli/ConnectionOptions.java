@@ -21,10 +21,10 @@ final class ConnectionOptions {
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description = "The server; $CORDUROY_URL if left out, else " + DEFAULT_URL + ".")
+            description = "Server URL. Default: $CORDUROY_URL, or " + DEFAULT_URL + ".")
     private Optional<String> url = Optional.empty();
 
-    @Option(names = "--user", paramLabel = "NAME", description = "User; $CORDUROY_USER if left out, else anonymous.")
+    @Option(names = "--user", paramLabel = "NAME", description = "User name. Default: $CORDUROY_USER, or anonymous.")
     private Optional<String> user = Optional.empty();
 
     @Option(
@@ -32,7 +32,7 @@ final class ConnectionOptions {
             paramLabel = "PASSWORD",
             interactive = true,
             arity = "0..1",
-            description = "Password; $CORDUROY_PASSWORD if left out; asked for if given without a value.")
+            description = "Password; prompts if given without a value. Default: $CORDUROY_PASSWORD.")
     private Optional<String> password = Optional.empty();
 
     private final Map<String, String> environment = System.getenv();
@@ -86,7 +86,7 @@ final class ConnectionOptions {
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (JMSException e) {
-            String elsewhere = said().isPresent() ? "" : "\nif it is elsewhere, say so with --url or CORDUROY_URL";
+            String elsewhere = said().isPresent() ? "" : "\nto use another server, set --url or CORDUROY_URL";
             throw new CommandFailure(ExitCode.UNREACHABLE, e.getMessage() + elsewhere, e);
         }
     }

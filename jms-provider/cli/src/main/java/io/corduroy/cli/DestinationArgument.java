@@ -16,7 +16,7 @@ import picocli.CommandLine.TypeConversionException;
  */
 record DestinationArgument(DestinationName name) {
 
-    static final String HELP = "Queue's name, or topic:NAME. (queue:NAME if the name itself begins with \"topic:\".)";
+    static final String HELP = "NAME or queue:NAME for a queue, topic:NAME for a topic.";
 
     boolean isQueue() {
         return name.kind().isQueue();
@@ -37,7 +37,7 @@ record DestinationArgument(DestinationName name) {
             Kind kind = text.startsWith("topic:") ? Kind.TOPIC : Kind.QUEUE;
             String name = text.startsWith("topic:") || text.startsWith("queue:") ? text.substring(6) : text;
             if (name.isEmpty() || name.length() > DestinationName.MAX_NAME_LENGTH) {
-                throw new TypeConversionException("\"" + text + "\" names no destination; a name has 1 to "
+                throw new TypeConversionException("\"" + text + "\" is not a valid destination; a name has 1 to "
                         + DestinationName.MAX_NAME_LENGTH + " characters");
             }
             return new DestinationArgument(new DestinationName(kind, name));

@@ -19,8 +19,8 @@ record DurationArgument(long ms) {
         public DurationArgument convert(String text) {
             return ValueType.parseDuration(text)
                     .map(DurationArgument::new)
-                    .orElseThrow(() -> new TypeConversionException(
-                            "\"" + text + "\" is no time; write a number and a unit of ms, s, m, h or d, such as 10s"));
+                    .orElseThrow(() -> new TypeConversionException("\"" + text
+                            + "\" is not a duration; write a number and a unit of ms, s, m, h or d, such as 10s"));
         }
     }
 }

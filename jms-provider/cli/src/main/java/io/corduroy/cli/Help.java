@@ -10,14 +10,14 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code corduroy help queue create}: as {@code corduroy queue create --help}; picocli's own knows one word only. */
-@Command(name = "help", description = "Explain a command: corduroy help queue create.", helpCommand = true)
+@Command(name = "help", description = "Show help for a command: corduroy help queue create.", helpCommand = true)
 final class Help implements Callable<Integer> {
 
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "Words of the command.")
+    @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "The command and its subcommand.")
     private List<String> words = List.of();
 
     @Override

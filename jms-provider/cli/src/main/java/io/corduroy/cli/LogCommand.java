@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 /** {@code corduroy log}: looks into a data directory without a server, and without changing anything. */
 @Command(
         name = "log",
-        description = "Look into a data directory without a server and without changing anything.",
+        description = "Inspect a data directory offline, read-only.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         footerHeading = "%nExamples:%n",
@@ -49,16 +49,20 @@ final class LogCommand implements Runnable {
 
     @Command(
             name = "dump",
-            description = "Print every record: its position, kind and size, and which message it is.",
+            description = "Print the position, type and size of every record.",
             mixinStandardHelpOptions = true)
     int dump(
-            @Parameters(paramLabel = "DIR", description = "Data directory, or one partition's in it.") Path directory,
-            @Option(names = "--from", paramLabel = "POSITION", defaultValue = "0", description = "Begin there.")
+            @Parameters(paramLabel = "DIR", description = "Data directory or partition directory.") Path directory,
+            @Option(
+                            names = "--from",
+                            paramLabel = "POSITION",
+                            defaultValue = "0",
+                            description = "Log position to start from.")
                     long from,
             @Option(
                             names = "--limit",
                             paramLabel = "N",
-                            description = "At most so many records.",
+                            description = "Maximum number of records.",
                             defaultValue = "" + Long.MAX_VALUE,
                             showDefaultValue = Visibility.NEVER)
                     long limit,
@@ -89,10 +93,10 @@ final class LogCommand implements Runnable {
 
     @Command(
             name = "verify",
-            description = "Read everything and report what is wrong; status 6 if durable bytes are damaged.",
+            description = "Verify all logs; exits with status 6 if durable data is corrupted.",
             mixinStandardHelpOptions = true)
     int verify(
-            @Parameters(paramLabel = "DIR", description = "Data directory, or one partition's in it.") Path directory,
+            @Parameters(paramLabel = "DIR", description = "Data directory or partition directory.") Path directory,
             @Mixin OutputOption output)
             throws IOException {
         List<Map<String, String>> rows = new ArrayList<>();
@@ -126,7 +130,7 @@ final class LogCommand implements Runnable {
             description = "Count files, batches, records and bytes of each log.",
             mixinStandardHelpOptions = true)
     int stats(
-            @Parameters(paramLabel = "DIR", description = "Data directory, or one partition's in it.") Path directory,
+            @Parameters(paramLabel = "DIR", description = "Data directory or partition directory.") Path directory,
             @Mixin OutputOption output)
             throws IOException {
         List<Map<String, String>> rows = new ArrayList<>();
@@ -182,7 +186,7 @@ final class LogCommand implements Runnable {
         if (node != null && FileStorage.isLocked(node)) {
             spec.commandLine()
                     .getErr()
-                    .println("a server is using " + node + ": the end of the log may look torn, and is not");
+                    .println("a server is using " + node + ": writes in progress may be reported as a torn tail");
             spec.commandLine().getErr().flush();
         }
         return new LogInspector(FileStorage.readOnly(log));

@@ -17,7 +17,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The {@code corduroy} command. */
 @Command(
         name = "corduroy",
-        description = "A message broker for Jakarta Messaging, and its tools.",
+        description = "Corduroy, a Jakarta Messaging broker: server, administration and tools.",
         subcommands = {
             ServerCommand.class,
             ClusterCommand.class,
@@ -31,13 +31,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
-            "0:Done.",
-            "1:Failed; the message says why.",
-            "2:Wrong usage or configuration; nothing was done.",
-            "3:What was named does not exist.",
-            "4:In conflict with what is there: exists already, is in use, is locked by another process.",
-            "5:The server cannot be reached, or does not let us in.",
-            "6:Damage was found in a log."
+            "0:Success.",
+            "1:Failure; see the error message.",
+            "2:Invalid usage or configuration; nothing was changed.",
+            "3:The destination, subscription, user or directory was not found.",
+            "4:Conflict: already exists, in use, or locked by another process.",
+            "5:The server is unreachable, or authentication failed.",
+            "6:A log is corrupted."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -49,10 +49,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  corduroy message consume orders --count 1",
             "  corduroy log verify /var/lib/corduroy",
             "  corduroy backup monday",
-            "  corduroy cluster recover --help    # when a majority of the disks is lost for ever",
+            "  corduroy cluster recover --help    # after permanent loss of the quorum",
             "",
-            "\"corduroy help COMMAND\", or COMMAND --help, explains a command with examples of its own.",
-            "Set CORDUROY_URL to spare --url, CORDUROY_LOG=debug to see more."
+            "\"corduroy help COMMAND\", or COMMAND --help, shows a command's options and examples.",
+            "CORDUROY_URL sets the default for --url. CORDUROY_LOG=debug enables debug logging."
         })
 public final class Main implements Runnable {
 

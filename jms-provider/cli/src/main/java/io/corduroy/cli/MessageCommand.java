@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code corduroy message}. */
 @Command(
         name = "message",
-        description = "Send, look at, take, move and delete messages.",
+        description = "Send, browse, consume, move and purge messages.",
         subcommands = {MessageSend.class, MessagePeek.class, MessageConsume.class},
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")

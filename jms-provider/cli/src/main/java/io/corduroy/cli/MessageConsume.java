@@ -24,9 +24,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "consume",
         description = {
-            "Take messages and print them; each is acknowledged after it has been printed.",
-            "Ends after --count messages, or when none came for --wait;",
-            "with --output-file after one, whose body is in the file before it is acknowledged."
+            "Consume and print messages.",
+            "Each message is acknowledged only after it has been written completely.",
+            "Stops after --count messages, or when none arrives within --wait."
         },
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
@@ -58,7 +58,7 @@ final class MessageConsume implements Callable<Integer> {
     @Option(
             names = "--count",
             paramLabel = "N",
-            description = "At most so many. Default: all.",
+            description = "Maximum number of messages. Default: unlimited.",
             defaultValue = "" + Integer.MAX_VALUE,
             showDefaultValue = picocli.CommandLine.Help.Visibility.NEVER)
     private int count;
@@ -71,28 +71,25 @@ final class MessageConsume implements Callable<Integer> {
             defaultValue = "1s")
     private DurationArgument wait = DurationArgument.ZERO;
 
-    @Option(names = "--selector", paramLabel = "SELECTOR", description = "Only those that match.")
+    @Option(names = "--selector", paramLabel = "SELECTOR", description = "Only messages that match this JMS selector.")
     private Optional<String> selector = Optional.empty();
 
     @Option(
             names = "--subscription",
             paramLabel = "NAME",
-            description = "Durable subscription of a topic; made if missing.")
+            description = "Durable subscription of the topic; created if missing.")
     private Optional<String> subscription = Optional.empty();
 
-    @Option(
-            names = "--client-id",
-            paramLabel = "ID",
-            description = "Client identifier that the subscription belongs to.")
+    @Option(names = "--client-id", paramLabel = "ID", description = "Client ID of the subscription.")
     private Optional<String> clientId = Optional.empty();
 
-    @Option(names = "--body-only", description = "Print nothing but the body of each message, on a line.")
+    @Option(names = "--body-only", description = "Print only each body, followed by a newline.")
     private boolean bodyOnly;
 
     @Option(
             names = "--output-file",
             paramLabel = "FILE",
-            description = "Take one message and write its body, text or bytes of any length, to a file.")
+            description = "Consume one text or bytes message; write its body to FILE and fsync it.")
     private Optional<Path> outputFile = Optional.empty();
 
     @Override

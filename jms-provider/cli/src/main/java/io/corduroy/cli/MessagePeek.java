@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 /** {@code corduroy message peek}. */
 @Command(
         name = "peek",
-        description = "Look at messages without taking them.",
+        description = "Browse messages without consuming them.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -54,26 +54,23 @@ final class MessagePeek implements Callable<Integer> {
     @Option(
             names = "--count",
             paramLabel = "N",
-            description = "At most so many. Default: ${DEFAULT-VALUE}.",
+            description = "Maximum number of messages. Default: ${DEFAULT-VALUE}.",
             defaultValue = "10")
     private int count;
 
-    @Option(names = "--selector", paramLabel = "SELECTOR", description = "Only those that match.")
+    @Option(names = "--selector", paramLabel = "SELECTOR", description = "Only messages that match this JMS selector.")
     private Optional<String> selector = Optional.empty();
 
     @Option(
             names = "--retained",
             description =
-                    "Everything that is there: also what is in flight, and what has been consumed and is kept for replay"
-                            + " (retention-time, retention-size).")
+                    "Include in-flight messages and consumed ones that are retained (retention-time, retention-size).")
     private boolean retained;
 
     @Override
     public Integer call() {
         if (!destination.isQueue() && !retained) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "messages of a topic wait in its subscriptions; peek at a queue, or with --retained at what the topic keeps");
+            throw new ParameterException(spec.commandLine(), "a topic can be browsed only with --retained");
         }
         return server.read(this::peek);
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** {@code corduroy message send}. */
 @Command(
         name = "send",
-        description = "Send messages; when the command ends they are as durable as the server's policy says.",
+        description = "Send messages and wait until the server has confirmed them.",
         mixinStandardHelpOptions = true,
         footerHeading = "%nExamples:%n",
         footer = {
@@ -62,23 +62,20 @@ final class MessageSend implements Callable<Integer> {
 
     /** What is sent. */
     static final class Body {
-        @Option(names = "--text", paramLabel = "TEXT", description = "A TextMessage.")
+        @Option(names = "--text", paramLabel = "TEXT", description = "Send a TextMessage.")
         private Optional<String> text = Optional.empty();
 
-        @Option(
-                names = "--file",
-                paramLabel = "FILE",
-                description = "A BytesMessage with the bytes of a file, of any length.")
+        @Option(names = "--file", paramLabel = "FILE", description = "Send a file as a BytesMessage.")
         private Optional<Path> file = Optional.empty();
 
-        @Option(names = "--lines", description = "A TextMessage for each line of standard input.")
+        @Option(names = "--lines", description = "Send each line of standard input (UTF-8) as a TextMessage.")
         private boolean lines;
     }
 
     @Option(
             names = "--count",
             paramLabel = "N",
-            description = "Send it so often. Default: ${DEFAULT-VALUE}.",
+            description = "Number of times to send --text or --file. Default: ${DEFAULT-VALUE}.",
             defaultValue = "1")
     private int count;
 
@@ -100,27 +97,31 @@ final class MessageSend implements Callable<Integer> {
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "JMSXGroupID: messages of a group keep their order over several consumers.")
+            description = "JMSXGroupID. Messages of one group are delivered in order.")
     private Optional<String> group = Optional.empty();
 
-    @Option(names = "--priority", paramLabel = "0-9", description = "Default: ${DEFAULT-VALUE}.", defaultValue = "4")
+    @Option(
+            names = "--priority",
+            paramLabel = "0-9",
+            description = "JMSPriority. Default: ${DEFAULT-VALUE}.",
+            defaultValue = "4")
     private int priority;
 
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
             converter = DurationArgument.Converter.class,
-            description = "Time to live, such as 10m. Default: for ever.")
+            description = "Time to live, such as 10m. Default: unlimited.")
     private DurationArgument timeToLive = DurationArgument.ZERO;
 
     @Option(
             names = "--delay",
             paramLabel = "TIME",
             converter = DurationArgument.Converter.class,
-            description = "Deliver not before this time from now.")
+            description = "Delivery delay, such as 30s.")
     private DurationArgument delay = DurationArgument.ZERO;
 
-    @Option(names = "--non-persistent", description = "May be lost when the server ends.")
+    @Option(names = "--non-persistent", description = "Send as NON_PERSISTENT: lost on restart or failover.")
     private boolean nonPersistent;
 
     @Override

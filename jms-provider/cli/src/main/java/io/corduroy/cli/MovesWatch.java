@@ -59,7 +59,7 @@ final class MovesWatch {
     private void say(List<Map<String, String>> moves) {
         String now = moves.stream().map(MovesWatch::line).collect(Collectors.joining("; "));
         if (said.isEmpty()) {
-            err.println("This goes on if you interrupt it; \"corduroy cluster moves\" shows how far it is.");
+            err.println("The reassignment continues if you interrupt this command; see \"corduroy cluster moves\".");
         }
         if (!now.equals(said)) {
             err.println(now);

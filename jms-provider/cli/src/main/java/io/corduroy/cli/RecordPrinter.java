@@ -93,7 +93,7 @@ final class RecordPrinter {
                             field.getName().toLowerCase(Locale.ROOT).replace('_', '-'));
                 }
             } catch (IllegalAccessException e) {
-                throw new IllegalStateException("a public field that cannot be read", e);
+                throw new IllegalStateException("cannot read the record type names", e);
             }
         }
         return names;

@@ -16,9 +16,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "archive",
         description =
-                "Make every start faster: writes the classes that a server needs, as this Java keeps them in memory, to corduroy.jsa"
-                        + " beside corduroy.jar. Run it once where Corduroy is installed, and again when Java or the place of the jar has"
-                        + " changed: a file that does not fit is ignored.",
+                "Speed up startup by writing a class data sharing archive, corduroy.jsa, next to corduroy.jar. Run it again"
+                        + " after changing Java or moving the jar; an outdated archive is ignored.",
         mixinStandardHelpOptions = true)
 final class ServerArchive implements Callable<Integer> {
 
@@ -39,7 +38,7 @@ final class ServerArchive implements Callable<Integer> {
                     .start();
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             if (process.waitFor() != 0 || !Files.exists(made)) {
-                throw new CommandFailure(ExitCode.FAILED, "this Java made no archive; it says:\n" + said);
+                throw new CommandFailure(ExitCode.FAILED, "the JVM did not create an archive; its output:\n" + said);
             }
             // At once, so that a server that starts just now sees the old file or the new one.
             Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -64,7 +63,7 @@ final class ServerArchive implements Callable<Integer> {
             }
             throw new CommandFailure(ExitCode.FAILED, "only classes in a jar can be archived, not those in " + place);
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("a file's URL that is no URI", e);
+            throw new IllegalStateException("the jar's location is not a valid URI", e);
         }
     }
 }

@@ -43,13 +43,13 @@ final class ServerCommand implements Runnable {
         @Option(
                 names = "--listen",
                 paramLabel = "HOST:PORT",
-                description = "Where clients connect (listen.address); port 0 takes any free one.")
+                description = "Bind address for clients (listen.address); port 0 picks a free port.")
         private Optional<String> listen = Optional.empty();
 
         @Option(
                 names = "--set",
                 paramLabel = "KEY=VALUE",
-                description = "Any setting, such as log.durability=os; may be repeated.")
+                description = "Override a setting, such as log.durability=os; repeatable.")
         private List<String> assignments = List.of();
 
         ConfigSources sources() {
@@ -62,7 +62,7 @@ final class ServerCommand implements Runnable {
             name = "config",
             description = {
                 "Print the configuration as a commented YAML file.",
-                "Without options: every setting with its default. With options: as \"server start\" would see it."
+                "Shows the values that \"server start\" would use with the same options and environment, including secrets."
             },
             mixinStandardHelpOptions = true,
             footerHeading = "%nExamples:%n",

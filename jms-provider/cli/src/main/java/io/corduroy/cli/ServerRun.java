@@ -77,7 +77,7 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
         if (config.dataDirectory().isPresent() == inMemory) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    (inMemory ? "--in-memory and a data directory exclude each other" : "--data DIR is missing")
+                    (inMemory ? "--in-memory and a data directory are mutually exclusive" : "--data DIR is missing")
                             + "\nsee \"corduroy server start --help\"");
         }
         Node node = start(config);
@@ -97,8 +97,8 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
         status.set(ExitCode.FAILED);
         throw new CommandFailure(
                 ExitCode.FAILED,
-                "nothing works any more, see the log above: " + failure
-                        + "\nLook at the disk, then start the server again: what was confirmed is in its data directory.",
+                "all partitions are offline, see the log above: " + failure
+                        + "\nCheck the disk, then restart the server to recover from its data directory.",
                 failure);
     }
 

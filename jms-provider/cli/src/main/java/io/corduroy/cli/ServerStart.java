@@ -11,18 +11,16 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "start",
         description =
-                "Run a server in the foreground until SIGTERM or Ctrl-C, which ends it cleanly with status 0. When it"
-                        + " can be connected to, it prints one line on standard output: \"ready URL\". Everything else is logged on"
-                        + " standard error. Killing it loses nothing that was confirmed.",
+                "Run a server in the foreground. SIGTERM or Ctrl-C shuts it down cleanly. Once it accepts connections, it"
+                        + " prints one line on standard output: \"ready URL\". Logs go to standard error.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
-            "0:Ended cleanly.",
-            "1:Could not start: the address is taken, the directory cannot be written. Or the disk failed and every"
-                    + " partition has stopped: start it again.",
-            "2:Wrong usage or configuration; nothing was touched.",
-            "4:Another process has the data directory.",
-            "6:The log is damaged; the message says where and what to do."
+            "0:Clean shutdown.",
+            "1:Startup failed (address in use, directory not writable), or all partitions went offline.",
+            "2:Invalid usage or configuration; nothing was changed.",
+            "4:The data directory is locked by another process.",
+            "6:A log is corrupted; the error gives the position and the next step."
         },
         footerHeading = "%nExamples:%n",
         footer = {
@@ -39,7 +37,7 @@ final class ServerStart implements Callable<Integer> {
     @Mixin
     private final ServerCommand.ConfigOptions options = new ServerCommand.ConfigOptions();
 
-    @Option(names = "--in-memory", description = "Without a data directory: everything is lost at the end.")
+    @Option(names = "--in-memory", description = "Run without a data directory; all messages are lost on exit.")
     private boolean inMemory;
 
     @Override

@@ -113,8 +113,7 @@ final class ThreeServers implements AutoCloseable {
             }
             if (System.nanoTime() > deadlineNs || processes.stream().noneMatch(Process::isAlive)) {
                 throw new CommandFailure(
-                        ExitCode.FAILED,
-                        "the servers do not get together; the end of the first one's log:\n" + tail(1));
+                        ExitCode.FAILED, "the servers did not form a cluster; last log lines of node 1:\n" + tail(1));
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
         }

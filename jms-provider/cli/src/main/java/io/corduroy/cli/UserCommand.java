@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 /** {@code corduroy user}: edits the file of users, on the machine where it lies. */
 @Command(
         name = "user",
-        description = "Edit the file of users that a server lets in (login.users). A running server notices.",
+        description = "Manage the users file (login.users). Changes apply without a restart.",
         subcommands = {
             UserCommand.Add.class,
             UserCommand.Password.class,
@@ -55,16 +55,13 @@ final class UserCommand implements Runnable {
     /** Which file. */
     static final class UsersFile {
 
-        @Option(
-                names = "--users",
-                paramLabel = "FILE",
-                description = "File of users; $CORDUROY_LOGIN_USERS if left out.")
+        @Option(names = "--users", paramLabel = "FILE", description = "Users file. Default: $CORDUROY_LOGIN_USERS.")
         private Optional<Path> file = Optional.empty();
 
         @Option(
                 names = "--config",
                 paramLabel = "FILE",
-                description = "A server's configuration, whose login.users it is.")
+                description = "Configuration file from which to read login.users.")
         private Optional<Path> config = Optional.empty();
 
         Path path(CommandSpec spec) {
@@ -84,7 +81,7 @@ final class UserCommand implements Runnable {
             try {
                 return mayBeNew && !Files.exists(path) ? Users.none() : Users.read(path);
             } catch (IOException e) {
-                throw new CommandFailure(ExitCode.FAILED, "cannot read the users: " + e.getMessage(), e);
+                throw new CommandFailure(ExitCode.FAILED, "cannot read the users file: " + e.getMessage(), e);
             }
         }
 
@@ -104,9 +101,7 @@ final class UserCommand implements Runnable {
         @Option(
                 names = "--password",
                 paramLabel = "PASSWORD",
-                description =
-                        "Password. Others on this machine may see it while the command runs: better left out, to be"
-                                + " asked for, or given on standard input.")
+                description = "Password; visible in the process list. Omit it to be prompted, or use --password-stdin.")
         private Optional<String> given = Optional.empty();
 
         @Option(names = "--password-stdin", description = "Read the password from the first line of standard input.")
@@ -131,9 +126,9 @@ final class UserCommand implements Runnable {
         private static String ask(CommandSpec spec) {
             Console console = Terminal.console()
                     .orElseThrow(() -> new ParameterException(
-                            spec.commandLine(), "there is nobody to ask for the password: use --password-stdin"));
+                            spec.commandLine(), "no terminal to prompt for the password: use --password-stdin"));
             String first = new String(console.readPassword("Password: "));
-            String second = new String(console.readPassword("Again: "));
+            String second = new String(console.readPassword("Repeat password: "));
             if (!first.equals(second)) {
                 throw new ParameterException(spec.commandLine(), "the two passwords differ");
             }
@@ -163,10 +158,7 @@ final class UserCommand implements Runnable {
     }
 
     /** {@code corduroy user add}. */
-    @Command(
-            name = "add",
-            description = "Add a user; makes the file if there is none.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "add", description = "Add a user, creating the file if necessary.", mixinStandardHelpOptions = true)
     static final class Add extends OfUser {
 
         @Mixin
@@ -178,7 +170,7 @@ final class UserCommand implements Runnable {
             if (users.names().contains(name)) {
                 throw new CommandFailure(
                         ExitCode.CONFLICT,
-                        "user \"" + name + "\" is there already; \"corduroy user password\" gives it another password");
+                        "user \"" + name + "\" already exists; \"corduroy user password\" changes the password");
             }
             try {
                 file.write(spec, users.with(name, password.hash(spec)));
@@ -192,7 +184,7 @@ final class UserCommand implements Runnable {
     /** {@code corduroy user password}. */
     @Command(
             name = "password",
-            description = "Give a user another password. Who is connected stays so.",
+            description = "Change a user's password. Open connections are not affected.",
             mixinStandardHelpOptions = true)
     static final class Password extends OfUser {
 
@@ -211,7 +203,7 @@ final class UserCommand implements Runnable {
     /** {@code corduroy user remove}. */
     @Command(
             name = "remove",
-            description = "Remove a user. Who is connected stays so.",
+            description = "Remove a user. Open connections are not affected.",
             mixinStandardHelpOptions = true)
     static final class Remove extends OfUser {
 

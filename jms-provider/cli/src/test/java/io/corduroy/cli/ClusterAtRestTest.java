@@ -167,9 +167,9 @@ class ClusterAtRestTest {
         assertThatThrownBy(() -> Node.start(amongOthers(1)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("cluster found --data " + data);
-        assertThat(run("cluster", "recover", "--data", data).err()).contains("written by a node alone");
+        assertThat(run("cluster", "recover", "--data", data).err()).contains("written by a standalone node");
         assertThat(run("cluster", "found", "--data", data).status()).isZero();
-        assertThat(run("cluster", "found", "--data", data).err()).contains("belongs to a node of a cluster already");
+        assertThat(run("cluster", "found", "--data", data).err()).contains("already belongs to a cluster node");
         assertThatThrownBy(() -> Node.start(alone(1)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("cluster.nodes");
@@ -198,7 +198,7 @@ class ClusterAtRestTest {
         CommandRun looked = run("cluster", "recover", "--data", data);
         assertThat(looked.status()).as(looked.err()).isZero();
         assertThat(looked.out()).contains("1 2 3");
-        assertThat(looked.err()).contains("2 of 3 nodes were enough", "Nothing was changed");
+        assertThat(looked.err()).contains("2 of 3 nodes formed a quorum", "Nothing was changed");
         assertThat(Files.readString(data(1).resolve("node"))).isEqualTo(identity);
         CommandRun done = run("cluster", "recover", "--data", data, "--yes");
         assertThat(done.status()).as(done.err()).isZero();
@@ -238,11 +238,11 @@ class ClusterAtRestTest {
         String data = data(1).toString();
         String other = data(2).toString();
 
-        assertThat(run("cluster", "recover", "--data", data).err()).contains("it may have more: 2 3.");
+        assertThat(run("cluster", "recover", "--data", data).err()).contains("may have newer data: 2 3.");
         CommandRun looked = run("cluster", "recover", "--data", data, "--also", other, "--output", "json");
         assertThat(looked.status()).as(looked.err()).isZero();
         assertThat(looked.out()).contains(data, other);
-        assertThat(looked.err()).contains("it may have more: 3.", "Nothing was changed");
+        assertThat(looked.err()).contains("may have newer data: 3.", "Nothing was changed");
         CommandRun done = run("cluster", "recover", "--data", data, "--also", other, "--yes");
         assertThat(done.status()).as(done.err()).isZero();
 
@@ -276,7 +276,7 @@ class ClusterAtRestTest {
     @Test
     void saysWhichDirectoryIsNone() {
         assertThat(run("cluster", "recover", "--data", directory.toString()).err())
-                .contains("no server has ever kept its data there");
+                .contains("not a Corduroy data directory");
         assertThat(run("cluster", "found").err()).contains("--data DIR is missing");
     }
 }

@@ -19,6 +19,6 @@ class ClusterDemoTest {
 
     @Test
     void saysWhatIsOutOfRange() {
-        assertThat(CommandRun.of("cluster", "demo", "--seconds", "0").err()).contains("--seconds is at least 1");
+        assertThat(CommandRun.of("cluster", "demo", "--seconds", "0").err()).contains("--seconds must be at least 1");
     }
 }

@@ -153,7 +153,7 @@ class MessageCommandTest {
     void wrongUsageIsSaidAndSoIsAServerThatIsNotThere() {
         assertThat(run("message", "send", "q").status()).isEqualTo(ExitCode.USAGE);
         assertThat(run("message", "peek", "topic:news").err()).contains("with --retained");
-        assertThat(run("message", "consume", "q", "--wait", "5").err()).contains("is no time");
+        assertThat(run("message", "consume", "q", "--wait", "5").err()).contains("is not a duration");
         assertThat(run("message", "consume", "q", "--selector", "a = ").status())
                 .isEqualTo(ExitCode.USAGE);
         CommandRun nobody = CommandRun.of("message", "peek", "q", "--url", "corduroy://127.0.0.1:1?connectAttempts=1");

@@ -9,39 +9,39 @@ public enum AdminArgument {
     /** Deleting in spite of everything. */
     FORCE("force", Type.FLAG, "Delete it with its messages and subscriptions, and close its consumers."),
     /** Which ones to list. */
-    PATTERN("pattern", Type.TEXT, "Only names that match, where * stands for any characters."),
+    PATTERN("pattern", Type.TEXT, "Only names that match, where * matches any characters."),
     /** The topic of a subscription. */
     TOPIC("topic", Type.DESTINATION, "Name of the topic."),
     /** A subscription. */
     SUBSCRIPTION("subscription", Type.TEXT, "Name of the subscription."),
     /** Part of the identity of a subscription. */
-    CLIENT_ID("client-id", Type.TEXT, "Client identifier that the subscription belongs to; empty if to none."),
+    CLIENT_ID("client-id", Type.TEXT, "Client ID of the subscription, if it has one."),
     /** Kind of a subscription. */
-    SHARED("shared", Type.FLAG, "The subscription may have several consumers at once."),
+    SHARED("shared", Type.FLAG, "A shared subscription, which allows several consumers."),
     /** Kind of a subscription. */
-    NO_LOCAL("no-local", Type.FLAG, "Leave out what the same client identifier sends."),
+    NO_LOCAL("no-local", Type.FLAG, "Exclude messages sent with the same client ID."),
     /** Which messages. */
     SELECTOR("selector", Type.TEXT, "Only messages that match this JMS selector."),
     /** How many messages. */
-    LIMIT("limit", Type.COUNT, "At most so many."),
+    LIMIT("limit", Type.COUNT, "Maximum number of rows or messages."),
     /** Where messages come from. */
-    FROM("from", Type.DESTINATION, "Name of the queue that messages are taken from."),
+    FROM("from", Type.DESTINATION, "Source queue."),
     /** Where messages go. */
-    TO("to", Type.DESTINATION, "Name of the queue that they go to, at its end."),
+    TO("to", Type.DESTINATION, "Target queue; messages are appended to it."),
     /** Which branch. */
-    BRANCH("branch", Type.BRANCH, "The branch as \"transaction list\" shows it."),
+    BRANCH("branch", Type.BRANCH, "XA branch ID, as shown by \"transaction list\"."),
     /** Which node. */
-    NODE("node", Type.COUNT, "Number of the node."),
+    NODE("node", Type.COUNT, "Node ID."),
     /** The other way round. */
-    UNDO("undo", Type.FLAG, "Undo it: the node may lead again, or stay."),
+    UNDO("undo", Type.FLAG, "Cancel the drain or the decommissioning."),
     /** Which partition. */
-    PARTITION("partition", Type.COUNT, "Number of the partition."),
+    PARTITION("partition", Type.COUNT, "Partition number."),
     /** Where copies go. */
-    NODES("to", Type.NODES, "Numbers of the nodes that are to have copies, who should rather lead first: 4,2,3."),
+    NODES("to", Type.NODES, "IDs of the nodes that hold the replicas, preferred leader first: 4,2,3."),
     /** Fewer copies. */
-    FEWER("force", Type.FLAG, "Also if there are fewer copies afterwards."),
+    FEWER("force", Type.FLAG, "Proceed even if this lowers the replication factor."),
     /** What a backup is called. */
-    LABEL("label", Type.FILE_NAME, "Name of the new directory for it, in the server's directory of backups.");
+    LABEL("label", Type.FILE_NAME, "Name of the backup directory to create under node.backups.");
 
     private enum Type {
         TEXT,
@@ -100,8 +100,8 @@ public enum AdminArgument {
                 require(
                         FILE_NAME.matcher(value).matches(),
                         value,
-                        "up to 100 letters, digits, dots, dashes and underscores, the first one no dot");
-            case NODES -> require(NODE_LIST.matcher(value).matches(), value, "numbers of nodes, separated by commas");
+                        "up to 100 letters, digits, dots, dashes and underscores, not starting with a dot");
+            case NODES -> require(NODE_LIST.matcher(value).matches(), value, "node IDs, separated by commas");
             case COUNT -> require(SettingText.parseNumber(value).orElse(0) > 0, value, "a number from 1");
         }
     }

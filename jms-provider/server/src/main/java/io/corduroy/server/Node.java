@@ -259,7 +259,7 @@ public final class Node implements AutoCloseable {
             Release release)
             throws IOException {
         if (config.dataDirectory().isEmpty()) { // it would forget whom it has elected, and what it has vouched for
-            throw new ConfigException("cluster.nodes needs a data directory: a node in memory cannot be counted on");
+            throw new ConfigException("cluster.nodes needs a data directory: an in-memory node cannot hold replicas");
         }
         List<PartitionRunner> runners = new ArrayList<>();
         for (int number = 1; number <= identity.partitions(); number++) {
@@ -338,8 +338,8 @@ public final class Node implements AutoCloseable {
         OpenedLog opened = PartitionLog.open(NodeLogs.durable(storage, number), NodeLogs.durableLog(config));
         opened.cut()
                 .ifPresent(cut -> LOG.warn(
-                        "the end of partition {} was cut: file={} position={} found={} completeBatchesBehind={};"
-                                + " it was being written when the process or the machine died and was never confirmed",
+                        "truncated the torn tail of partition {}: file={} position={} found={} completeBatchesBehind={};"
+                                + " the write was interrupted by a crash or power loss",
                         number,
                         cut.file(),
                         cut.position(),
@@ -399,7 +399,7 @@ public final class Node implements AutoCloseable {
 
     /** What this node counts: snapshots, and a binder for the application's Micrometer registry. */
     public NodeMetrics metrics() {
-        return Objects.requireNonNull(metrics, "the node has started");
+        return Objects.requireNonNull(metrics, "the node has not started");
     }
 
     /**
@@ -410,7 +410,7 @@ public final class Node implements AutoCloseable {
      */
     public synchronized String listen() throws IOException {
         if (closed || listener != null) {
-            throw new IllegalStateException(closed ? "the node is closed" : "the node listens already");
+            throw new IllegalStateException(closed ? "the node is closed" : "the node is already listening");
         }
         ListenAddress address = config.get(Settings.LISTEN_ADDRESS);
         InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
@@ -419,7 +419,7 @@ public final class Node implements AutoCloseable {
         }
         if (!socket.getAddress().isLoopbackAddress()
                 && config.get(Settings.LOGIN_USERS).isEmpty()) {
-            LOG.warn("everybody who reaches {} is let in, and may do everything: see login.users", address);
+            LOG.warn("authentication is off: any client that reaches {} has full access; set login.users", address);
         }
         TcpListener opened = new TcpTransport<Frame>(codec, linkOptions(config)).listen(loops, socket, door::acceptTcp);
         listener = opened;
@@ -493,7 +493,10 @@ public final class Node implements AutoCloseable {
         try {
             await(CompletableFuture.allOf(stopped), timeoutMs);
         } catch (IOException e) {
-            LOG.error("not everything could be flushed within {} ms; ending as if killed", timeoutMs, e);
+            LOG.error(
+                    "shutdown could not flush all data within {} ms; the next start recovers from the log",
+                    timeoutMs,
+                    e);
         }
         loops.close();
         disks.close();
@@ -517,7 +520,7 @@ public final class Node implements AutoCloseable {
             }
         } catch (IOException e) {
             LOG.warn(
-                    "{} could not be forced; after a loss of power this node has no votes at first",
+                    "fsync of {} failed; after a power loss this node cannot vote until it has caught up",
                     storage.location(),
                     e);
         }
@@ -547,7 +550,7 @@ public final class Node implements AutoCloseable {
         try {
             return done.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("a partition does not answer: " + e, e);
+            throw new IOException("a partition is not responding: " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -582,13 +585,13 @@ public final class Node implements AutoCloseable {
         if (durability != Durability.FSYNC && config.dataDirectory().isPresent()) {
             boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
             LOG.warn(
-                    "log.durability is {}: what is confirmed survives the death of the process, but the last second or two of it may be"
-                            + " lost when {}; fsync prevents that",
+                    "log.durability is {}: confirmed messages survive a process crash, but those of the last two seconds may be"
+                            + " lost if {}; use fsync to prevent that",
                     Settings.LOG_DURABILITY.type().format(durability),
                     alone ? "the machine loses power" : "a majority of the machines loses power at once");
         }
         if (config.dataDirectory().isEmpty()) {
-            LOG.info("no data directory: everything is kept in memory and lost at the end");
+            LOG.info("no data directory: messages are kept in memory and lost on shutdown");
         }
     }
 

@@ -46,7 +46,7 @@ public final class NodeAtRest implements AutoCloseable {
     public static NodeAtRest open(NodeConfig config) throws IOException {
         Path directory = config.dataDirectory().orElseThrow(() -> new ConfigException("--data DIR is missing"));
         if (!Files.isRegularFile(directory.resolve(NodeIdentity.FILE))) {
-            throw new ConfigException(directory + ": no server has ever kept its data there");
+            throw new ConfigException(directory + ": not a Corduroy data directory");
         }
         Storage storage = FileStorage.open(directory);
         try {
@@ -79,8 +79,8 @@ public final class NodeAtRest implements AutoCloseable {
      */
     public void foundCluster() throws IOException {
         if (identity.kind() == Kind.MEMBER || replicas.areOfCluster()) {
-            throw new ConfigException(storage.location() + " belongs to a node of a cluster already. If its other nodes"
-                    + " are lost for ever, see \"corduroy cluster recover --help\"");
+            throw new ConfigException(storage.location() + " already belongs to a cluster node. If its other nodes"
+                    + " are permanently lost, see \"corduroy cluster recover --help\"");
         }
         claim();
     }
@@ -138,8 +138,9 @@ public final class NodeAtRest implements AutoCloseable {
 
     private void requireOfCluster() throws IOException {
         if (identity.kind() == Kind.ALONE && !replicas.areOfCluster()) {
-            throw new ConfigException(storage.location() + " was written by a node alone, which lacks nothing: start it"
-                    + " as it is, or see \"corduroy cluster found --help\"");
+            throw new ConfigException(
+                    storage.location() + " was written by a standalone node and needs no recovery: start it"
+                            + " as it is, or see \"corduroy cluster found --help\"");
         }
     }
 
@@ -163,15 +164,14 @@ public final class NodeAtRest implements AutoCloseable {
                     + data + ": run it again");
         }
         if (alone && identity.kind() == Kind.MEMBER) {
-            throw new ConfigException(
-                    data + " belongs to a node of a cluster: say who its nodes are with cluster.nodes."
-                            + " If the others are lost for ever, see \"corduroy cluster recover --help\"");
+            throw new ConfigException(data + " belongs to a cluster node: set cluster.nodes."
+                    + " If the others are permanently lost, see \"corduroy cluster recover --help\"");
         }
         if (!alone && identity.kind() == Kind.ALONE) {
             ReplicasAtRest replicas = replicas(storage, identity, config);
             if (replicas.areAny() && !replicas.areOfCluster()) {
                 throw new ConfigException(data
-                        + " was written by a node alone. To begin a cluster with what is in it, run"
+                        + " was written by a standalone node. To create a cluster from its data, run"
                         + " \"corduroy cluster found --data " + data + "\", for this node only. To join others, start"
                         + " with an empty directory");
             }

@@ -65,12 +65,12 @@ record NodeIdentity(int node, int partitions, Kind kind) {
         NodeIdentity found = read(storage);
         if (config.isSet(Settings.NODE_ID) && config.get(Settings.NODE_ID) != found.node) {
             throw new ConfigException("node.id is " + config.get(Settings.NODE_ID) + ", but " + storage.location()
-                    + " belongs to node " + found.node + ": start it with that number, or with another directory");
+                    + " belongs to node " + found.node + ": use that ID or another directory");
         }
         if (config.isSet(Settings.NODE_PARTITIONS) && config.get(Settings.NODE_PARTITIONS) != found.partitions) {
             throw new ConfigException("node.partitions is " + config.get(Settings.NODE_PARTITIONS) + ", but "
                     + storage.location() + " was created with " + found.partitions
-                    + ", which cannot change: destinations are placed by it. Leave the setting out, or move the"
+                    + ", which cannot change: it determines destination placement. Remove the setting, or move the"
                     + " messages to a new directory");
         }
         requireNamed(found.node, config);
@@ -81,7 +81,7 @@ record NodeIdentity(int node, int partitions, Kind kind) {
         Set<Integer> named = config.get(Settings.CLUSTER_NODES).keySet();
         if (!named.isEmpty() && !named.contains(node)) {
             throw new ConfigException("cluster.nodes names " + new TreeSet<>(named)
-                    + " and not this node, whose node.id is " + node + ": correct the one or the other");
+                    + " and not this node, whose node.id is " + node + ": correct one of the two settings");
         }
     }
 

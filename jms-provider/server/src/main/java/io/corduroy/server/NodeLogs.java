@@ -111,8 +111,7 @@ final class NodeLogs {
         boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
         if (!alone && config.get(Settings.LOG_DURABILITY) == io.corduroy.server.config.Durability.OS) {
             throw new ConfigException(
-                    "log.durability is os, which is for a node alone; allowed in a cluster: fsync, and"
-                            + " replicated, which survives the same but for a loss of power of a majority at once");
+                    "log.durability is os, which requires a standalone node; allowed in a cluster: fsync, replicated");
         }
     }
 

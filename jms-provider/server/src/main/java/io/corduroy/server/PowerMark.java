@@ -41,8 +41,8 @@ final class PowerMark {
         if (!storage.list().contains(FILE) || read().equals(bootId())) {
             return;
         }
-        LOG.warn("this machine lost its power, or its disk failed, while others counted on what was not forced yet"
-                + " (log.durability=replicated): the node has no vote until it has everything again");
+        LOG.warn("power loss or disk failure may have discarded acknowledged writes before their fsync"
+                + " (log.durability=replicated); this node does not vote until it has caught up");
         SecureRandom random = new SecureRandom();
         replicas.renewDisks(() -> random.nextLong(1, Long.MAX_VALUE));
     }
@@ -62,7 +62,7 @@ final class PowerMark {
             write(BROKEN);
         } catch (IOException e) {
             LOG.error(
-                    "the disk of {} failed, and does not take this down either: start this node with an empty directory",
+                    "cannot record the disk failure in {}; restart this node with an empty directory",
                     storage.location(),
                     e);
         }
@@ -78,8 +78,8 @@ final class PowerMark {
 
     private static String bootId() throws IOException {
         if (!Files.isReadable(BOOT_ID)) {
-            throw new ConfigException("log.durability=replicated needs " + BOOT_ID
-                    + ", by which a node knows whether its machine has lost its power; allowed without it: fsync");
+            throw new ConfigException(
+                    "log.durability=replicated needs " + BOOT_ID + " to detect power loss; use fsync on this system");
         }
         return Files.readString(BOOT_ID).strip();
     }

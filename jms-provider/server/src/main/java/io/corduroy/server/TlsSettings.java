@@ -18,7 +18,7 @@ final class TlsSettings {
                 .withClientAuth(config.get(Settings.TLS_CLIENT_AUTH));
         Optional<Path> trusted = config.get(Settings.TLS_TRUSTED);
         if (trusted.isEmpty() && config.get(Settings.TLS_CLIENT_AUTH) != TlsOptions.ClientAuth.NONE) {
-            throw new ConfigException("tls.client-auth needs tls.trusted: who vouches for clients?");
+            throw new ConfigException("tls.client-auth needs tls.trusted to verify client certificates");
         }
         return trusted.isPresent()
                 ? options.withTrusted(new PemFiles(trusted.get(), Optional.empty(), Optional.empty()))

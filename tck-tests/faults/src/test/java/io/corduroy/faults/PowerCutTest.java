@@ -39,7 +39,7 @@ class PowerCutTest {
 
     private static long tornEnds(Path log) throws IOException {
         try (Stream<String> lines = Files.lines(log)) {
-            return lines.filter(line -> line.contains("the end of partition") && line.contains("was cut"))
+            return lines.filter(line -> line.contains("truncated the torn tail of partition"))
                     .count();
         }
     }

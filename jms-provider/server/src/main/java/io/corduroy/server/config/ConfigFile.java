@@ -157,7 +157,7 @@ final class ConfigFile {
                 continue;
             }
             Setting<?> setting = Settings.find(Settings.DESTINATION_DEFAULTS + "." + key)
-                    .orElseThrow(() -> new ConfigException(at(entry.getKeyNode()) + ": a rule knows no \"" + key + "\""
+                    .orElseThrow(() -> new ConfigException(at(entry.getKeyNode()) + ": unknown rule key \"" + key + "\""
                             + NearestName.hint(key, ruleKeys())));
             overrides.put(setting, setting.parse(text, at(entry.getValueNode())));
         }
@@ -181,7 +181,7 @@ final class ConfigFile {
             return mapping.getValue();
         }
         throw new ConfigException(at(node) + ": " + (section.isEmpty() ? "the file" : section)
-                + " must be a table of \"key: value\" lines");
+                + " must be a mapping of \"key: value\" lines");
     }
 
     private String keyOf(NodeTuple entry) {
@@ -199,7 +199,7 @@ final class ConfigFile {
     private void rejectSecond(String key, Node where) {
         Integer before = linesOfKeys.putIfAbsent(key, lineOf(where));
         if (before != null) {
-            throw new ConfigException(at(where) + ": " + key + " was given in line " + before + " already");
+            throw new ConfigException(at(where) + ": " + key + " is already set in line " + before);
         }
     }
 

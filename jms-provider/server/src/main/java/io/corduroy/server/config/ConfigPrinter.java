@@ -9,9 +9,9 @@ import java.util.Optional;
 final class ConfigPrinter {
 
     private static final String[] HEAD = {
-        "# Configuration of a Corduroy node: every setting with its value. What is left out has its default.",
-        "# Environment variables go before this file (CORDUROY_LOG_DURABILITY=os), --set key=value before those.",
-        "# Sizes have units (64MiB), times too (10s)."
+        "# Configuration of a Corduroy node. Omitted settings have their default values.",
+        "# Environment variables (CORDUROY_LOG_DURABILITY=os) override this file; --set key=value overrides both.",
+        "# Sizes and durations have units: 64MiB, 10s."
     };
 
     private final NodeConfig config;
@@ -61,7 +61,7 @@ final class ConfigPrinter {
 
     private void printRules() {
         out.append('\n');
-        line(1, "# For single destinations: the first rule that matches and has a setting decides it.");
+        line(1, "# Overrides by destination name. For each setting, the first matching rule that sets it wins.");
         line(1, "# match is " + DestinationPattern.ALLOWED + ".");
         line(1, "#   - match: \"queue:orders.*\"");
         line(1, "#     max-deliveries: 3");

@@ -49,7 +49,8 @@ public final class NodeConfig {
             throw new ConfigException(String.valueOf(e.getMessage()), e);
         } catch (NoSuchFileException e) {
             throw new ConfigException(
-                    file + ": no such file; \"corduroy server config > " + file + "\" makes one with the defaults", e);
+                    file + ": no such file; \"corduroy server config > " + file + "\" creates one with the defaults",
+                    e);
         } catch (IOException e) {
             throw new ConfigException(file + ": cannot be read: " + e, e);
         }
@@ -98,7 +99,7 @@ public final class NodeConfig {
         try {
             return DestinationSettings.DEFAULTS.with(texts);
         } catch (InvalidArgumentException e) {
-            throw new IllegalStateException("a value was accepted that is none", e);
+            throw new IllegalStateException("a validated destination setting is invalid", e);
         }
     }
 
@@ -135,7 +136,7 @@ public final class NodeConfig {
     public NodeConfig withAssignment(String assignment) {
         int equals = assignment.indexOf('=');
         if (equals < 1) {
-            throw new ConfigException("--set " + assignment + ": key=value is needed, such as log.durability=os");
+            throw new ConfigException("--set " + assignment + ": expected key=value, such as log.durability=os");
         }
         return with(assignment.substring(0, equals).strip(), assignment.substring(equals + 1), "--set");
     }

@@ -34,12 +34,12 @@ public record TlsSection(
                         section + ".enabled",
                         ValueType.flag(),
                         false,
-                        "Encrypt links between nodes, and let in only who has a certificate that is trusted."),
+                        "Use mutual TLS between nodes; only peers with a trusted certificate are accepted."),
                 Setting.of(
                         section + ".certificates",
                         ValueType.path(),
                         Optional.empty(),
-                        "PEM file with this node's certificate and those that vouch for it. Or a key store, below."),
+                        "PEM file with this node's certificate chain. Alternative: cluster.tls.key-store."),
                 Setting.of(
                         section + ".private-key",
                         ValueType.path(),
@@ -47,21 +47,22 @@ public record TlsSection(
                         "PEM file with this node's PKCS#8 key."),
                 Setting.of(
                         section + ".key-password",
-                        ValueType.text("any text, empty for a key in the clear"),
+                        ValueType.text("any text, empty for an unencrypted key"),
                         "",
-                        "Its password; better given as an environment variable."),
+                        "Password of the private key; preferably set through the environment."),
                 Setting.of(
                         section + ".key-store",
                         ValueType.path(),
                         Optional.empty(),
                         "PKCS12 or JKS file instead of PEM files."),
-                Setting.of(section + ".key-store-password", ValueType.text("any text"), "", "Its password."),
+                Setting.of(
+                        section + ".key-store-password", ValueType.text("any text"), "", "Password of the key store."),
                 Setting.of(
                         section + ".trusted",
                         ValueType.path(),
                         Optional.empty(),
-                        "PEM file of the certificates that vouch for nodes. Whoever has one of theirs is a node, whatever its name: use an authority",
-                        "of the cluster's own. Empty: all nodes have the same certificate, and trust no other."));
+                        "PEM file with the CA certificates that verify nodes. Names are not checked, so use a CA dedicated to the cluster.",
+                        "Empty: all nodes share one certificate and trust only that one."));
     }
 
     /** All of them, in order. */

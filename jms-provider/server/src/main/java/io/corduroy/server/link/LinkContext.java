@@ -47,7 +47,7 @@ public record LinkContext(
     public interface ClusterDoor {
         /** A server that is none. */
         ClusterDoor NONE = asked -> {
-            throw new InvalidArgumentException("this server is alone; cluster.nodes makes it one of several");
+            throw new InvalidArgumentException("this server is standalone; cluster commands require cluster.nodes");
         };
 
         /**

@@ -14,6 +14,7 @@ import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.ClientPort;
 import io.corduroy.server.partition.PartitionDoor;
+import io.corduroy.server.text.Printable;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -99,7 +100,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         if (frame instanceof ClientFrame spoken) {
             spoken.dispatch(this);
         } else if (!(frame instanceof Heartbeat)) {
-            refuseNow(ErrorCode.PROTOCOL, name(frame) + " is what servers say, not clients");
+            refuseNow(ErrorCode.PROTOCOL, name(frame) + " is a server frame; clients must not send it");
         }
     }
 
@@ -145,9 +146,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         whenGone.clear();
         if (wasClient) {
             counters.lost.increment();
-            LOG.info("link lost: client={} peer={} reason={}", describe(), from.peer(), reason);
+            LOG.info("connection lost: client={} peer={} reason={}", describe(), from.peer(), reason);
         } else {
-            LOG.debug("link ended: client={} peer={} reason={}", describe(), from.peer(), reason);
+            LOG.debug("connection closed: client={} peer={} reason={}", describe(), from.peer(), reason);
         }
     }
 
@@ -156,14 +157,14 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     @Override
     public void onHello(ClientFrame.Hello hello) {
         if (state != State.STRANGER) {
-            refuseNow(ErrorCode.PROTOCOL, "a second Hello");
+            refuseNow(ErrorCode.PROTOCOL, "duplicate Hello frame");
             return;
         }
         OptionalInt version = ProtocolVersion.choose(hello.minVersion(), hello.maxVersion());
         if (version.isEmpty()) {
             refuseNow(
                     ErrorCode.UNSUPPORTED_VERSION,
-                    "the client speaks protocol versions " + hello.minVersion() + " to " + hello.maxVersion()
+                    "the client supports protocol versions " + hello.minVersion() + " to " + hello.maxVersion()
                             + ", this server " + ProtocolVersion.OLDEST + " to " + ProtocolVersion.NEWEST
                             + (hello.maxVersion() < ProtocolVersion.OLDEST
                                     ? ": use a newer client"
@@ -197,16 +198,16 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     private void onVerdict(
             ClientLogin client, int version, Optional<Authenticator.Verdict> verdict, Optional<Throwable> failure) {
-        failure.ifPresent(cause -> LOG.error("authentication failed to answer: peer={}", client.peer(), cause));
+        failure.ifPresent(cause -> LOG.error("the authenticator failed: peer={}", client.peer(), cause));
         if (state != State.ADMITTING) {
             return; // it did not wait
         }
         if (verdict.filter(Authenticator.Verdict.BUSY::equals).isPresent()) {
-            refuseNow(ErrorCode.RESOURCE_EXHAUSTED, "too many log-ins wait to be checked; try again later");
+            refuseNow(ErrorCode.RESOURCE_EXHAUSTED, "too many pending authentication requests; try again later");
             return;
         }
         if (verdict.filter(Authenticator.Verdict.ACCEPTED::equals).isEmpty()) {
-            refuseNow(ErrorCode.AUTHENTICATION_FAILED, "user or password wrong, or anonymous access not allowed");
+            refuseNow(ErrorCode.AUTHENTICATION_FAILED, "wrong user name or password, or anonymous access is disabled");
             return;
         }
         enter(client, version);
@@ -251,7 +252,11 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                 context.heartbeatMs(),
                 client.vouchedUser(),
                 client.userIdRequired()));
-        LOG.info("client connected: client={} peer={} product={}", describe(), open.peer(), client.product());
+        LOG.info(
+                "client connected: client={} peer={} product={}",
+                describe(),
+                open.peer(),
+                Printable.line(client.product()));
         pauses().remove(ReadingPauses.ADMISSION);
     }
 
@@ -259,9 +264,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     public void onCommand(ClientFrame.Command command) {
         if (state != State.OPEN) {
             if (state != State.ENDED) {
-                refuseNow(
-                        ErrorCode.PROTOCOL,
-                        name(command) + " does not belong here: Hello comes first, nothing after Bye");
+                refuseNow(ErrorCode.PROTOCOL, name(command) + " is not allowed before Hello or after Bye");
             }
             return;
         }
@@ -333,13 +336,13 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     @Override
     public void onBye(ClientFrame.Bye bye) {
         if (state != State.OPEN) {
-            refuseNow(ErrorCode.PROTOCOL, "Bye does not belong here");
+            refuseNow(ErrorCode.PROTOCOL, "unexpected Bye frame");
             return;
         }
         state = State.LEAVING;
         pauses().add(ReadingPauses.FAREWELL);
         farewellsMissing = ports().size();
-        LOG.info("client leaves: client={} peer={}", describe(), link().peer());
+        LOG.info("client disconnected: client={} peer={}", describe(), link().peer());
         disconnect(true);
         closeWhenAllSaidFarewell();
     }
@@ -405,7 +408,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
         /** Whatever the partition has said before is written before this. */
         private void sendAway(ErrorCode code, String reason) {
-            LOG.debug("client sent away: client={} partition={} reason={}", describe(), door.number(), reason);
+            LOG.debug("client detached: client={} partition={} reason={}", describe(), door.number(), reason);
             disconnect(false);
             left.set(door.number());
             link().send(new ServerFrame.Failed(door.number(), requestId, code, reason));
@@ -450,7 +453,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                 return;
             }
             whenGone.add(gone);
-            link().close("the client has connected again");
+            link().close("the client reconnected");
         });
     }
 
@@ -476,7 +479,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private void closeWhenAllSaidFarewell() {
         if (state == State.LEAVING && farewellsMissing == 0) {
             registry.leave(this); // before the client can see the end and come back under the same client identifier
-            link().closeAfter(Heartbeat.INSTANCE, "the client said Bye"); // all that was sent before is written first
+            link().closeAfter(Heartbeat.INSTANCE, "closed by the client"); // all that was sent before is written first
         }
     }
 
@@ -484,7 +487,12 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         if (state == State.ENDED) {
             return;
         }
-        LOG.debug("link refused: client={} peer={} code={} reason={}", describe(), link().peer(), code, reason);
+        LOG.debug(
+                "connection rejected: client={} peer={} code={} reason={}",
+                describe(),
+                link().peer(),
+                code,
+                Printable.line(reason));
         if (state == State.OPEN) {
             counters.refused.increment();
         }
@@ -548,7 +556,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     }
 
     private Handover handover() {
-        return Objects.requireNonNull(handover, "the client was not let in");
+        return Objects.requireNonNull(handover, "the client is not authenticated");
     }
 
     private String describe() {
@@ -556,7 +564,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         if (client == null) {
             return "unknown";
         }
-        return client.clientId().isEmpty() ? client.instance().toString() : client.clientId();
+        return client.clientId().isEmpty() ? client.instance().toString() : Printable.line(client.clientId());
     }
 
     private static String name(Frame frame) {

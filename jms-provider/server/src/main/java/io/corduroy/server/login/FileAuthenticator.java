@@ -102,8 +102,8 @@ public final class FileAuthenticator implements Authenticator {
             return new FileAuthenticator(file, anonymous, Users.read(file), stamp, new SecureRandom());
         } catch (NoSuchFileException e) {
             throw new IOException(
-                    "login.users is " + file + ", which is not there; \"corduroy user add NAME --users " + file
-                            + "\" makes it",
+                    "login.users is " + file + ", which does not exist; \"corduroy user add NAME --users " + file
+                            + "\" creates it",
                     e);
         }
     }
@@ -142,7 +142,7 @@ public final class FileAuthenticator implements Authenticator {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            LOG.error("a log-in could not be checked", e);
+            LOG.error("authentication failed with an internal error", e);
             answer.accept(Verdict.REJECTED);
         }
     }
@@ -179,7 +179,7 @@ public final class FileAuthenticator implements Authenticator {
 
     private void settle(Login login, Question question, Verdict verdict) {
         if (verdict == Verdict.REJECTED) {
-            LOG.warn("refused: {} gave a wrong user or password", login);
+            LOG.warn("authentication failed for {}: wrong user name or password", login);
         }
         List<CompletableFuture<Verdict>> answers;
         synchronized (this) {
@@ -202,10 +202,11 @@ public final class FileAuthenticator implements Authenticator {
             users = Users.read(file);
             stamp = Optional.of(now);
             known.clear();
-            LOG.info("users read again: file={} users={}", file, users.names().size());
+            LOG.info(
+                    "users file reloaded: file={} users={}", file, users.names().size());
         } catch (IOException e) {
             if (stamp.isPresent()) { // once, not with each log-in
-                LOG.error("the file of users cannot be read; those that were read before are let in: file={}", file, e);
+                LOG.error("cannot reload the users file; keeping the previous users: file={}", file, e);
             }
             stamp = Optional.empty();
         }
@@ -221,7 +222,7 @@ public final class FileAuthenticator implements Authenticator {
             return Base64.getEncoder()
                     .encodeToString(mac.doFinal(login.password().getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has HMAC-SHA256", e);
+            throw new IllegalStateException("HMAC-SHA256 is not available", e);
         }
     }
 }

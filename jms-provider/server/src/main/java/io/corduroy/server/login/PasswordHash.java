@@ -50,7 +50,7 @@ public final class PasswordHash {
     public static PasswordHash parse(String text) {
         String[] parts = text.split("\\$", -1);
         if (parts.length != 4 || !parts[0].equals(SCHEME)) {
-            throw new IllegalArgumentException("a hash looks like " + SCHEME + "$ITERATIONS$SALT$HASH");
+            throw new IllegalArgumentException("invalid password hash: expected " + SCHEME + "$ITERATIONS$SALT$HASH");
         }
         int iterations;
         byte[] salt;
@@ -60,10 +60,11 @@ public final class PasswordHash {
             salt = Base64.getDecoder().decode(parts[2]);
             hash = Base64.getDecoder().decode(parts[3]);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("a hash has a number, and salt and hash in Base64", e);
+            throw new IllegalArgumentException(
+                    "invalid password hash: iterations must be a number, salt and hash Base64", e);
         }
         if (iterations < 1 || iterations > MAX_ITERATIONS || salt.length < 8 || hash.length < 16) {
-            throw new IllegalArgumentException("a hash has 1 to " + MAX_ITERATIONS
+            throw new IllegalArgumentException("invalid password hash: expected 1 to " + MAX_ITERATIONS
                     + " iterations, at least 8 bytes of salt and at least 16 of hash");
         }
         return new PasswordHash(iterations, salt, hash);
@@ -81,7 +82,7 @@ public final class PasswordHash {
                     .generateSecret(spec)
                     .getEncoded();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has PBKDF2 with HMAC-SHA512", e);
+            throw new IllegalStateException("PBKDF2 with HMAC-SHA512 is not available", e);
         } finally {
             spec.clearPassword();
         }

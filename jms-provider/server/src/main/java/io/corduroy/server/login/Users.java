@@ -24,7 +24,7 @@ public final class Users {
 
     private static final int MAX_NAME = 255;
     private static final String HEAD =
-            "# Users of Corduroy, a line NAME:HASH each; \"corduroy user\" edits it. Running servers notice.";
+            "# Corduroy users, one NAME:HASH per line. Edit with \"corduroy user\"; changes apply without a restart.";
     private static final Set<PosixFilePermission> OWNERS_ONLY = PosixFilePermissions.fromString("rw-------");
 
     private final SortedMap<String, PasswordHash> byName;
@@ -64,7 +64,7 @@ public final class Users {
                                 name,
                                 PasswordHash.parse(line.substring(colon + 1).strip()))
                         != null) {
-                    throw new IOException(place + "a second line for user \"" + name + "\"");
+                    throw new IOException(place + "duplicate user \"" + name + "\"");
                 }
             } catch (IllegalArgumentException e) {
                 throw new IOException(place + e.getMessage(), e);
@@ -109,8 +109,8 @@ public final class Users {
                 || name.indexOf(':') >= 0
                 || name.chars().anyMatch(Character::isISOControl);
         if (wrong) {
-            throw new IllegalArgumentException("\"" + name + "\" is no user name: 1 to " + MAX_NAME
-                    + " characters, no colon or control character, no blank at its ends, no # at its beginning");
+            throw new IllegalArgumentException("\"" + name + "\" is not a valid user name: 1 to " + MAX_NAME
+                    + " characters, no colon or control character, no surrounding spaces, no leading #");
         }
         TreeMap<String, PasswordHash> changed = new TreeMap<>(byName);
         changed.put(name, hash);

@@ -9,64 +9,73 @@ import java.util.List;
 final class Figures {
 
     static final List<Figure<NodeSnapshot>> OF_NODE = List.of(
-            gauge("connections", "Links that are open.", NodeSnapshot::connections),
-            counter("connections.accepted", "Clients let in.", NodeSnapshot::accepted),
-            counter("connections.refused", "Links ended by the server, with a reason.", NodeSnapshot::refused),
-            counter("connections.lost", "Clients gone without a good-bye.", NodeSnapshot::lost),
-            gauge("disk.free.bytes", "Usable on the disk of the data directory.", NodeSnapshot::diskFreeBytes),
-            gauge("uptime.ms", "Since the node was started.", NodeSnapshot::uptimeMs));
+            gauge("connections", "Open client connections.", NodeSnapshot::connections),
+            counter("connections.accepted", "Client connections accepted.", NodeSnapshot::accepted),
+            counter(
+                    "connections.refused",
+                    "Connections that the server rejected or closed with an error.",
+                    NodeSnapshot::refused),
+            counter("connections.lost", "Connections lost without a clean close.", NodeSnapshot::lost),
+            gauge(
+                    "disk.free.bytes",
+                    "Free space on the file system of the data directory.",
+                    NodeSnapshot::diskFreeBytes),
+            gauge("uptime.ms", "Time since the node started.", NodeSnapshot::uptimeMs));
 
     static final List<Figure<PartitionSnapshot>> OF_PARTITION = List.of(
-            gauge("failed", "1 if the partition has stopped.", partition -> partition.failed() ? 1 : 0),
-            gauge("epoch", "The leader's reign.", PartitionSnapshot::epoch),
-            gauge("end.position", "Where the log ends.", PartitionSnapshot::endPosition),
-            gauge("commit.position", "Everything below it is confirmed.", PartitionSnapshot::commitPosition),
-            gauge("pending.bytes", "Appended and not yet written.", PartitionSnapshot::pendingBytes),
-            gauge("segments", "Files of the log.", PartitionSnapshot::segments),
+            gauge(
+                    "failed",
+                    "1 if the partition is offline on this node after a failure.",
+                    partition -> partition.failed() ? 1 : 0),
+            gauge("epoch", "Leader epoch.", PartitionSnapshot::epoch),
+            gauge("end.position", "End position of the log, in bytes.", PartitionSnapshot::endPosition),
+            gauge("commit.position", "Position up to which the log is committed.", PartitionSnapshot::commitPosition),
+            gauge("pending.bytes", "Bytes appended but not yet written to disk.", PartitionSnapshot::pendingBytes),
+            gauge("segments", "Log segment files.", PartitionSnapshot::segments),
             gauge("destinations", "Queues and topics.", PartitionSnapshot::destinationCount),
             gauge("clients", "Attached clients.", PartitionSnapshot::clients),
             gauge("messages", "Messages not yet acknowledged.", PartitionSnapshot::messages),
             gauge(
                     "oldest.message.age.ms",
-                    "How long the oldest message waits among those of the destinations with figures of their own.",
+                    "Age of the oldest queued message among the destinations that have their own metrics.",
                     PartitionSnapshot::oldestMessageAgeMs),
             gauge(
                     "sent.per.second",
-                    "Messages that came, a second, between the last two looks.",
+                    "Messages sent per second, between the last two samples.",
                     partition -> partition.rates().sentPerSecond()),
             gauge(
                     "acknowledged.per.second",
-                    "Messages acknowledged, a second, between the last two looks.",
+                    "Messages acknowledged per second, between the last two samples.",
                     partition -> partition.rates().acknowledgedPerSecond()),
-            gauge("recovery.ms", "How long the last recovery took.", PartitionSnapshot::recoveryMs),
+            gauge("recovery.ms", "Duration of the last log recovery.", PartitionSnapshot::recoveryMs),
             counter(
                     "flushes",
                     "Writes of one or more batches.",
                     partition -> partition.flushes().flushes()),
             counter(
                     "forces",
-                    "Flushes that waited for the disk.",
+                    "Flushes that included an fsync.",
                     partition -> partition.flushes().forces()),
             counter(
                     "written.bytes",
-                    "Bytes handed to the disk.",
+                    "Bytes written to the log.",
                     partition -> partition.flushes().bytesWritten()),
             counter(
                     "batches",
-                    "Batches handed to the disk.",
+                    "Batches written to the log.",
                     partition -> partition.flushes().batches()),
             counter(
                     "records",
-                    "Records in them: messages, acknowledgments and all else.",
+                    "Records written to the log, of all types.",
                     partition -> partition.flushes().records()),
             gauge(
                     "batch.mean.records",
-                    "Records in a batch, on average since the start.",
+                    "Mean records per batch since startup.",
                     partition -> mean(
                             partition.flushes().records(), partition.flushes().batches())),
             gauge(
                     "batch.mean.bytes",
-                    "Bytes in a batch, on average since the start.",
+                    "Mean bytes per batch since startup.",
                     partition -> mean(
                             partition.flushes().bytesWritten(),
                             partition.flushes().batches())),
@@ -76,15 +85,15 @@ final class Figures {
                     partition -> partition.flushes().totalNs()),
             gauge(
                     "flush.p50.micros",
-                    "Half of the flushes took at most so long, rounded up to a power of two.",
+                    "Median flush latency since startup.",
                     partition -> partition.flushes().latencyMicros(0.5)),
             gauge(
                     "flush.p99.micros",
-                    "So did 99 of 100.",
+                    "99th percentile of flush latency since startup.",
                     partition -> partition.flushes().latencyMicros(0.99)),
             gauge(
                     "flush.max.micros",
-                    "So did all.",
+                    "Maximum flush latency since startup.",
                     partition -> partition.flushes().latencyMicros(1)));
 
     static final List<Figure<DestinationSnapshot>> OF_DESTINATION = List.of(
@@ -92,24 +101,21 @@ final class Figures {
             gauge("subscriptions", "Subscriptions; 1 for a queue.", DestinationSnapshot::subscriptions),
             gauge(
                     "oldest.message.age.ms",
-                    "How long the oldest message waits, 0 if there is none; of others: not known, 0.",
+                    "Age of the oldest queued message; 0 for an empty destination and for the sum named others.",
                     DestinationSnapshot::oldestMessageAgeMs),
             gauge("retained.messages", "Consumed messages that are kept for replay.", DestinationSnapshot::retained),
-            gauge("retained.bytes", "Bytes of these records.", DestinationSnapshot::retainedBytes),
+            gauge("retained.bytes", "Bytes of retained messages.", DestinationSnapshot::retainedBytes),
             gauge(
                     "sent.per.second",
-                    "Messages that came, a second, between the last two looks.",
+                    "Messages sent per second, between the last two samples.",
                     destination -> destination.rates().sentPerSecond()),
             gauge(
                     "acknowledged.per.second",
-                    "Messages acknowledged, a second, between the last two looks.",
+                    "Messages acknowledged per second, between the last two samples.",
                     destination -> destination.rates().acknowledgedPerSecond()),
-            counter("sent", "Messages that came.", DestinationSnapshot::sent),
+            counter("sent", "Messages sent to the destination.", DestinationSnapshot::sent),
             counter("acknowledged", "Messages acknowledged.", DestinationSnapshot::acknowledged),
-            counter(
-                    "redelivered",
-                    "Deliveries of messages that may have been delivered before.",
-                    DestinationSnapshot::redelivered),
+            counter("redelivered", "Deliveries marked as redelivered.", DestinationSnapshot::redelivered),
             counter("expired", "Messages expired.", DestinationSnapshot::expired),
             counter("dead.lettered", "Messages moved to the dead-letter queue.", DestinationSnapshot::deadLettered));
 

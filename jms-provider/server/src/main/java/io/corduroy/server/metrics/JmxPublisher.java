@@ -98,7 +98,7 @@ final class JmxPublisher implements AutoCloseable {
         try {
             server().unregisterMBean(name);
         } catch (JMException e) {
-            LOG.debug("an MBean was gone already: {}", keys, e); // somebody else of this process took it away
+            LOG.debug("MBean already unregistered: {}", keys, e); // somebody else of this process took it away
         }
     }
 

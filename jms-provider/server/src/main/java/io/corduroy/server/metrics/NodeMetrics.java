@@ -88,7 +88,7 @@ public final class NodeMetrics implements AutoCloseable {
         try {
             ScheduledFuture<?> unused = thread.schedule(this::sampleAgain, delayMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("closed meanwhile", e); // and so nobody wants another sample
+            LOG.debug("metrics sampling stopped", e); // and so nobody wants another sample
         }
     }
 
@@ -125,7 +125,7 @@ public final class NodeMetrics implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the node is closing
         } catch (ExecutionException | TimeoutException | RuntimeException e) {
-            LOG.warn("no snapshot of the counters could be taken; the next attempt follows", e);
+            LOG.warn("metrics sampling failed; retrying at the next interval", e);
         }
     }
 

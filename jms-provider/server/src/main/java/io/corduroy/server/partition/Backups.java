@@ -69,7 +69,7 @@ public final class Backups {
         long startNs = System.nanoTime();
         try (Storage target = place.open(label)) {
             if (!target.list().isEmpty()) {
-                throw new IOException("there is something in " + target.location() + " already; choose another name");
+                throw new IOException("backup directory " + target.location() + " is not empty; choose another name");
             }
             List<Long> ends;
             try (Moment moment = Moment.hold(leaders)) {
@@ -99,7 +99,7 @@ public final class Backups {
                 ByteBuffer bytes = moment.read(partition, file, offset, wanted);
                 int lengthBytes = bytes.remaining();
                 if (lengthBytes == 0) {
-                    throw new IOException(files.get(file).name() + " of partition " + partition + " ends too early");
+                    throw new IOException(files.get(file).name() + " of partition " + partition + " is truncated");
                 }
                 received.write(file, offset, bytes);
                 offset += lengthBytes;

@@ -126,7 +126,7 @@ public final class DiskQueue implements DiskTasks {
         while (true) {
             try {
                 if (!ended.await(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                    LOG.warn("{} is still waiting for the disk; left alone", name);
+                    LOG.warn("{} is still blocked on disk I/O; continuing the shutdown", name);
                 }
                 break;
             } catch (InterruptedException e) {

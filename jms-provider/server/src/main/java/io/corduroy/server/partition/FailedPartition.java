@@ -31,8 +31,8 @@ import io.corduroy.protocol.frame.ServerFrame;
 /** Answers every command to a partition that has stopped. */
 final class FailedPartition implements CommandHandler {
 
-    private static final String TEXT = "the partition has stopped after a failure; the server's log says why. "
-            + "Nothing confirmed is lost; restart the server";
+    private static final String TEXT =
+            "the partition has stopped after a failure; check the server log, then restart the server";
 
     private final int partition;
     private final ClientPort port;

@@ -53,7 +53,7 @@ final class Moment implements AutoCloseable {
                 obstacle = "the nodes are too busy";
             } catch (ExecutionException | TimeoutException e) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();
-                obstacle = cause.getMessage() == null ? "a node does not answer" : cause.getMessage();
+                obstacle = cause.getMessage() == null ? "a node is not responding" : cause.getMessage();
             } finally {
                 if (!held) {
                     moment.close();
@@ -64,7 +64,7 @@ final class Moment implements AutoCloseable {
             }
             LockSupport.parkNanos(PAUSE_NS); // leaders may be changing
         }
-        throw new IOException("the partitions cannot be looked at together: " + obstacle);
+        throw new IOException("cannot take a consistent snapshot of all partitions: " + obstacle);
     }
 
     /** Returns whether there was a moment at which all were held and none had said anything since. */
@@ -128,7 +128,7 @@ final class Moment implements AutoCloseable {
                 }
             } catch (TimeoutException e) {
                 if (left == 0) {
-                    throw new IOException("a node that holds a part of the backup does not answer any more", e);
+                    throw new IOException("a node that holds part of the backup stopped responding", e);
                 }
             }
         }

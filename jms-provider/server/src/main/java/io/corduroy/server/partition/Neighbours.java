@@ -75,7 +75,7 @@ public final class Neighbours {
     /** Writes what all of them have into a new directory. Blocks. */
     Backups.Written backUp(String label) throws IOException {
         if (backups.isEmpty()) {
-            throw new IOException("this node has no data directory, so there is nothing that a backup could keep");
+            throw new IOException("cannot back up an in-memory node: it has no data directory");
         }
         return backups.get().write(label, this::leaders);
     }

@@ -44,7 +44,7 @@ final class OwnLogs implements LogHolder {
         for (int number : numbers) {
             PartitionRunner partition = partitions.apply(number);
             if (partition == null) {
-                return CompletableFuture.failedFuture(new IOException("partition " + number + " is not at work"));
+                return CompletableFuture.failedFuture(new IOException("partition " + number + " is offline"));
             }
             held.partitions.add(partition);
         }
@@ -117,7 +117,7 @@ final class OwnLogs implements LogHolder {
         PartitionRunner partition = partitions.apply(number);
         if (held == null || copy == null || partition == null) {
             return CompletableFuture.failedFuture(new IOException("the log of partition " + number
-                    + " is not held any more: the node was started again, or was not asked for long"));
+                    + " is no longer pinned for the backup: the node restarted, or the pin timed out"));
         }
         held.askedNs = System.nanoTime();
         CompletableFuture<T> read = new CompletableFuture<>();

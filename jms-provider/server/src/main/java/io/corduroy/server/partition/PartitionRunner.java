@@ -237,7 +237,8 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             return;
         }
         if (waiting.isEmpty()) {
-            loop.schedule(LONGEST_WAIT_MS, () -> waiting.sendAway("nobody leads partition " + number + " for long"));
+            loop.schedule(
+                    LONGEST_WAIT_MS, () -> waiting.sendAway("timed out waiting for a leader of partition " + number));
         }
         waiting.enter(client, port);
     }
@@ -410,8 +411,8 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             Backups.Written written = neighbours.backUp(label);
             tell(running -> outcome.done(written.location(), written.endPositions()));
         } catch (IOException | RuntimeException e) {
-            LOG.warn("no backup was written: name={}", label, e);
-            tell(running -> outcome.failed("no backup was written: " + e.getMessage()));
+            LOG.warn("backup failed: name={}", label, e);
+            tell(running -> outcome.failed("backup failed: " + e.getMessage()));
         }
     }
 
@@ -420,7 +421,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         LogCopy copy = log == null || !isInOffice() || silence.isOn() ? null : log.copy();
         if (copy == null) {
             throw new IOException("partition " + number
-                    + " has stopped here, or another node leads it, or too many copies of it are being made");
+                    + " is offline on this node, has another leader, or has too many backups in progress");
         }
         silence.begin(copy, loop);
         return copy;
@@ -520,7 +521,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             loop.execute(task);
         } catch (RejectedExecutionException e) {
             LOG.debug(
-                    "partition {}: the loop has stopped, an outcome is dropped",
+                    "partition {}: event loop stopped; discarding a task result",
                     number,
                     e); // as by a kill: recovery knows
         }
@@ -620,8 +621,8 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         whenFailed.accept(why);
         failed.complete(why);
         LOG.error(
-                "PARTITION {} HAS STOPPED and takes nothing more until the server is restarted; what was confirmed is safe in"
-                        + " its log. The other partitions go on.",
+                "PARTITION {} HAS STOPPED on this node and rejects requests until the server restarts; other partitions"
+                        + " are not affected",
                 number,
                 why);
         if (timer != null) {

@@ -33,7 +33,7 @@ final class WaitingRoom {
         }
         if (visitor.commands().size() == MOST_COMMANDS) { // ours say nothing before they are answered
             visitors.remove(client);
-            visitor.port().refuse(ErrorCode.PROTOCOL, "wait for the answer to Attach");
+            visitor.port().refuse(ErrorCode.PROTOCOL, "too many requests before the response to Attach");
         } else {
             visitor.commands().add(KeptCommand.copyOf(command));
         }

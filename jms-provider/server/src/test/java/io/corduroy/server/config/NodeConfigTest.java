@@ -91,7 +91,7 @@ class NodeConfigTest {
         String yaml = "destinations:\n  rules:\n    - match: a\n      max-delivery: 3\n";
 
         assertThatThrownBy(() -> NodeConfig.parse("c.yaml", yaml))
-                .hasMessage("c.yaml:4: a rule knows no \"max-delivery\"; did you mean \"max-deliveries\"?");
+                .hasMessage("c.yaml:4: unknown rule key \"max-delivery\"; did you mean \"max-deliveries\"?");
     }
 
     @Test

@@ -345,9 +345,9 @@ class ServerLinkTest {
 
     @Test
     void wrongOrderEndsTheLinkWithAReason() throws Exception {
-        assertRefused("Attach does not belong here", new Attach(1, 1));
-        assertRefused("Bye does not belong here", new Bye());
-        assertRefused("a second Hello", RawClient.hello(1, ""), RawClient.hello(1, ""));
+        assertRefused("Attach is not allowed before Hello or after Bye", new Attach(1, 1));
+        assertRefused("unexpected Bye frame", new Bye());
+        assertRefused("duplicate Hello", RawClient.hello(1, ""), RawClient.hello(1, ""));
         assertRefused("before Attach", RawClient.hello(2, ""), new Credit(1, 1, 1));
         assertRefused("partition 3: this node has 1 to 2", RawClient.hello(4, ""), new Attach(3, 1));
         assertRefused("partition 0", RawClient.hello(5, ""), new Attach(0, 1));

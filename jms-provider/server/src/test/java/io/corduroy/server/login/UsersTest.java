@@ -77,7 +77,7 @@ class UsersTest {
     void aSecondLineForAUserIsRefused() throws IOException {
         Files.writeString(file, "bob:" + HASH.toText() + "\nbob:" + HASH.toText() + "\n");
 
-        assertThatThrownBy(() -> Users.read(file)).hasMessageContaining("line 2: a second line for user \"bob\"");
+        assertThatThrownBy(() -> Users.read(file)).hasMessageContaining("line 2: duplicate user \"bob\"");
     }
 
     @Test
