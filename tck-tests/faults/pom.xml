@@ -11,14 +11,15 @@
     <name>Corduroy: faults of real processes</name>
 
     <properties>
+        <test.jvm.args/>
         <!-- For this VM and those that it starts, most of which do not live long enough for the optimising compiler. -->
         <java.options>-XX:TieredStopAtLevel=1</java.options>
-        <kills>8</kills>
-        <leaderKills>2</leaderKills>
+        <kills>3</kills>
+        <leaderKills>1</leaderKills>
         <size>64m</size>
-        <cuts>6</cuts>
-        <trials>150</trials>
-        <interleavings>40</interleavings>
+        <cuts>3</cuts>
+        <trials>60</trials>
+        <interleavings>15</interleavings>
         <nodes>3</nodes>
         <partitions>1</partitions>
         <!-- Pauses may last three times as long as promised: a build shares its machine. -->
@@ -28,9 +29,9 @@
         <restarts>1</restarts>
         <copy.mib>64</copy.mib>
         <copy.rate>64MiB</copy.rate>
-        <runs>3</runs>
-        <!-- Empty: a new one each time. -->
-        <seed/>
+        <runs>1</runs>
+        <!-- Fixed, so that a build is repeatable. -Dseed=random takes a new one. -->
+        <seed>1</seed>
     </properties>
 
     <dependencies>
@@ -89,4 +90,18 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>full</id>
+            <properties>
+                <kills>8</kills>
+                <cuts>6</cuts>
+                <trials>150</trials>
+                <interleavings>40</interleavings>
+                <runs>3</runs>
+                <leaderKills>2</leaderKills>
+            </properties>
+        </profile>
+    </profiles>
 </project>

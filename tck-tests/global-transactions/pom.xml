@@ -13,7 +13,7 @@
 
     <properties>
         <repetitions>1</repetitions>
-        <points>AFTER_FIRST_HAS_PREPARED,AFTER_SECOND_HAS_PREPARED,AFTER_FIRST_HAS_COMMITTED</points>
+        <points>AFTER_SECOND_HAS_PREPARED</points>
     </properties>
 
     <dependencies>
@@ -89,4 +89,13 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>full</id>
+            <properties>
+                <points>AFTER_FIRST_HAS_PREPARED,AFTER_SECOND_HAS_PREPARED,AFTER_FIRST_HAS_COMMITTED</points>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -14,7 +14,6 @@
 
     <modules>
         <module>application</module>
-        <module>wildfly</module>
     </modules>
 
     <properties>
@@ -26,7 +25,7 @@
         <broker.user>server</broker.user>
         <broker.password>secret</broker.password>
         <database.port>19527</database.port>
-        <!-- mvn verify runs these, on WildFly; with -Pservers there is everything. -->
+        <!-- -Pfull runs these, on WildFly; with -Pservers there is everything. -->
         <tests>**/KilledBrokerTest.java</tests>
         <kills>3</kills>
         <redeployments>5</redeployments>
@@ -107,12 +106,19 @@
 
     <profiles>
         <profile>
+            <id>full</id>
+            <modules>
+                <module>wildfly</module>
+            </modules>
+        </profile>
+        <profile>
             <id>servers</id>
             <properties>
                 <skipTests>false</skipTests>
                 <tests>**/*Test.java</tests>
             </properties>
             <modules>
+                <module>wildfly</module>
                 <module>liberty</module>
                 <module>glassfish</module>
                 <module>tomee</module>

@@ -12,6 +12,7 @@
     <name>Corduroy: simulation</name>
 
     <properties>
+        <test.jvm.args>-XX:+UseParallelGC</test.jvm.args>
         <!-- As given by -D; empty means the default of the test that reads it. -->
         <seed/>
         <seeds/>

@@ -101,7 +101,7 @@ class PausesTest {
             pulses.forEach(pulse -> pulse.await(20));
             await("three leaders", () -> leaders(servers).size() == NODES);
 
-            int victim = servers.anyLeader(new Random());
+            int victim = servers.anyLeader(new Random(Long.getLong("seed", System.nanoTime())));
             pulses.forEach(Pulse::begin);
             servers.kill(victim);
             pulses.forEach(pulse -> pulse.await(20));

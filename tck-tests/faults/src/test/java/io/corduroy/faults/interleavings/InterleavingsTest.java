@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is lost, what is acknowledged does not come again, and what is forbidden is refused.
  *
  * <p>The long run: {@code mvn -pl tck-tests/faults -am verify -Dtest=InterleavingsTest
- * -Dsurefire.failIfNoSpecifiedTests=false -Dinterleavings=1000}; one again: {@code -Dseed=…}.
+ * -Dsurefire.failIfNoSpecifiedTests=false -Dinterleavings=1000}; one again: {@code -Dinterleaving=…}.
  */
 @SuppressWarnings("NullAway") // the node is started before it is used
 class InterleavingsTest {
@@ -54,8 +54,8 @@ class InterleavingsTest {
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void nothingHangsAndNothingIsLostWhateverIsClosedStoppedRolledBackOrCutOff() throws Exception {
-        Long only = Long.getLong("seed");
-        SplittableRandom seeds = new SplittableRandom(System.nanoTime());
+        Long only = Long.getLong("interleaving");
+        SplittableRandom seeds = new SplittableRandom(Long.getLong("seed", System.nanoTime()));
         port = freePort();
         startNode();
         try (CuttingProxy proxy = new CuttingProxy(port)) {
@@ -80,7 +80,7 @@ class InterleavingsTest {
                 assertThat(violations)
                         .as(
                                 "interleaving %d; replay: mvn -pl tck-tests/faults -am verify -Dtest=InterleavingsTest"
-                                        + " -Dsurefire.failIfNoSpecifiedTests=false -Dinterleavings=50 -Dseed=%d",
+                                        + " -Dsurefire.failIfNoSpecifiedTests=false -Dinterleavings=50 -Dinterleaving=%d",
                                 i, seed)
                         .isEmpty();
             }
