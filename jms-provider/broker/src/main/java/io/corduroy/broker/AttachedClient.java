@@ -47,6 +47,8 @@ final class AttachedClient {
     boolean detaching;
     /** It was attached before, and came back too late: what it had may be with others. */
     boolean wasGivenUp;
+    /** It was attached to this partition before. */
+    boolean reattached;
 
     /** When it is given up, while it is not connected. */
     long graceEndMs;
@@ -102,6 +104,11 @@ final class AttachedClient {
 
         void close() {
             open = false;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return open;
         }
 
         @Override

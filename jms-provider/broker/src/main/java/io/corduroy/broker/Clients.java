@@ -1,7 +1,6 @@
 package io.corduroy.broker;
 
 import io.corduroy.broker.delivery.Consumer;
-import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
@@ -31,12 +30,12 @@ final class Clients {
     private final BrokerConfig config;
     private final PartitionState state;
     private final Journal journal;
-    private final Dispatcher dispatcher;
+
     private final PartitionShell shell;
     private final Map<ClientInstanceId, AttachedClient> byInstance = new HashMap<>();
     private final List<AttachedClient> inOrder = new ArrayList<>();
     /** Clients of the epoch before that did not say yet what they hold. */
-    private final NumberMap<Client> awaited = new NumberMap<>();
+    private final AwaitedClients awaited;
     /** Whose end is decided and not yet applied; for look-ups only. */
     private final Set<ClientInstanceId> departing = new HashSet<>();
 
@@ -61,13 +60,13 @@ final class Clients {
             BrokerConfig config,
             PartitionState state,
             Journal journal,
-            Dispatcher dispatcher,
+            AwaitedClients awaited,
             PartitionShell shell) {
         this.partition = partition;
         this.config = config;
         this.state = state;
         this.journal = journal;
-        this.dispatcher = dispatcher;
+        this.awaited = awaited;
         this.shell = shell;
     }
 
@@ -103,10 +102,12 @@ final class Clients {
     void onEpochStarted(List<Client> earlier) {
         earlier.forEach(client -> {
             if (state.clients().get(client.number()) != client) {
+                awaited.remove(client, false);
                 return; // gone already
             }
             if (!client.resumable()) {
                 journal.append(journal.write.clientDetached(client.number()));
+                awaited.remove(client, false);
                 return;
             }
             AttachedClient lost = byInstance.get(client.instance());
@@ -115,9 +116,7 @@ final class Clients {
                 lost.client = client;
                 lose(lost);
             }
-            awaited.put(client.number(), client);
         });
-        dispatcher.withhold(!awaited.isEmpty());
     }
 
     private AttachedClient add(ClientInstanceId instance, ClientInfo info) {
@@ -166,6 +165,7 @@ final class Clients {
             client.consumers.remove(id);
         }
         client.resuming = true;
+        client.reattached = command.client() != 0;
         client.attaching = true;
         client.wasGivenUp = !known && command.client() != 0;
         if (durable == null) {
@@ -187,8 +187,9 @@ final class Clients {
                     known,
                     client.client().number()));
             if (!known) {
-                isHere(client); // it has nothing to claim
+                stopAwaiting(client, false); // it has nothing to claim
             }
+            detachPredecessors(client);
             whenAttached.run();
         });
     }
@@ -198,24 +199,37 @@ final class Clients {
         NumberMap<Consumer> unclaimed = client.stale;
         client.stale = new NumberMap<>();
         unclaimed.forEach(sessions()::discard);
-        isHere(client);
+        stopAwaiting(client, true);
         journal.doneWhenApplied(client.link, command.requestId());
     }
 
     /** Whether it was attached in the epoch before and did not say yet, in this one, that it has resumed. */
     boolean isAwaited(AttachedClient client) {
         Client durable = client.client;
-        return durable != null && awaited.get(durable.number()) != null;
+        return durable != null && awaited.contains(durable);
     }
 
-    private void isHere(AttachedClient client) {
-        Client durable = client.client;
-        if (durable == null || awaited.remove(durable.number()) == null || !awaited.isEmpty()) {
+    private void stopAwaiting(AttachedClient client, boolean resumed) {
+        if (client.client != null) {
+            awaited.remove(client.client, resumed);
+        }
+    }
+
+    /** A disconnected client cannot resume while another one has its client identifier (Jakarta Messaging 3.1, 6.1.2). */
+    private void detachPredecessors(AttachedClient client) {
+        String clientId = client.info.clientId();
+        if (clientId.isEmpty() || !client.connected) {
             return;
         }
-        dispatcher.withhold(false);
-        state.subscriptions()
-                .forEach(subscription -> dispatcher.of(subscription).onWithheldFreed());
+        for (AttachedClient other : List.copyOf(inOrder)) {
+            if (!other.connected && other.info.clientId().equals(clientId)) {
+                LOG.info(
+                        "disconnected client replaced by a new one with its client ID: partition={} client={}",
+                        partition,
+                        other.instance);
+                detach(other);
+            }
+        }
     }
 
     void onCloseSession(AttachedClient client, CloseSession command) {
@@ -249,7 +263,7 @@ final class Clients {
             detach(client);
         } else {
             LOG.info(
-                    "link lost, client is waited for: partition={} client={} graceMs={}",
+                    "connection lost, waiting for the client to reconnect: partition={} client={} graceMs={}",
                     partition,
                     client.instance,
                     config.graceMs());
@@ -279,7 +293,7 @@ final class Clients {
         sessions().onGone(client.instance);
         departing.add(client.instance);
         journal.whenApplied(() -> departing.remove(client.instance));
-        isHere(client);
+        stopAwaiting(client, false);
         inOrder.remove(client);
         byInstance.remove(client.instance, client);
     }
@@ -287,7 +301,10 @@ final class Clients {
     void onTimer() {
         for (AttachedClient client : List.copyOf(inOrder)) {
             if (!client.connected && client.graceEndMs <= journal.nowMs()) {
-                LOG.info("client did not come back: partition={} client={}", partition, client.instance);
+                LOG.info(
+                        "client did not reconnect within the grace period: partition={} client={}",
+                        partition,
+                        client.instance);
                 detach(client);
             }
         }

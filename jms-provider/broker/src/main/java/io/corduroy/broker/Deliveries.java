@@ -6,6 +6,7 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.Holder;
 import io.corduroy.broker.delivery.PieceReader;
 import io.corduroy.broker.delivery.RangeBuilder;
+import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.lane.LaneProgress;
@@ -83,6 +84,7 @@ final class Deliveries {
                     "consumer " + command.consumerId() + " is not open and holds nothing");
             return;
         }
+        consumer.onSeen(command.ranges());
         long withOthers = 0;
         if (command.transaction() == 0) {
             withOthers = acknowledge(client, consumer, delivery, command.ranges());
@@ -182,8 +184,9 @@ final class Deliveries {
         if (progress == null || !subscription.isDurable(lane) || progress.isTaken(sequence)) {
             return false;
         }
-        boolean awaitsOthers =
-                dispatcher.isWithholding() && sequence < progress.redeliveredBelow() && !clients.isAwaited(client);
+        boolean awaitsOthers = dispatcher.isWithholding(subscription)
+                && sequence < progress.redeliveredBelow()
+                && !clients.isAwaited(client);
         return awaitsOthers || (client.wasGivenUp && subscription.destination().hasHadGroups());
     }
 
@@ -250,6 +253,7 @@ final class Deliveries {
     void onRelease(AttachedClient client, Release command) {
         Consumer consumer = client.consumers.get(command.consumerId());
         if (consumer != null && command.seen()) {
+            consumer.onSeen(command.ranges());
             returnSeen(consumer, heldOf(consumer, command.ranges()));
         } else if (consumer != null) {
             List<LaneRange> held = heldOf(consumer, command.ranges());
@@ -268,6 +272,10 @@ final class Deliveries {
 
     /** Deliveries that the application saw go back and count; former ones have counted when they were taken back. */
     void returnSeen(Consumer consumer, List<LaneRange> held) {
+        returnCounted(consumer, held, consumer.redelivery());
+    }
+
+    private void returnCounted(Consumer consumer, List<LaneRange> held, RedeliveryPolicy policy) {
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery == null || held.isEmpty() || delivery.subscription().isDeleted()) {
             return;
@@ -281,9 +289,33 @@ final class Deliveries {
             }
         }
         List<LaneRange> counting = latest.build();
-        redelivery.release(delivery.subscription(), consumer.redelivery(), counting);
+        redelivery.release(delivery.subscription(), policy, counting);
         counting.forEach(range -> letGo(delivery, range, Holder.Nobody.RETURNING));
         returnUnseen(consumer, former.build());
+    }
+
+    /**
+     * Returns the messages of a consumer whose client is gone. Each may have been seen, so each counts. Each may also be unseen,
+     * so none is delayed or overtaken, and only a prime suspect can become a dead letter.
+     */
+    void returnAbandoned(Consumer consumer) {
+        SubscriptionDelivery delivery = consumer.delivery();
+        List<LaneRange> held = consumer.heldRanges();
+        if (delivery == null || held.isEmpty() || delivery.subscription().isDeleted()) {
+            return;
+        }
+        RangeBuilder suspect = new RangeBuilder();
+        RangeBuilder others = new RangeBuilder();
+        for (LaneRange range : held) {
+            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
+                (consumer.isPrimeSuspect(range.lane(), s) ? suspect : others).add(range.lane(), s);
+            }
+        }
+        delivery.onAbandoned(held);
+        RedeliveryPolicy policy = consumer.redelivery().withoutDelay();
+        returnCounted(consumer, suspect.build(), policy);
+        returnCounted(consumer, others.build(), policy.withoutLimit());
+        journal.whenApplied(delivery::onAbandonedReturned);
     }
 
     /** Deliveries that nobody saw go back as if nothing had happened. */
@@ -359,6 +391,7 @@ final class Deliveries {
         if (delivery == null) {
             return;
         }
+        delivery.onClaiming(consumer, claimed, clients.isAwaited(client));
         for (LaneRange range : claimed) {
             LaneProgress progress = delivery.subscription().lane(range.lane());
             if (progress == null) {

@@ -83,7 +83,7 @@ final class Expiry {
     private boolean sweep(Subscription subscription, int number, LaneProgress progress, int atMost) {
         Lane lane = progress.lane();
         // Clients of the epoch before may hold what is withheld for them.
-        boolean withheld = dispatcher.isWithholding() && subscription.isDurable(number);
+        boolean withheld = dispatcher.isWithholding(subscription) && subscription.isDurable(number);
         long from = withheld ? progress.redeliveredBelow() : 0;
         for (long s = lane.nextExpired(from, journal.nowMs()); s >= 0; s = lane.nextExpired(s + 1, journal.nowMs())) {
             if (progress.isPending(s) && !progress.isTaken(s)) {

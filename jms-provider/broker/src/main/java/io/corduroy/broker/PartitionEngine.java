@@ -47,6 +47,7 @@ public final class PartitionEngine {
     private final Journal journal;
     private final Dispatcher dispatcher;
     private final Clients clients;
+    private final AwaitedClients awaited;
     private final Transactions transactions;
     private final InDoubt inDoubt;
     private final Agreement agreement;
@@ -102,7 +103,8 @@ public final class PartitionEngine {
         journal = new Journal(log, transientLog, state, config, replication);
         heldBack = new HeldBack(log, transientLog, journal);
         PartitionPort port = new PartitionPort(partition, config, logs, state, journal, shell);
-        dispatcher = new Dispatcher(port);
+        dispatcher = new Dispatcher(port, config.memoryBytes());
+        awaited = new AwaitedClients(state, journal, dispatcher);
         oldest = new OldestMessages(port, dispatcher);
         Placement placement = new Placement(partition, shell);
         Removals removals = new Removals(state, journal, placement);
@@ -110,7 +112,7 @@ public final class PartitionEngine {
         inDoubt = new InDoubt(partition, state, journal, shell);
         Decider decider = new Decider(partition, state.preparations(), journal, shell);
         transactions = new Transactions(partition, state, journal, inDoubt, decider, redelivery);
-        clients = new Clients(partition, config, state, journal, dispatcher, shell);
+        clients = new Clients(partition, config, state, journal, awaited, shell);
         GlobalBranches branches =
                 new GlobalBranches(partition, state, journal, clients, transactions, inDoubt, decider);
         agreement = new Agreement(partition, state, journal, clients, transactions, inDoubt, decider);
@@ -242,6 +244,21 @@ public final class PartitionEngine {
             started = true;
             clients.onEpochStarted(earlier);
         });
+        awaited.onEpochStarting();
+    }
+
+    /** Leadership is about to be transferred: the next leader need not flag unseen messages as redelivered. */
+    public void prepareTransfer() {
+        if (isLeading() && failure == null) {
+            awaited.onEpochEnding();
+        }
+    }
+
+    /** The node shuts down: dispatch stops for good, and the log records what is in flight. {@link #whenDone} tells when it does. */
+    public void prepareStop() {
+        if (isLeading() && failure == null) {
+            awaited.onStopping();
+        }
     }
 
     // Clients

@@ -33,7 +33,11 @@ final class SessionEnds implements Clients.Sessions {
 
     @Override
     public void closeConsumer(Consumer consumer) {
-        deliveries.returnSeen(consumer, consumer.heldRanges());
+        if (consumer.link().isOpen() || consumer.isClosed()) {
+            deliveries.returnSeen(consumer, consumer.heldRanges());
+        } else {
+            deliveries.returnAbandoned(consumer);
+        }
         deliveries.onClose(consumer, List.of());
     }
 

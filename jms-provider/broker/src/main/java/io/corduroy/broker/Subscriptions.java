@@ -160,12 +160,25 @@ final class Subscriptions {
     private void finish(AttachedClient client, OpenConsumer command, Consumer consumer, Subscription subscription) {
         SubscriptionDelivery delivery = deliveries.of(subscription);
         delivery.add(consumer, client.stale.get(consumer.id()));
+        register(client, consumer, subscription);
         deliveries.claim(client, consumer, command.held());
         Consumer before = client.resuming ? null : client.stale.remove(consumer.id());
         if (before != null) {
             discard(before);
         }
         consumerLink(consumer).done(command.requestId());
+    }
+
+    /** The next leader waits only for the clients that the log names as consumers of a subscription. */
+    private void register(AttachedClient client, Consumer consumer, Subscription subscription) {
+        if (subscription.isDurable() && !state.dispatchHistory().mayHold(client.client(), subscription)) {
+            consumer.setRegistered(false);
+            journal.append(
+                    journal.write.consumerRegistered(
+                            subscription.id(), client.client().number()),
+                    subscription.destination());
+            journal.onceApplied(() -> consumer.setRegistered(true));
+        }
     }
 
     private static AttachedClient.LinkSide consumerLink(Consumer consumer) {

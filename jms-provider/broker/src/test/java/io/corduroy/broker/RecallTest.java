@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 /** What waits unseen at a slow consumer goes to an idle one. */
 class RecallTest {
     private static final long PATIENCE_MS = 250;
+    private static final long STALL_MS = 5_000;
 
     private final TestPartition partition = new TestPartition();
     private final TestClient slow = TestClient.attached(partition);
@@ -68,7 +69,7 @@ class RecallTest {
     void whoHasHadLaterMessagesCannotHelpWithoutBreakingTheOrder() {
         share(2, idle);
 
-        partition.advance(60_000);
+        partition.advance(STALL_MS - PATIENCE_MS);
 
         assertThat(recalls()).isZero();
     }
@@ -78,7 +79,7 @@ class RecallTest {
         share(2, idle);
         TestClient fresh = TestClient.attached(partition);
         fresh.consume(1, queue, 1);
-        partition.advance(60_000);
+        partition.advance(STALL_MS - PATIENCE_MS);
         assertThat(recalls()).isEqualTo(1);
 
         release(pushedAhead.subList(1, 4));
@@ -128,5 +129,27 @@ class RecallTest {
         release(pushedAhead.subList(2, 4));
 
         assertThat(slow.takeTexts()).containsExactly("c");
+    }
+
+    @Test
+    void aStalledConsumerLosesItsPrefetchToAnyIdleOne() {
+        share(2, idle);
+
+        partition.advance(STALL_MS);
+        assertThat(recalls()).isEqualTo(1);
+        release(pushedAhead.subList(1, 4));
+
+        assertThat(idle.takeTexts()).containsExactly("b", "c", "d");
+    }
+
+    @Test
+    void aStalledConsumerIsAskedOnceForASingleMessage() {
+        slow.acknowledge(1, pushedAhead.subList(0, 3));
+
+        partition.advance(STALL_MS);
+        release(List.of());
+        partition.advance(10 * STALL_MS);
+
+        assertThat(recalls()).isEqualTo(1);
     }
 }

@@ -105,7 +105,7 @@ class RecoveryTest {
         partition.crash();
         TestClient other = stranger();
         other.consume(1, queue, 1_000);
-        assertThat(other.deliveries()).noneMatch(each -> each.deliveryCount() > 1);
+        assertThat(other.deliveries()).isEmpty();
         partition.advance(config().graceMs());
 
         List<ServerFrame.Deliver> all = other.takeDeliveries();
@@ -115,7 +115,8 @@ class RecoveryTest {
                 .findAny()
                 .orElseThrow();
         assertThat(seen.deliveryCount()).isGreaterThan(1);
-        assertThat(all.get(0).deliveryCount()).isEqualTo(1);
+        assertThat(all).extracting(ServerFrame.Deliver::sequence).isSorted();
+        assertThat(all.get(401).deliveryCount()).isEqualTo(1);
     }
 
     private BrokerConfig config() {

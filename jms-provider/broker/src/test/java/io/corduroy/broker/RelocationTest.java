@@ -213,6 +213,7 @@ class RelocationTest {
 
         passBy(40);
         partition.crash();
+        partition.advance(partition.config.graceMs()); // the queue waits for its previous consumer
         client = TestClient.attached(partition);
         producer = client.producer(1);
         passBy(40);

@@ -321,7 +321,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
                 if (maySend() && queue.hasAny(groups::isFree)) {
                     return true;
                 }
-                if (queue.endRecall()) {
+                if (started && queue.endRecall()) {
                     core.post(engine -> engine.wanted(id));
                 }
                 if (prefetch == 0 && started && queue.isEmpty() && !pulled) {

@@ -142,7 +142,7 @@ final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
 
     /** The application waits for a message; with the session's lock held. */
     void want() {
-        if (queue.endRecall()) {
+        if (queue.isRecalled() && deliveries.canLook(this) && queue.endRecall()) {
             core.post(engine -> engine.wanted(id));
         }
     }

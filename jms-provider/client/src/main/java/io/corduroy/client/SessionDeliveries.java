@@ -185,7 +185,7 @@ final class SessionDeliveries implements SessionListening.Source {
         }
     }
 
-    private boolean canLook(CorduroyConsumer consumer) {
+    boolean canLook(CorduroyConsumer consumer) {
         synchronized (lock) {
             return gate.isStarted() && !consumer.queue.isClosed();
         }

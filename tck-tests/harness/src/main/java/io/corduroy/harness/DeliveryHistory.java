@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * What applications did and saw, and whether that is what a queue promises: nothing confirmed is lost, nothing
  * acknowledged comes again, what was seen and not acknowledged does come again, and marked, each consumer sees each
- * producer's messages in order, transactions are whole.
+ * producer's messages for the first time in send order whatever JMSRedelivered says, transactions are whole.
  *
  * <p>Thread-safe: one lock, events are few thousand a second. A message is named by its producer and a number that
  * rises by one per producer; messages of one transaction share a transaction number.
@@ -90,8 +90,10 @@ public final class DeliveryHistory {
         before.times++;
         before.acknowledging = false;
         if (redelivered) {
-            redeliveries++; // comes back out of its place by nature: not judged for order
-            return;
+            redeliveries++;
+        }
+        if (before.times > 1 && redelivered) {
+            return; // an application has seen it before: redelivery may change the order (6.2.10)
         }
         Long last = lastInOrder.put(consumer + "<" + producer, number);
         if (last != null && last >= number) {

@@ -124,4 +124,15 @@ class DeliveryHistoryTest {
         history.received(consumer, producer, number, redelivered);
         history.acknowledging(producer, number);
     }
+
+    @Test
+    void judgesTheOrderOfAFirstDeliveryThatIsFlaggedRedelivered() {
+        history.sent("p", 1, Outcome.CONFIRMED);
+        history.sent("p", 2, Outcome.CONFIRMED);
+
+        consumed("c", "p", 2, false);
+        consumed("c", "p", 1, true);
+
+        assertThat(history.violations()).containsExactly("out of order: c got p/1 after 2");
+    }
 }

@@ -15,11 +15,13 @@ final class Weather {
     private final World world;
     private final Chance chance;
     private final Chance ofDisk;
+    private final Chance ofShutdowns;
     private boolean calm;
 
     Weather(World world) {
         this.world = world;
         chance = world.chance("weather");
+        ofShutdowns = world.chance("shutdowns");
         ofDisk = world.chance("weather of the disk");
     }
 
@@ -27,6 +29,8 @@ final class Weather {
         repeat(chance, Math.max(1_000, chance.pick(EVERY_MS)), () -> {
             if (chance.oneIn(3)) {
                 node.crashSoon();
+            } else if (ofShutdowns.oneIn(3)) {
+                node.shutDown();
             } else {
                 node.crash(chance.oneIn(2));
             }

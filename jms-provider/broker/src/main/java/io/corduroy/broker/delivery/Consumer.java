@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * what its session has seen and not acknowledged.
  */
 public final class Consumer implements Holder {
+    static final int NOTHING_UNSEEN = 10;
+
     private final ConsumerLink link;
     private final int id;
     private final SessionName session;
@@ -27,9 +29,6 @@ public final class Consumer implements Holder {
     private long[] scannedTo = {};
     /** By lane, the first that would be for it, and could not be given to it when it was looked at. */
     private long[] skippedFrom = {};
-    /** By lane, the sequence after the last one that was handed out to it. */
-    private long[] handedOutTo = {};
-
     /** By {@link Subscription#key}, what was taken back from its session while that has it; nearly always nothing. */
     private Set<Long> former = Set.of();
 
@@ -40,7 +39,24 @@ public final class Consumer implements Holder {
     private int credit;
     private boolean closed;
     private boolean recalled;
-    private boolean recalledForIdle;
+    private boolean recalledAsStalled;
+    private boolean registered = true;
+
+    final ConsumerOrder order = new ConsumerOrder();
+    GroupOwners.Owner owner = new GroupOwners.Owner();
+    /** Disconnected consumers that may hold unseen messages which this one must not overtake. */
+    List<Consumer> predecessors = List.of();
+    /** The key of the message that it got when it last held nothing, if that was a redelivery; otherwise -1. */
+    long firstRedelivery = -1;
+    /** The lowest priority that may wait unseen in its client; {@link #NOTHING_UNSEEN} after a recall. */
+    int lowestUnseenPriority = NOTHING_UNSEEN;
+    /** When it last began to hold messages, or settled one. */
+    long activeMs;
+    /** When it last got a message. */
+    long dispatchedMs;
+
+    boolean collectsBatches;
+    boolean warnedOfLimit;
     boolean exhausted;
     /** When it last began to hold something, let go of something, or was asked to. */
     long progressMs;
@@ -51,6 +67,11 @@ public final class Consumer implements Holder {
     public interface ConsumerLink {
         /** Whether a delivery can be handed over now. */
         boolean isWritable();
+
+        /** Whether the link is still connected. */
+        default boolean isOpen() {
+            return true;
+        }
 
         /** Hands frames over. */
         void send(ServerFrame frame);
@@ -116,6 +137,11 @@ public final class Consumer implements Holder {
         return selector;
     }
 
+    /** Its selector, empty if it has none. */
+    public String selectorText() {
+        return selector == null ? "" : selector.text();
+    }
+
     /** Whose messages it consumes or shows, null while its subscription is being created. */
     @Nullable
     Destination destination() {
@@ -142,6 +168,17 @@ public final class Consumer implements Holder {
 
     void open(SubscriptionDelivery newDelivery) {
         delivery = newDelivery;
+        owner.consumer = this;
+    }
+
+    /** Sets whether the log names its client as a consumer of the subscription. */
+    public void setRegistered(boolean value) {
+        registered = value;
+        signal();
+    }
+
+    boolean isRegistered() {
+        return registered;
     }
 
     public boolean isClosed() {
@@ -151,6 +188,11 @@ public final class Consumer implements Holder {
     /** It is given nothing more. */
     void markClosed(int partition) {
         closed = true;
+        predecessors = List.of();
+        if (owner.consumer == this) {
+            owner.consumer = null;
+        }
+
         credit = 0;
         answerDrains(partition);
     }
@@ -207,9 +249,10 @@ public final class Consumer implements Holder {
     }
 
     /** Asks it to give back what nobody has seen; until it has answered it takes nothing. */
-    void recall(int partition, long nowMs, boolean forIdle) {
+    void recall(int partition, long nowMs, boolean stalled) {
         recalled = true;
-        recalledForIdle = forIdle;
+        recalledAsStalled = stalled;
+        lowestUnseenPriority = NOTHING_UNSEEN;
         progressMs = nowMs; // patience begins anew, whatever the answer
         credit = 0;
         link.send(new ServerFrame.Recall(partition, id));
@@ -224,16 +267,17 @@ public final class Consumer implements Holder {
     /** It has given back what nobody has seen; until it makes progress it will be asked less and less often. */
     public void onUnseenReturned() {
         if (recalled) {
+
             patienceMs = Math.min(2 * patienceMs, Recalls.MAX_PATIENCE_MS);
         }
         recalled = false;
-        recalledForIdle = false;
+
         signal();
     }
 
-    /** Whether what it gives back was asked for by somebody idle. */
-    boolean isRecalledForIdle() {
-        return recalledForIdle;
+    /** Whether any consumer may have what it returns for the current recall. */
+    boolean isRecalledAsStalled() {
+        return recalledAsStalled;
     }
 
     /** Whether it holds a delivery. */
@@ -324,28 +368,48 @@ public final class Consumer implements Holder {
 
     // The order of what it is given
 
-    void onHandedOut(int lane, long sequence) {
-        if (handedOutTo.length == 0) {
-            handedOutTo = new long[LaneRange.LANES];
+    /** It is about to hold a message. */
+    void onHandedOut(int lane, long sequence, long nowMs) {
+        if (heldCount == 0) {
+            progressMs = nowMs;
+            activeMs = nowMs;
+            lowestUnseenPriority = NOTHING_UNSEEN;
         }
-        handedOutTo[lane] = Math.max(handedOutTo[lane], sequence + 1);
+        lowestUnseenPriority = Math.min(lowestUnseenPriority, lane % SubscriptionDelivery.PRIORITIES);
+        dispatchedMs = nowMs;
+        order.onDispatched(lane, sequence, nowMs);
     }
 
-    /** It gives back everything from here on that it was handed out of a lane. */
-    void onGaveBackFrom(int lane, long sequence) {
-        if (handedOutTo.length > 0) {
-            handedOutTo[lane] = Math.min(handedOutTo[lane], sequence);
-        }
+    /** Its client says that the application has seen messages, whether or not it still holds them. */
+    public void onSeen(List<LaneRange> ranges) {
+        order.onSeen(ranges);
     }
 
-    /** Whether it was handed out what comes after a message in its lane, on this link or on those before. */
-    boolean hasHadAfter(int lane, long sequence) {
-        return handedOutTo.length > 0 && handedOutTo[lane] > sequence + 1;
+    /**
+     * Whether a crash of its client can be attributed to a message: the application is known to have seen it, or it was a
+     * redelivery with no other message ahead of it.
+     */
+    public boolean isPrimeSuspect(int lane, long sequence) {
+        return firstRedelivery == Subscription.key(lane, sequence) || order.wasSeen(lane, sequence);
     }
 
     /** It takes the place of the same consumer on the link before. */
-    void follow(Consumer before) {
-        handedOutTo = before.handedOutTo.clone();
+    void follow(Consumer before, long nowMs) {
+        order.follow(before.order, nowMs);
+        owner = before.owner;
+        owner.consumer = this;
+    }
+
+    /** Whether it has lost its link while messages may wait unseen in its client. */
+    boolean isDisconnectedHolder() {
+        return !closed && heldCount > 0 && !link.isOpen();
+    }
+
+    boolean waitsForPredecessor() {
+        if (!predecessors.isEmpty() && predecessors.stream().noneMatch(Consumer::isDisconnectedHolder)) {
+            predecessors = List.of();
+        }
+        return !predecessors.isEmpty();
     }
 
     void onReturned(int lane, long sequence) {

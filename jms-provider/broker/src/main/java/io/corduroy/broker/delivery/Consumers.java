@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,43 @@ public final class Consumers {
 
     /** Adds one in the place of another one, at the end if there is none. */
     void add(Consumer consumer, @Nullable Consumer before) {
+        consumer.predecessors = predecessorsOf(consumer, before);
         int place = before == null ? -1 : all.indexOf(before);
         all.add(place < 0 ? all.size() : place, consumer);
+    }
+
+    /** A consumer without a connected competitor is usually a restarted application, which expects to continue in order. */
+    private List<Consumer> predecessorsOf(Consumer consumer, @Nullable Consumer before) {
+        List<Consumer> found = new ArrayList<>(0);
+        if (before != null) {
+            found.addAll(before.predecessors);
+            found.add(before);
+            found.removeIf(each -> !each.isDisconnectedHolder());
+            return found;
+        }
+        for (Consumer each : all) {
+            boolean competes = each.selector() == null
+                    || consumer.selector() == null
+                    || Objects.equals(each.selector(), consumer.selector());
+            if (competes && each.isDisconnectedHolder()) {
+                found.add(each);
+            } else if (competes && !each.isClosed() && each.link().isOpen()) {
+                return List.of();
+            }
+        }
+        return found;
+    }
+
+    /** Until when a message is reserved for a consumer that would see it in order; 0 if it is not. */
+    long reservedUntilMs(int lane, long sequence, Predicate<Consumer> selects) {
+        long untilMs = 0;
+        for (Consumer each : all) {
+            long ownMs = each.isClosed() ? 0 : each.order.reservedUntilMs(lane, sequence);
+            if (ownMs > untilMs && selects.test(each)) {
+                untilMs = ownMs;
+            }
+        }
+        return untilMs;
     }
 
     void addIfForgotten(Consumer consumer) {

@@ -20,12 +20,17 @@ public final class Dispatcher {
     /** With so many reads under way nothing is read that nobody waits for. */
     private static final int MAX_READS = 64;
 
+    private static final long DEFAULT_MEMORY_BYTES = 1L << 30;
+
     final DeliveryPort port;
+    final DeliveryBudget budget;
+    final GroupOwners groupOwners;
     private final ArrayDeque<Turn> ready = new ArrayDeque<>();
     // Looked up and removed by position only, never iterated.
     private final Map<ReadKey, List<ReadWaiter>> waitingForReads = new HashMap<>();
     private final PriorityQueue<Alarm> alarms = new PriorityQueue<>(Comparator.comparingLong(Alarm::timeMs));
     private boolean withholding;
+    private boolean stopped;
 
     /** Who has something to deliver and waits for its turn. */
     interface Turn {
@@ -45,7 +50,19 @@ public final class Dispatcher {
 
     /** With nothing to deliver yet. */
     public Dispatcher(DeliveryPort port) {
+        this(port, DEFAULT_MEMORY_BYTES);
+    }
+
+    /** With limits derived from the partition's share of the heap. */
+    public Dispatcher(DeliveryPort port, long memoryBytes) {
         this.port = port;
+        budget = new DeliveryBudget(memoryBytes);
+        groupOwners = new GroupOwners(memoryBytes);
+    }
+
+    /** Nothing is dispatched from now on. */
+    public void stop() {
+        stopped = true;
     }
 
     /** Who delivers for a subscription. */
@@ -111,7 +128,10 @@ public final class Dispatcher {
     public boolean run(int maxTurns) {
         for (Alarm due = alarms.peek(); due != null && due.timeMs() <= port.nowMs(); due = alarms.peek()) {
             alarms.remove();
-            due.delivery().signal();
+            due.delivery().onAlarm(due.timeMs());
+        }
+        if (stopped) {
+            return false;
         }
         for (int turn = 0; turn < maxTurns; turn++) {
             Turn next = ready.poll();
@@ -182,7 +202,7 @@ public final class Dispatcher {
     }
 
     /**
-     * While clients of the epoch before are awaited, what they may hold is withheld from the others.
+     * Makes all subscriptions wait for clients of the previous epoch; {@link SubscriptionDelivery#awaitClients} does so for one.
      *
      * @param newWithholding whether it is
      */
@@ -190,8 +210,14 @@ public final class Dispatcher {
         withholding = newWithholding;
     }
 
-    /** Whether what clients of the epoch before may hold is withheld. */
+    /** Whether all subscriptions wait for clients of the previous epoch. */
     public boolean isWithholding() {
         return withholding;
+    }
+
+    /** Whether a subscription waits for clients of the previous epoch, which may hold its messages. */
+    public boolean isWithholding(Subscription subscription) {
+        return withholding
+                || (subscription.watcher() instanceof SubscriptionDelivery delivery && delivery.awaitsClients());
     }
 }

@@ -23,7 +23,7 @@ final class GroupReader implements Dispatcher.ReadWaiter {
     /** Who wants to know. */
     interface Learner {
         /** The group of a message that is handed out. */
-        void onGroup(long key, int group);
+        void onGroup(long key, long group);
 
         /** What could not be known at once is known now. */
         void onGroupsKnown();
@@ -49,6 +49,10 @@ final class GroupReader implements Dispatcher.ReadWaiter {
                 return false;
             }
             next++;
+        }
+        if (keys.length > 0) {
+            keys = new long[0];
+            next = 0;
         }
         return true;
     }

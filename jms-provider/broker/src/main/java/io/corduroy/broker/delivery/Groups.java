@@ -2,93 +2,102 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
 /**
  * Which consumer of a subscription may have which message group (JMSXGroupID; Jakarta Messaging 3.1, 3.5.6).
  *
  * <p>A group stays with its holders until everything that was handed out of it is settled: so its messages are handled one
- * after the other. Beyond that it prefers the consumer that had it last, as long as that one is open; those preferences are
- * kept for groups in buckets, so that their number does not grow with that of the groups.
+ * after the other. Beyond that it sticks to the consumer that processed it last, while that one is open: see
+ * {@link GroupOwners}.
  */
 final class Groups {
     /** Of messages without a group. */
-    static final int NONE = 0;
+    static final long NONE = 0;
     /** Of messages that somebody holds of an epoch before, and nobody has looked at. */
-    static final int UNKNOWN = 1;
+    static final long UNKNOWN = 1;
 
-    private static final int BUCKETS = 256;
+    private static final long MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
 
     /** Groups of which something is handed out. */
-    private final NumberMap<Custody> custodies = new NumberMap<>();
-    /** The consumer that a bucket of groups prefers. */
-    private @Nullable Consumer[] preferred = {};
+    private NumberMap<Custody> custodies = new NumberMap<>();
 
-    /** A number for a group; two of the same number are treated as one group. */
-    static int of(String name) {
+    private final GroupOwners owners;
+    private final Holdings.Listener listener;
+    /** Keeps the groups of different subscriptions apart in {@link #owners}. */
+    private final long salt;
+
+    private boolean used;
+    private int peak;
+
+    Groups(GroupOwners owners, int subscription, Holdings.Listener listener) {
+        this.owners = owners;
+        this.listener = listener;
+        this.salt = subscription * MULTIPLIER;
+    }
+
+    /** A 64-bit fingerprint of a group's name; two groups with the same one are treated as one. */
+    static long of(String name) {
         if (name.isEmpty()) {
             return NONE;
         }
-        CRC32C hash = new CRC32C();
-        hash.update(name.getBytes(StandardCharsets.UTF_8));
-        int group = (int) hash.getValue();
-        return group == NONE || group == UNKNOWN ? group + 2 : group;
+        long group = name.length() * MULTIPLIER;
+        for (int i = 0; i < name.length(); i++) {
+            group = (group ^ name.charAt(i)) * MULTIPLIER;
+            group ^= group >>> 32;
+        }
+        return isGroup(group) ? group : group + 2;
     }
 
-    private static int bucketOf(int group) {
-        return Integer.remainderUnsigned(group, BUCKETS);
-    }
-
-    private static boolean isGroup(int group) {
+    private static boolean isGroup(long group) {
         return group != NONE && group != UNKNOWN;
     }
 
     /** Whether any group was ever seen here. */
     boolean areUsed() {
-        return preferred.length > 0;
+        return used;
     }
 
     /** Whether a consumer may get the next message of a group. */
-    boolean mayTake(Consumer consumer, int group) {
+    boolean mayTake(Consumer consumer, long group) {
         if (group == NONE || !areUsed()) {
             return true;
         }
         Custody custody = custodies.get(group);
-        Consumer favourite = preferred[bucketOf(group)];
+        Consumer favourite = owners.of(group ^ salt);
         boolean alone = consumer.mode() == Mode.EXCLUSIVE; // the others stand by, whatever they had
-        boolean waitsForFavourite = !alone && favourite != null && favourite != consumer && !favourite.isClosed();
+        boolean waitsForFavourite = !alone && favourite != null && favourite != consumer;
         if (waitsForFavourite && (custody == null || !custody.includes(consumer))) {
+            owners.onSkipped(listener);
             return false; // until that one is closed
         }
         return custody == null || custody.isLeftTo(consumer);
     }
 
-    /** A consumer is given a message of a group by its turn, and the group prefers it from now on. */
-    void prefer(int group, Consumer consumer) {
-        if (!isGroup(group)) {
+    /** A consumer has processed a message of a group, which sticks to it from now on. */
+    void prefer(long group, Consumer consumer) {
+        if (!isGroup(group) || consumer.isClosed()) {
             return;
         }
-        if (!areUsed()) {
-            preferred = new Consumer[BUCKETS];
+        Consumer before = owners.of(group ^ salt);
+        owners.assign(group ^ salt, consumer);
+        if (before != null && before != consumer) {
+            listener.onFreed();
         }
-        preferred[bucketOf(group)] = consumer;
     }
 
     /** A message of a group is somebody's. */
-    void add(int group, Holder holder) {
+    void add(long group, Holder holder) {
         if (!isGroup(group)) {
             return;
         }
-        if (!areUsed()) {
-            preferred = new Consumer[BUCKETS];
-        }
+        used = true;
         Custody custody = custodies.get(group);
         if (custody == null) {
             custody = new Custody();
             custodies.put(group, custody);
+            peak = Math.max(peak, custodies.size());
         }
         custody.add(holder);
     }
@@ -98,7 +107,7 @@ final class Groups {
      *
      * @return whether consumers that were refused may be served now
      */
-    boolean remove(int group, Holder holder) {
+    boolean remove(long group, Holder holder) {
         Custody custody = isGroup(group) ? custodies.get(group) : null;
         if (custody == null) {
             return false;
@@ -106,22 +115,31 @@ final class Groups {
         boolean freed = custody.remove(holder);
         if (custody.isEmpty()) {
             custodies.remove(group);
+            if (custodies.size() < peak / 16) {
+                compact();
+            }
         }
         return freed;
     }
 
     /** The consumers that hold something of a group. */
-    List<Consumer> holders(int group) {
+    List<Consumer> holders(long group) {
         Custody custody = isGroup(group) ? custodies.get(group) : null;
         return custody == null ? List.of() : custody.consumers();
     }
 
-    /** A consumer is closed: no group prefers it. */
-    void onClosed(Consumer consumer) {
-        for (int i = 0; i < preferred.length; i++) {
-            if (preferred[i] == consumer) {
-                preferred[i] = null;
-            }
+    /** A {@link NumberMap} does not shrink by itself. */
+    private void compact() {
+        NumberMap<Custody> smaller = new NumberMap<>();
+        for (long group : custodies.sortedKeys()) {
+            smaller.put(group, Objects.requireNonNull(custodies.get(group)));
         }
+        custodies = smaller;
+        peak = smaller.size();
+    }
+
+    /** How many groups have a message in flight. */
+    int inFlightCount() {
+        return custodies.size();
     }
 }

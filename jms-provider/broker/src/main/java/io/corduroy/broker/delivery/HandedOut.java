@@ -8,15 +8,18 @@ import org.jspecify.annotations.Nullable;
  * io.corduroy.broker.state.Subscription#key}: who holds each, and its group. Open addressing, no object per message.
  */
 final class HandedOut {
+    /** A table of this size does not shrink. */
+    private static final int KEPT_SLOTS = 128;
+
     private long[] keys = {};
     private @Nullable Holder[] holders = {};
-    private int[] groups = {};
+    private long[] groups = {};
     private int size;
     private int unknownGroups;
 
     /** Visits one message. */
     interface Visitor {
-        void visit(long key, Holder holder, int group);
+        void visit(long key, Holder holder, long group);
     }
 
     /** Who holds a message, null if it is not handed out. */
@@ -26,14 +29,14 @@ final class HandedOut {
     }
 
     /** The group of a message, {@link Groups#NONE} if it is not handed out. */
-    int group(long key) {
+    long group(long key) {
         return holder(key) == null ? Groups.NONE : groups[slotOf(key)];
     }
 
     /** Adds a message, or changes what is known of it. */
-    void put(long key, Holder holder, int group) {
+    void put(long key, Holder holder, long group) {
         if (2 * (size + 1) > keys.length) {
-            grow();
+            resize(Math.max(8, 2 * keys.length));
         }
         int slot = slotOf(key);
         if (holders[slot] == null) {
@@ -65,9 +68,16 @@ final class HandedOut {
             }
         }
         holders[hole] = null;
+        if (keys.length > KEPT_SLOTS && size < keys.length / 16) {
+            resize(keys.length / 4);
+        }
     }
 
-    private void copy(int from, long[] fromKeys, @Nullable Holder[] fromHolders, int[] fromGroups, int to) {
+    int size() {
+        return size;
+    }
+
+    private void copy(int from, long[] fromKeys, @Nullable Holder[] fromHolders, long[] fromGroups, int to) {
         keys[to] = fromKeys[from];
         holders[to] = fromHolders[from];
         groups[to] = fromGroups[from];
@@ -79,7 +89,7 @@ final class HandedOut {
     }
 
     /** The keys of messages of a group, rising: a new array. */
-    long[] keysOf(int group) {
+    long[] keysOf(long group) {
         return sorted(slot -> groups[slot] == group);
     }
 
@@ -129,14 +139,14 @@ final class HandedOut {
         return (int) (mixed >>> 32) & mask;
     }
 
-    private void grow() {
+    private void resize(int length) {
         long[] oldKeys = keys;
         @Nullable Holder[] oldHolders = holders;
-        int[] oldGroups = groups;
-        int length = Math.max(8, 2 * oldKeys.length);
+        long[] oldGroups = groups;
+
         keys = new long[length];
         holders = new Holder[length];
-        groups = new int[length];
+        groups = new long[length];
         for (int slot = 0; slot < oldKeys.length; slot++) {
             if (oldHolders[slot] != null) {
                 copy(slot, oldKeys, oldHolders, oldGroups, slotOf(oldKeys[slot]));

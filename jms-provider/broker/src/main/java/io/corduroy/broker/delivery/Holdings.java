@@ -11,11 +11,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Holdings implements GroupReader.Learner {
     private final HandedOut handedOut = new HandedOut();
-    private final Groups groups = new Groups();
+    private final Groups groups;
+    private final DeliveryBudget budget;
     private final GroupReader reader;
     private final Listener listener;
     /** Of everything, but for what rests; kept from the first exclusive consumer on. */
     private @Nullable Custody all;
+
+    private int withConsumers;
+    private int resting;
+    private long chargedBytes;
+    private boolean deleted;
 
     /** Who has to act. */
     interface Listener {
@@ -28,6 +34,8 @@ final class Holdings implements GroupReader.Learner {
 
     Holdings(Dispatcher dispatcher, Subscription subscription, Listener listener) {
         this.listener = listener;
+        budget = dispatcher.budget;
+        groups = new Groups(dispatcher.groupOwners, subscription.id(), listener);
         reader = new GroupReader(dispatcher, subscription, handedOut, this);
     }
 
@@ -48,7 +56,7 @@ final class Holdings implements GroupReader.Learner {
     }
 
     /** Whether a consumer may get the next message of a group. */
-    boolean mayTake(Consumer consumer, int group) {
+    boolean mayTake(Consumer consumer, long group) {
         return groups.mayTake(consumer, group);
     }
 
@@ -81,7 +89,45 @@ final class Holdings implements GroupReader.Learner {
         return ranges.build();
     }
 
+    /** Whether the memory budget allows another delivery. Messages that no consumer holds count for every consumer. */
+    boolean hasRoomFor(Consumer consumer) {
+        return budget.allowsMoreThan((long) consumer.heldCount() + handedOut.size() - withConsumers);
+    }
+
+    /** The sequence after the last message of a lane that may have been seen and whose delivery is not counted yet. */
+    long inFlightEnd(int lane) {
+        LaneEnds ends = new LaneEnds();
+        handedOut.forEach((key, holder, group) -> {
+            if (holder != Holder.Nobody.RESTING) {
+                ends.raise(Subscription.laneOf(key), Subscription.sequenceOf(key) + 1);
+            }
+        });
+        return ends.of(lane);
+    }
+
     // Changing
+
+    private void charge() {
+        long bytes = deleted
+                ? 0
+                : (long) handedOut.size() * DeliveryBudget.MESSAGE_BYTES
+                        + (long) groups.inFlightCount() * DeliveryBudget.GROUP_BYTES
+                        + (long) resting * DeliveryBudget.DELAY_BYTES;
+        budget.use(bytes - chargedBytes);
+        chargedBytes = bytes;
+    }
+
+    void onDeleted() {
+        deleted = true;
+        charge();
+    }
+
+    /** A consumer's application has seen a message that it holds. */
+    void onSeen(Consumer consumer, int lane, long sequence) {
+        if (groups.areUsed()) {
+            groups.prefer(handedOut.group(Subscription.key(lane, sequence)), consumer);
+        }
+    }
 
     /** An exclusive consumer is there: from now on everything is counted. */
     void countAll() {
@@ -98,8 +144,7 @@ final class Holdings implements GroupReader.Learner {
     }
 
     /** A message is handed out by a consumer's turn. */
-    void handOut(Consumer consumer, int lane, long sequence, int group) {
-        groups.prefer(group, consumer);
+    void handOut(Consumer consumer, int lane, long sequence, long group) {
         give(Subscription.key(lane, sequence), consumer, group);
     }
 
@@ -109,7 +154,7 @@ final class Holdings implements GroupReader.Learner {
         give(key, to, handedOut.holder(key) == null ? Groups.UNKNOWN : handedOut.group(key));
     }
 
-    private void give(long key, Holder to, int group) {
+    private void give(long key, Holder to, long group) {
         Holder from = handedOut.holder(key);
         if (to.equals(from)) {
             return;
@@ -118,20 +163,25 @@ final class Holdings implements GroupReader.Learner {
         groups.add(group, to);
         if (to instanceof Consumer consumer) {
             consumer.onHeld(1);
+            withConsumers++;
         }
+        resting += to == Holder.Nobody.RESTING ? 1 : 0;
         if (all != null && to != Holder.Nobody.RESTING) {
             all.add(to);
         }
         if (from != null) {
             leave(from, group);
         }
+        charge();
     }
 
-    private void leave(Holder from, int group) {
+    private void leave(Holder from, long group) {
         boolean freed = groups.remove(group, from);
         if (from instanceof Consumer consumer) {
             consumer.onHeld(-1);
+            withConsumers--;
         }
+        resting -= from == Holder.Nobody.RESTING ? 1 : 0;
         if (all != null && from != Holder.Nobody.RESTING) {
             freed |= all.remove(from);
         }
@@ -145,28 +195,29 @@ final class Holdings implements GroupReader.Learner {
         long key = Subscription.key(lane, sequence);
         Holder from = handedOut.holder(key);
         if (from != null) {
-            int group = handedOut.group(key);
+            long group = handedOut.group(key);
             handedOut.remove(key);
             leave(from, group);
+            charge();
         }
     }
 
     /** A consumer is closed: no group waits for it once it holds nothing any more. */
-    void onClosed(Consumer consumer) {
-        groups.onClosed(consumer);
+    void onConsumerClosed() {
         if (groups.areUsed() || all != null) {
             listener.onFreed();
         }
     }
 
     @Override
-    public void onGroup(long key, int group) {
+    public void onGroup(long key, long group) {
         Holder holder = handedOut.holder(key);
         if (holder == null) {
             throw new IllegalStateException("message " + key + " is not handed out");
         }
         handedOut.put(key, holder, group);
         groups.add(group, holder);
+        charge();
         if (holder instanceof Consumer consumer) {
             groups.prefer(group, consumer);
         }

@@ -9,16 +9,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes back, for an idle consumer, what waits unseen at a slow one: messages are pushed ahead to consumers, and without
- * this a consumer that comes to help would have nothing to do while everything waits for the one that was there before.
+ * Takes back prefetched messages that wait unseen in a client, for three reasons.
  *
- * <p>Slow is who holds at least two messages and has neither begun nor finished one for a while. It is asked only for somebody
- * who has had nothing later than what it holds, since everybody shall see a lane in its order. Messages that have a group
- * stay where they are, for they could go nowhere else.
+ * <ul>
+ *   <li>The consumer is slow, and an idle one that has received nothing later can take them in order.
+ *   <li>The consumer is stalled (stopped, abandoned, or in a long job), and any other one is idle.
+ *   <li>They fill the consumer's window while a message of higher priority waits in the broker.
+ * </ul>
  */
 final class Recalls {
     static final long FIRST_PATIENCE_MS = 250;
     static final long MAX_PATIENCE_MS = 8_000;
+    /** A consumer that settles nothing for this long is stalled. */
+    static final long STALL_MS = 5_000;
     /** No consumer is slow, and none can become so. */
     static final long NEVER = Long.MAX_VALUE;
 
@@ -45,13 +48,74 @@ final class Recalls {
             if (dueMs > nowMs) {
                 nextMs = Math.min(nextMs, dueMs);
             } else if (isForSomebody(slow, consumers, subscription)) {
-                slow.recall(partition, nowMs, true);
+                slow.recall(partition, nowMs, false);
             } else {
                 slow.excuse(nowMs);
                 nextMs = Math.min(nextMs, nowMs + slow.patienceMs);
             }
         }
         return nextMs;
+    }
+
+    /** Recalls from stalled consumers if another one is idle; returns when to look again. */
+    static long considerStalled(List<Consumer> consumers, int partition, long nowMs) {
+        int idle = 0;
+        for (int i = 0; i < consumers.size(); i++) {
+            idle += hasNothingToDo(consumers.get(i)) ? 1 : 0;
+        }
+        long nextMs = NEVER;
+        for (int i = 0; i < consumers.size() && idle > 0; i++) {
+            Consumer each = consumers.get(i);
+            if (!mayHaveUnseen(each) || (idle == 1 && hasNothingToDo(each))) {
+                continue;
+            }
+            long dueMs = each.activeMs + STALL_MS;
+            if (dueMs > nowMs) {
+                nextMs = Math.min(nextMs, dueMs);
+            } else {
+                each.activeMs = nowMs;
+                each.recall(partition, nowMs, true);
+            }
+        }
+        return nextMs;
+    }
+
+    /** Recalls from consumers whose full window keeps out a message of higher priority; returns when to look again. */
+    static long considerPriority(List<Consumer> consumers, Subscription subscription, int partition, long nowMs) {
+        long nextMs = NEVER;
+        for (int i = 0; i < consumers.size(); i++) {
+            Consumer each = consumers.get(i);
+            if (each.credit() > 0 || each.exhausted || !hasUrgentFor(each, subscription) || !mayHaveUnseen(each)) {
+                continue;
+            }
+            long dueMs = each.dispatchedMs + FIRST_PATIENCE_MS; // a fast consumer grants credit before that
+            if (dueMs > nowMs) {
+                nextMs = Math.min(nextMs, dueMs);
+            } else {
+                each.recall(partition, nowMs, false);
+            }
+        }
+        return nextMs;
+    }
+
+    private static boolean mayHaveUnseen(Consumer consumer) {
+        return consumer.heldCount() > 0
+                && consumer.lowestUnseenPriority != Consumer.NOTHING_UNSEEN
+                && !consumer.isClosed()
+                && !consumer.isRecalled()
+                && consumer.link().isWritable();
+    }
+
+    private static boolean hasUrgentFor(Consumer consumer, Subscription subscription) {
+        for (int priority = consumer.lowestUnseenPriority + 1; priority < SubscriptionDelivery.PRIORITIES; priority++) {
+            for (int lane = priority; lane < LaneRange.LANES; lane += SubscriptionDelivery.PRIORITIES) {
+                LaneProgress progress = subscription.lane(lane);
+                if (progress != null && progress.nextAvailable(consumer.scannedTo(lane)) >= 0) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** How many messages those hold that have nothing to do, the fewest; −1 if everybody has. */
@@ -101,7 +165,7 @@ final class Recalls {
         for (LaneRange range : held) {
             LaneProgress progress = subscription.lane(range.lane());
             long before = progress == null ? 0 : progress.redeliveredBelow();
-            if (range.firstSequence() < before || idle.hasHadAfter(range.lane(), range.firstSequence())) {
+            if (range.firstSequence() < before || idle.order.hasHadAfter(range.lane(), range.firstSequence())) {
                 return false;
             }
         }

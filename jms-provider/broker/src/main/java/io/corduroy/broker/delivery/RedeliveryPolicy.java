@@ -6,6 +6,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * What a consumer says of the deliveries that come back from it: settings that hold over those of the destination, as these
@@ -45,6 +46,22 @@ public final class RedeliveryPolicy {
             }
         }
         return new RedeliveryPolicy(Map.copyOf(changes));
+    }
+
+    /** This policy without a redelivery delay. */
+    public RedeliveryPolicy withoutDelay() {
+        return with(DestinationSetting.REDELIVERY_DELAY, "0ms");
+    }
+
+    /** This policy without a limit on the number of deliveries. */
+    public RedeliveryPolicy withoutLimit() {
+        return with(DestinationSetting.MAX_DELIVERIES, "unlimited");
+    }
+
+    private RedeliveryPolicy with(DestinationSetting setting, String value) {
+        Map<String, String> changed = new TreeMap<>(changes);
+        changed.put(setting.key(), value);
+        return new RedeliveryPolicy(changed);
     }
 
     /** The settings that hold. */

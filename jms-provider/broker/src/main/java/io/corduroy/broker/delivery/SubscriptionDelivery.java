@@ -15,6 +15,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Delivers the messages of one subscription to its consumers: highest priority first, in order within a lane, one
@@ -23,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class SubscriptionDelivery
         implements Subscription.Watcher, Dispatcher.Turn, Dispatcher.ReadWaiter, Holdings.Listener {
     static final int FIRST_TRANSIENT = LaneRange.FIRST_VOLATILE;
-    private static final int PRIORITIES = 10;
+    static final int PRIORITIES = 10;
+    private static final Logger LOG = LoggerFactory.getLogger(SubscriptionDelivery.class);
     /** The lanes of the lowest priority; shifted by a priority, those of that one. */
     private static final int LANES_OF_A_PRIORITY =
             1 | 1 << FIRST_TRANSIENT | 1 << LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
@@ -34,6 +37,8 @@ public final class SubscriptionDelivery
         /** Another one is behind it, and shall catch up: they go on together then, with one look at each message. */
         YIELDED,
         NOTHING,
+        /** The next message is not for this consumer yet, and nothing may overtake it. */
+        HELD_UP,
         BLOCKED
     }
 
@@ -42,17 +47,13 @@ public final class SubscriptionDelivery
     private final Consumers consumers = new Consumers();
     private final MessageRecord message = new MessageRecord();
     private final SelectorView view = new SelectorView();
-    /** Marks that were asked for, whether or not they are durable yet. */
-    private final long[] requestedMarks = new long[FIRST_TRANSIENT];
-
-    private final MarkAhead markAhead = new MarkAhead();
-
+    private final DispatchMarks marks;
     /** Asking so many selectors about a message that is at hand takes about as long as a step. */
     private static final int LOOKS_FOR_OTHERS = 4;
 
     private final Scan scan = new Scan(consumers);
     private final Holdings holdings;
-    private final GivenBack givenBack = new GivenBack();
+    private final Suspects suspects;
     /** Lanes that may have something available. */
     private int availableLanes = -1;
 
@@ -66,12 +67,22 @@ public final class SubscriptionDelivery
     private long readAheadAt = Long.MAX_VALUE;
 
     private int readAheadLane;
-    /** When it will look for slow consumers again. */
-    private long recallMs = Recalls.NEVER;
+    /** When the next alarm is due. */
+    private long alarmMs = Recalls.NEVER;
+    /** Whether a consumer skipped a message that is reserved for another. */
+    private boolean skippedReserved;
+    /** Whether a consumer waits for a message to be settled. */
+    private boolean waitsForSettlement;
+    /** How many lost consumers' messages are on their way back. */
+    private int abandoning;
+
+    private boolean awaitsClients;
 
     SubscriptionDelivery(Dispatcher dispatcher, Subscription subscription) {
         this.dispatcher = dispatcher;
         this.subscription = subscription;
+        this.marks = new DispatchMarks(dispatcher.port, subscription);
+        this.suspects = new Suspects(subscription);
         this.holdings = new Holdings(dispatcher, subscription, this);
     }
 
@@ -91,9 +102,9 @@ public final class SubscriptionDelivery
      */
     public void add(Consumer consumer, @Nullable Consumer before) {
         consumer.open(this);
+
         if (before != null) {
-            consumer.follow(before);
-            givenBack.follow(before, consumer);
+            consumer.follow(before, dispatcher.port.nowMs());
         }
         consumers.add(consumer, before);
         if (consumer.mode() == Mode.EXCLUSIVE) {
@@ -105,30 +116,59 @@ public final class SubscriptionDelivery
     /** Closes a consumer; it goes when it holds nothing any more. */
     public void close(Consumer consumer) {
         consumer.markClosed(dispatcher.port.partition());
-        holdings.onClosed(consumer);
+        holdings.onConsumerClosed();
         forgetIfIdle(consumer);
-        if (!givenBack.isEmpty()) {
-            onFreed(); // what waited for this one waits no more
-        }
+        reviewReserved();
         signal();
+    }
+
+    /** A lost consumer's messages return. Some were never seen, so dispatch pauses until {@link #onAbandonedReturned}. */
+    public void onAbandoned(List<LaneRange> held) {
+        suspects.onAbandoned(held);
+        abandoning++;
+    }
+
+    /** The messages of a lost consumer are available again. */
+    public void onAbandonedReturned() {
+        abandoning--;
+        signal();
+    }
+
+    /** Clients of the previous epoch may hold messages: nothing overtakes those until {@link #onWithheldFreed}. */
+    public void awaitClients() {
+        awaitsClients = true;
+    }
+
+    boolean awaitsClients() {
+        return awaitsClients;
+    }
+
+    /**
+     * A consumer names the messages that its client holds.
+     *
+     * @param ofPreviousEpoch whether deliveries to it may have been lost with the previous leader
+     */
+    public void onClaiming(Consumer consumer, List<LaneRange> claimed, boolean ofPreviousEpoch) {
+        consumer.order.onClaimed(claimed);
+        for (int lane = 0; lane < FIRST_TRANSIENT && ofPreviousEpoch; lane++) {
+            LaneProgress progress = subscription.lane(lane);
+            consumer.order.reserve(lane, progress == null ? 0 : progress.redeliveredBelow(), dispatcher.port.nowMs());
+        }
+    }
+
+    /** The sequence after the last message of a lane that is in flight; 0 if none is. */
+    public long inFlightEnd(int lane) {
+        return holdings.inFlightEnd(lane);
     }
 
     // Who has what
 
     /** Makes a consumer the holder of a taken entry, be the consumer closed or not. */
     public void hold(Consumer consumer, int lane, long sequence) {
-        beforeHolding(consumer);
-        consumer.onHandedOut(lane, sequence);
-        consumer.removeFormer(lane, sequence);
-        givenBack.remove(lane, sequence);
-        holdings.give(lane, sequence, consumer);
-    }
-
-    private void beforeHolding(Consumer consumer) {
         consumers.addIfForgotten(consumer);
-        if (consumer.heldCount() == 0) {
-            consumer.progressMs = dispatcher.port.nowMs();
-        }
+        consumer.onHandedOut(lane, sequence, dispatcher.port.nowMs());
+        consumer.removeFormer(lane, sequence);
+        holdings.give(lane, sequence, consumer);
     }
 
     /** What a taken entry is owed to, of an epoch before: a transaction, or the time until it is delivered again. */
@@ -140,6 +180,9 @@ public final class SubscriptionDelivery
         if (holdings.holder(lane, sequence) != consumer) {
             return false;
         }
+        if (to != Holder.Nobody.RETURNING) {
+            holdings.onSeen(consumer, lane, sequence);
+        }
         LaneProgress progress = subscription.isDeleted() ? null : subscription.lane(lane);
         if (progress != null && progress.isTaken(sequence)) {
             holdings.give(lane, sequence, to);
@@ -147,6 +190,8 @@ public final class SubscriptionDelivery
             holdings.settle(lane, sequence);
         }
         consumer.progressMs = dispatcher.port.nowMs();
+        consumer.activeMs = consumer.progressMs;
+        onRoom();
         if (!consumer.isRecalled()) {
             consumer.patienceMs = Recalls.FIRST_PATIENCE_MS;
         }
@@ -158,6 +203,11 @@ public final class SubscriptionDelivery
      * consumer or to another one of its session.
      */
     public void recallGroups(Consumer releasing, List<LaneRange> ranges) {
+        for (LaneRange range : ranges) {
+            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
+                holdings.onSeen(releasing, range.lane(), s);
+            }
+        }
         boolean releasesAll = ranges.stream().mapToLong(LaneRange::count).sum() == releasing.heldCount();
         aheadOf(releasing, ranges).stream()
                 .filter(each -> each != releasing || !releasesAll)
@@ -194,13 +244,27 @@ public final class SubscriptionDelivery
 
     /** A consumer answers a recall with everything that nobody has seen. */
     public void onGivenBack(Consumer consumer, List<LaneRange> unseen) {
-        for (LaneRange range : unseen) {
-            consumer.onGaveBackFrom(range.lane(), range.firstSequence());
-            if (consumer.isRecalledForIdle()) {
-                for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
-                    givenBack.add(consumer, range.lane(), s);
-                }
-            }
+        consumer.order.onGaveBack(unseen);
+        if (consumer.isRecalledAsStalled()) {
+            consumer.order.endReservation();
+            reviewReserved();
+            return;
+        }
+        unseen.forEach(
+                range -> consumer.order.reserve(range.lane(), range.lastSequence() + 1, dispatcher.port.nowMs()));
+    }
+
+    private void reviewReserved() {
+        if (skippedReserved) {
+            skippedReserved = false;
+            onFreed();
+        }
+    }
+
+    private void onRoom() {
+        if (waitsForSettlement) {
+            waitsForSettlement = false;
+            signal();
         }
     }
 
@@ -211,13 +275,13 @@ public final class SubscriptionDelivery
 
     @Override
     public void onSettled(int lane, long sequence) {
-        givenBack.remove(lane, sequence);
         settle(lane, sequence);
     }
 
     private void settle(int lane, long sequence) {
         if (!(holdings.holder(lane, sequence) instanceof Consumer)) { // which lets go by itself
             holdings.settle(lane, sequence);
+            onRoom();
         }
     }
 
@@ -238,7 +302,7 @@ public final class SubscriptionDelivery
 
     /** Whether something waits for clients of the epoch before, which may hold it. */
     private boolean isWithholding() {
-        if (!dispatcher.isWithholding() || !subscription.isDurable()) {
+        if (!dispatcher.isWithholding(subscription) || !subscription.isDurable()) {
             return false;
         }
         for (int lane = 0; lane < FIRST_TRANSIENT; lane++) {
@@ -256,7 +320,7 @@ public final class SubscriptionDelivery
      * some that were not persistent, until their clients are back and drop them.
      */
     private boolean mayOvertakeLost(int lane) {
-        return dispatcher.isWithholding()
+        return dispatcher.isWithholding(subscription)
                 && isNonPersistent(lane)
                 && subscription.isDurable()
                 && subscription.spec().kind().isShared();
@@ -306,6 +370,8 @@ public final class SubscriptionDelivery
             }
         }
         consumers.all().clear();
+        holdings.onDeleted();
+        dispatcher.groupOwners.onDeleted(this);
     }
 
     /** There may be something to do. */
@@ -318,6 +384,8 @@ public final class SubscriptionDelivery
 
     /** What was withheld for clients of the epoch before is free now. */
     public void onWithheldFreed() {
+        awaitsClients = false;
+        consumers.all().forEach(each -> each.order.renew(dispatcher.port.nowMs()));
         availableLanes = -1;
         consumers.all().forEach(Consumer::lookAtEverythingAgain);
         signal();
@@ -337,9 +405,12 @@ public final class SubscriptionDelivery
     @Override
     public void run(int budget) {
         queued = false;
+        if (abandoning > 0) {
+            return;
+        }
         Consumer exclusive = consumers.exclusive();
         for (Consumer each : consumers.all()) {
-            each.exhausted = standsBy(each, exclusive);
+            each.exhausted = standsBy(each, exclusive) || each.waitsForPredecessor();
         }
         scan.begin();
         int left = budget;
@@ -365,7 +436,7 @@ public final class SubscriptionDelivery
             }
             left = Math.max(0, left - 1 - lookedFor / LOOKS_FOR_OTHERS);
             lookedFor = 0;
-            if (step == Step.NOTHING) {
+            if (step == Step.NOTHING || step == Step.HELD_UP) {
                 consumer.exhausted = true;
                 misses++;
             } else {
@@ -376,17 +447,33 @@ public final class SubscriptionDelivery
             }
         }
         consumers.answerDrains(dispatcher.port.partition());
-        if (consumers.all().size() > 1 && exclusive == null && !holdings.areGroupsUsed()) {
-            recall();
+        recall(consumers.all().size() > 1 && exclusive == null);
+    }
+
+    private void recall(boolean competing) {
+        long nowMs = dispatcher.port.nowMs();
+        int partition = dispatcher.port.partition();
+        alarmAt(Recalls.considerPriority(consumers.all(), subscription, partition, nowMs));
+        if (competing) {
+            alarmAt(Recalls.considerStalled(consumers.all(), partition, nowMs));
+        }
+        if (competing && !holdings.areGroupsUsed()) {
+            alarmAt(Recalls.consider(consumers.all(), subscription, partition, nowMs));
         }
     }
 
-    private void recall() {
-        long nowMs = dispatcher.port.nowMs();
-        long dueMs = Recalls.consider(consumers.all(), subscription, dispatcher.port.partition(), nowMs);
-        if (recallMs <= nowMs || dueMs < recallMs) {
-            recallMs = dueMs;
+    private void alarmAt(long dueMs) {
+        if (dueMs < alarmMs) {
+            alarmMs = dueMs;
             dispatcher.signalAt(dueMs, this);
+        }
+    }
+
+    void onAlarm(long dueMs) {
+        if (dueMs == alarmMs) {
+            alarmMs = Recalls.NEVER;
+            reviewReserved();
+            signal();
         }
     }
 
@@ -428,28 +515,27 @@ public final class SubscriptionDelivery
             return Step.NOTHING;
         }
         boolean durable = subscription.isDurable(lane);
-        long from = durable && dispatcher.isWithholding() ? progress.redeliveredBelow() : 0;
-        long sequence = progress.nextAvailable(Math.max(from, consumer.scannedTo(lane)));
+        long sequence = progress.nextAvailable(consumer.scannedTo(lane));
         if (sequence < 0) {
             if (progress.nextAvailable(0) < 0) {
                 availableLanes &= ~(1 << lane);
             }
             return Step.NOTHING;
         }
+        if (durable && sequence < progress.redeliveredBelow() && dispatcher.isWithholding(subscription)) {
+            return Step.HELD_UP;
+        }
         if (scan.isToWait(consumer, lane)) {
             return Step.YIELDED;
         }
-        if (!givenBack.mayTake(consumer, lane, sequence)) {
-            consumer.skipped(lane, sequence);
-            return Step.LOOKED;
-        }
-        if (dispatcher.isExpired(progress.lane().expirationOf(sequence))) {
+        if (dispatcher.isExpired(progress.lane().expirationOf(sequence))
+                && !subscription.destination().name().isOutbox()) {
             dispatcher.port.expire(subscription, lane, sequence);
             return Step.LOOKED;
         }
         // With a selector nothing is said to be under way before it is known to be for somebody: most of it never is.
         boolean selects = consumer.selector() != null;
-        if (durable && !selects && !mayDispatch(progress, lane, sequence, consumer.credit())) {
+        if (durable && !selects && !marks.cover(consumer, progress, lane, sequence)) {
             return Step.BLOCKED;
         }
         long position = progress.lane().positionOf(sequence);
@@ -473,20 +559,27 @@ public final class SubscriptionDelivery
             lookedFor += scan.lookedAt(consumer, lane, sequence, other -> matches(other, origin));
             return Step.LOOKED;
         }
-        if (durable && selects && !mayDispatch(progress, lane, sequence, consumer.credit())) {
+        if (durable && selects && !marks.cover(consumer, progress, lane, sequence)) {
             return Step.BLOCKED;
         }
-        int group = Groups.of(message.groupId());
+        long group = Groups.of(message.groupId());
         if (group != Groups.NONE && (isWithholding() || mayOvertakeLost(lane))) {
             return Step.NOTHING; // clients of the epoch before may have something of this group
+        }
+        if (group != Groups.NONE && !consumer.isRegistered()) {
+            return Step.BLOCKED;
         }
         if (group != Groups.NONE && !holdings.knowsGroups()) {
             reading = true;
             return Step.BLOCKED;
         }
-        if (!holdings.mayTake(consumer, group)) {
+        if (group == Groups.NONE ? isReserved(consumer, lane, sequence, origin) : !holdings.mayTake(consumer, group)) {
             consumer.skipped(lane, sequence);
             return Step.LOOKED;
+        }
+        if (mustSettleFirst(consumer, lane, sequence)) {
+            waitsForSettlement = true;
+            return Step.HELD_UP;
         }
         if (selects) {
             scan.lookedAt(consumer, lane, sequence, other -> false); // it is nobody else's any more
@@ -500,31 +593,54 @@ public final class SubscriptionDelivery
                 || selector.matches(view.of(message, dispatcher.port.logId()).movedFrom(origin));
     }
 
-    /** The log has to know that something may have been delivered before it is. */
-    private boolean mayDispatch(LaneProgress progress, int lane, long sequence, int credit) {
-        long mark = progress.dispatchMark();
-        if (requestedMarks[lane] <= mark && sequence + markAhead.messages(credit) / 2 >= mark) {
-            markAhead.onRenewed(dispatcher.port.nowMs());
-            requestedMarks[lane] = sequence + markAhead.messages(credit);
-            dispatcher.port.requestMark(subscription, lane, requestedMarks[lane]);
+    /** Whether the current message would be out of order for a consumer, and is kept for one that would see it in order. */
+    private boolean isReserved(Consumer consumer, int lane, long sequence, Origin origin) {
+        if (!consumer.order.hasHadAfter(lane, sequence) || consumer.mode() == Mode.EXCLUSIVE) {
+            return false;
         }
-        if (sequence >= mark) {
-            dispatcher.port.hurry();
+        long untilMs = consumers.reservedUntilMs(lane, sequence, other -> matches(other.selector(), origin));
+        if (untilMs <= dispatcher.port.nowMs()) {
+            return false;
         }
-        return sequence < mark;
+        skippedReserved = true;
+        alarmAt(untilMs);
+        return true;
     }
 
-    private void deliver(Consumer consumer, LaneProgress progress, int lane, long sequence, int group, Origin origin) {
+    private boolean mustSettleFirst(Consumer consumer, int lane, long sequence) {
+        long nowMs = dispatcher.port.nowMs();
+        long untilMs = suspects.waitsUntilMs(consumer, lane, sequence, nowMs);
+        if (!holdings.hasRoomFor(consumer)) {
+            untilMs = nowMs + DeliveryBudget.RETRY_MS;
+            if (!consumer.warnedOfLimit) {
+                consumer.warnedOfLimit = true;
+                LOG.warn(
+                        "dispatch paused at the memory limit for unsettled messages; acknowledge or commit more often,"
+                                + " or increase the heap: partition={} destination={} heldByConsumer={}",
+                        dispatcher.port.partition(),
+                        subscription.destination().name(),
+                        consumer.heldCount());
+            }
+        }
+        if (untilMs != 0) {
+            alarmAt(untilMs);
+        }
+        return untilMs != 0;
+    }
+
+    private void deliver(Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {
         progress.take(sequence);
-        givenBack.remove(lane, sequence);
-        consumer.onHandedOut(lane, sequence);
-        beforeHolding(consumer);
+        int deliveryCount = subscription.nextDeliveryCount(lane, sequence);
+        consumer.order.onSent(lane, sequence, group != Groups.NONE);
+        if (consumer.heldCount() == 0) {
+            consumer.firstRedelivery = deliveryCount > 1 ? Subscription.key(lane, sequence) : -1;
+        }
+        consumer.onHandedOut(lane, sequence, dispatcher.port.nowMs());
         holdings.handOut(consumer, lane, sequence, group);
         if (consumer.hasFormer(lane, sequence)) {
             return; // its session has the message: it only becomes its own again
         }
         consumer.useCredit();
-        int deliveryCount = subscription.nextDeliveryCount(lane, sequence);
         if (deliveryCount > 1) {
             subscription.destination().traffic().onRedelivered();
         }

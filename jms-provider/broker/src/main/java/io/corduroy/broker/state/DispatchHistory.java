@@ -34,6 +34,11 @@ public final class DispatchHistory {
         return known == null || known.subscriptions.get(subscription.id()) > 0;
     }
 
+    /** Whether the log records the subscriptions that a client consumes from. */
+    public boolean isTracked(Client client) {
+        return byClient.get(client.number()) != null;
+    }
+
     /** The ids of all subscriptions for which {@link #mayHold} is true, ascending. */
     public long[] subscriptionsOf(Client client) {
         Registrations known = byClient.get(client.number());

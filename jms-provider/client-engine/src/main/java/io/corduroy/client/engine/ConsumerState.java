@@ -57,6 +57,9 @@ final class ConsumerState {
     /** Acknowledgments that wait for the end of the turn, by the session that they are made through. */
     private final NavigableMap<Integer, PendingAcknowledgment> pending = new TreeMap<>();
 
+    /** By lane, the highest sequence that the application has acknowledged or rolled back. */
+    private final NavigableMap<Integer, Long> lastSeen = new TreeMap<>();
+
     private long granted;
     private boolean browsed;
     private boolean forgotten;
@@ -274,6 +277,7 @@ final class ConsumerState {
 
     /** Returns whether others may have got some of them, although the broker has not said so. */
     boolean onAcknowledgmentDone(List<LaneRange> ranges) {
+        noteSeen(ranges);
         held.removeAll(ranges);
         return doubtful.settle(ranges);
     }
@@ -291,6 +295,9 @@ final class ConsumerState {
         release.addAll(present);
         release.removeAll(notHeld(present)); // others have it
         held.removeAll(present);
+        if (seen) {
+            noteSeen(present);
+        }
         releases.add(new Returned(release, seen));
         return release;
     }
@@ -316,6 +323,7 @@ final class ConsumerState {
      */
     void onDestinationReplaced() {
         ofFormer.addAll(held.toList());
+        lastSeen.clear();
         held.removeAll(held.toList());
         releases.forEach(release -> release.ranges.removeAll(release.ranges.toList()));
         unclaimed.clear();
@@ -359,6 +367,22 @@ final class ConsumerState {
         kept.addAll(isBrowser() ? List.of() : claims());
         kept.removeAll(unseen);
         return kept.toList();
+    }
+
+    private void noteSeen(List<LaneRange> ranges) {
+        for (LaneRange range : ranges) {
+            if (hasRivals() && !isFleeting(range.lane())) {
+                lastSeen.merge(range.lane(), range.lastSequence(), Math::max);
+            }
+        }
+    }
+
+    /** Of each lane the last message that the application has finished with, unless it is among the {@link #claims}. */
+    List<LaneRange> lastSeen() {
+        LaneRangeSet last = new LaneRangeSet();
+        lastSeen.forEach(last::add);
+        last.removeAll(claims());
+        return last.toList();
     }
 
     boolean hasClaims() {

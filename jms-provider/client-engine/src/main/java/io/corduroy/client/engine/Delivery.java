@@ -7,6 +7,7 @@ import io.corduroy.protocol.message.MalformedMessageException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.Optional;
 
 /**
@@ -51,18 +52,26 @@ public record Delivery(
     }
 
     /**
-     * Adds it to what waits for the same consumer: what was released comes back behind what waits already, and belongs before
-     * it (Jakarta Messaging 3.1, 6.2.9): behind what comes earlier in its lane, and then before what comes later in its lane or
-     * has a lower priority.
+     * Adds it to the messages that wait for the same consumer: ahead of those with a lower priority and, if it is a
+     * redelivery, ahead of later ones of its lane (Jakarta Messaging 3.1, 6.2.9).
      */
     public void addTo(Deque<Delivery> waiting) {
-        int behind = deliveryCount > 1 ? countBehind(waiting) : 0;
+        int behind = deliveryCount > 1 ? countBehind(waiting) : countLessUrgent(waiting);
         Deque<Delivery> after = new ArrayDeque<>(behind);
         for (int i = 0; i < behind; i++) {
             after.push(waiting.removeLast());
         }
         waiting.add(this);
         waiting.addAll(after);
+    }
+
+    private int countLessUrgent(Deque<Delivery> waiting) {
+        int count = 0;
+        Iterator<Delivery> fromLast = waiting.descendingIterator();
+        while (fromLast.hasNext() && fromLast.next().priority() < priority()) {
+            count++;
+        }
+        return count;
     }
 
     private int countBehind(Deque<Delivery> waiting) {
@@ -72,7 +81,7 @@ public record Delivery(
             boolean sameLane = each.lane == lane;
             boolean later = sameLane ? sequence < each.sequence : priority() > each.priority();
             if (each.partition != partition) {
-                later = false; // there is no order between partitions
+                later = priority() > each.priority(); // sequences of different partitions are unrelated
             } else if (sameLane && !later) {
                 behind = 0;
             }

@@ -236,6 +236,7 @@ final class Resumption {
                 id -> openFrame(consumer, id),
                 answer -> {},
                 failure -> ends.onLost(consumer, failure)));
+        reportLastSeen(consumer);
         if (consumer.state == ConsumerState.State.CLOSED) {
             wire.sendNow(new Request(
                     consumer.partition(),
@@ -244,6 +245,23 @@ final class Resumption {
                             consumer.partition(), id, consumer.id(), consumer.keptBut(List.of())),
                     answer -> {},
                     failure -> LOG.debug("cannot close consumer {} again: {}", consumer.id(), failure)));
+        }
+    }
+
+    /**
+     * Tells a new leader how far a consumer has got, so that it sends earlier messages to a competitor. A release of messages that
+     * the consumer does not hold changes nothing else, in any protocol version.
+     */
+    private void reportLastSeen(ConsumerState consumer) {
+        List<LaneRange> last = consumer.lastSeen();
+        if (consumer.takesDeliveries() && !last.isEmpty()) {
+            wire.sendNow(new Request(
+                    consumer.partition(),
+                    Repetition.PER_LINK,
+                    id -> new ClientFrame.Release(
+                            consumer.partition(), id, consumer.spec.sessionId(), consumer.id(), true, last),
+                    answer -> {},
+                    failure -> LOG.debug("cannot report the progress of consumer {}: {}", consumer.id(), failure)));
         }
     }
 

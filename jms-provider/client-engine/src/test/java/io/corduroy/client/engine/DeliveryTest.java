@@ -29,12 +29,12 @@ class DeliveryTest {
     }
 
     @Test
-    void newOnesComeLast() {
+    void newOnesOvertakeOnlyLowerPriorities() {
         add(PERSISTENT, 2, 1);
         add(PERSISTENT + 1, 1, 1);
         add(PERSISTENT, 3, 1);
 
-        assertThat(waiting).extracting(Delivery::sequence).containsExactly(2L, 1L, 3L);
+        assertThat(waiting).extracting(Delivery::sequence).containsExactly(1L, 2L, 3L);
     }
 
     @Test
@@ -49,8 +49,8 @@ class DeliveryTest {
 
     @Test
     void aReturnedOneComesBehindEarlierOnesOfItsLaneThoughThoseOfLowerPriorityAreFirst() {
-        add(PERSISTENT - 1, 5, 1);
         add(PERSISTENT, 1, 1);
+        waiting.addFirst(delivery(1, PERSISTENT - 1, 5, 1)); // taken and put back
         add(PERSISTENT - 1, 6, 1);
 
         add(PERSISTENT, 2, 2);
@@ -66,6 +66,6 @@ class DeliveryTest {
 
         addOfShare(0, 4, 2, 2);
 
-        assertThat(waiting).extracting(Delivery::partition).containsExactly(2, 1, 2, 1);
+        assertThat(waiting).extracting(Delivery::partition).containsExactly(1, 2, 2, 1);
     }
 }

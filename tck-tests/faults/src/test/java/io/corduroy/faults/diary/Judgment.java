@@ -153,8 +153,9 @@ public final class Judgment {
     }
 
     /**
-     * For each session, of what each other session has sent; what comes again comes out of its place. Where several applications receive from one, nothing can be said: what was on its way to one
-     * that was cut off goes to another one when that is noticed, later than what follows it.
+     * An application sees the messages of a sending session for the first time in send order, whatever JMSRedelivered says.
+     * Competing applications are not judged: messages prefetched by one that fails go to another, which may have
+     * received later ones (Jakarta Messaging 3.1, 4.1.2 leaves the distribution open).
      */
     private void judgeOrder() {
         Map<String, Set<String>> receivers = new HashMap<>();
@@ -167,14 +168,13 @@ public final class Judgment {
             for (Receipt receipt : work.received()) {
                 Work sender = senders.get(receipt.message());
                 if (sender == null
-                        || receipt.again()
+                        || !seen(receipt.message()).get(0).receipt.equals(receipt)
                         || receivers.getOrDefault(sender.who(), Set.of()).size() > 1) {
                     continue;
                 }
                 long number = Long.parseLong(
                         receipt.message().substring(receipt.message().lastIndexOf('/') + 1));
-                Long before = latest.put(
-                        work.who() + " " + work.session() + " " + sender.who() + " " + sender.session(), number);
+                Long before = latest.put(work.who() + " " + sender.who() + " " + sender.session(), number);
                 if (before != null && before >= number) {
                     found("out of order, after number " + before, receipt.message());
                 }

@@ -142,7 +142,7 @@ class JudgmentTest {
     }
 
     @Test
-    void findsDisorderWithinASessionOfWhatWasNotRepeated() {
+    void findsDisorderOfFirstDeliveriesWhateverTheirFlagAndSession() {
         isSent(5);
         diary(
                 "c",
@@ -158,7 +158,11 @@ class JudgmentTest {
                 "ASKED",
                 "DONE");
 
-        assertThat(violations()).containsExactly("out of order, after number 5: p/4");
+        assertThat(violations())
+                .containsExactly(
+                        "out of order, after number 2: p/1",
+                        "out of order, after number 5: p/4",
+                        "out of order, after number 4: p/3");
     }
 
     @Test

@@ -64,6 +64,9 @@ final class ConsumerSlot {
         Inbox opening = new Inbox(session, consumerId, name, subscription, plan.prefetch());
         inbox = opening;
         client.register(opening);
+        if (plan.kind().isShared()) {
+            client.ledger.reassignments().onCompetingConsumer(name, client.config.instance(), consumerId);
+        }
         session.await();
         client.engine.openConsumer(
                 new ConsumerSpec(

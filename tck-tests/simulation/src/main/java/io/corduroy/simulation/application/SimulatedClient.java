@@ -67,6 +67,7 @@ public final class SimulatedClient {
         this.ledger = ledger;
         this.node = node;
         this.config = config;
+        ledger.connecting(config.instance(), config.clientId());
         this.name = name;
         this.replyAddresses = replyAddresses;
         chance = world.chance(name);

@@ -1,5 +1,6 @@
 package io.corduroy.simulation.history;
 
+import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ public final class Ledger {
      */
     public record Sight(String consumer, long number, int deliveryCount, boolean intact, boolean cutOff, long life) {}
 
-    /** Unmarked deliveries under one key come with rising numbers. */
+    /** First deliveries under one key come with rising numbers. */
     private record OrderKey(
             String receiver, String session, DestinationName destination, int priority, boolean persistent) {
         static OrderKey of(SentMessage message, String receiver) {
@@ -47,13 +48,11 @@ public final class Ledger {
     /** Of groups: the last message that is acknowledged for good. */
     private final Map<OrderKey, Long> lastDone = new HashMap<>();
 
-    private final Map<Dispatch, Integer> dispatches = new HashMap<>();
+    private final Reassignments reassignments = new Reassignments();
+    private final Map<ClientInstanceId, String> clientIds = new HashMap<>();
     private long tick;
 
     private final int partitions;
-
-    /** One hand-out by the node, whether or not it arrived; the subscription as the node names it. */
-    private record Dispatch(String subscription, long number) {}
 
     /**
      * Begins with nothing sent.
@@ -73,6 +72,17 @@ public final class Ledger {
     /** The branches of global transactions. */
     public BranchHistory branches() {
         return branches;
+    }
+
+    /** An application connects with a client identifier, empty for none. */
+    public void connecting(ClientInstanceId client, String clientId) {
+        clientIds.put(client, clientId);
+    }
+
+    /** Whether a connection has the client identifier of another one, which therefore cannot resume. */
+    public boolean replaces(ClientInstanceId client, ClientInstanceId other) {
+        String clientId = clientIds.getOrDefault(client, "");
+        return !clientId.isEmpty() && !client.equals(other) && clientId.equals(clientIds.get(other));
     }
 
     // Sending
@@ -169,9 +179,11 @@ public final class Ledger {
                 && world.nowMs() - world.clockErrorMs() >= message.sentAtMs + message.facts.timeToLiveMs()) {
             world.violated("handed out after it had expired: " + message + " for " + subscription);
         }
-        if (dispatches.merge(new Dispatch(subscription, number), 1, Integer::sum) > 1) {
-            message.cameBack = true;
-        }
+    }
+
+    /** Which messages moved between competing consumers. */
+    public Reassignments reassignments() {
+        return reassignments;
     }
 
     /** The group of a message, empty if it has none. */
@@ -205,15 +217,15 @@ public final class Ledger {
                     judgeOvertaking(
                             message, subscription, sight); // its session may have gone on while the branch waited
                 }
-                if (sight.deliveryCount == 1) {
-                    judgeOrder(message, subscription, sight);
-                }
             }
             if (once) {
                 consumption.attempts.forEach(attempt -> attempt.cameBack = true);
             }
             consumption.lastCount = sight.deliveryCount;
             consumption.lastSeenInLife = sight.life;
+        }
+        if (consumption.timesSeen == 0 && message.facts.destination().equals(subscription.destination)) {
+            judgeOrder(message, subscription, sight);
         }
         consumption.timesSeen++;
         return Optional.of(consumption);
@@ -318,8 +330,8 @@ public final class Ledger {
         }
         if (!message.facts.group().isEmpty()) {
             judgeRising(message, groupKey(message, subscription, sight.life), sight);
-        } else if (!message.cameBack) {
-            // What another consumer gave back unseen comes after what overtook it meanwhile.
+        } else if (!reassignments.cameFromCompetitor(sight.consumer, message.number)) {
+            // What a competitor had prefetched can only follow what this consumer received meanwhile (4.1.2).
             judgeRising(message, OrderKey.of(message, sight.consumer), sight);
             totals.count("deliveries judged for order");
         }

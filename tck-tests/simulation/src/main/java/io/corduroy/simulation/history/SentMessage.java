@@ -32,9 +32,6 @@ public final class SentMessage {
 
     boolean handedOut;
 
-    /** It was handed out more than once. */
-    boolean cameBack;
-
     private Outcome outcome = Outcome.PENDING;
     private long endedTick = Long.MAX_VALUE;
 

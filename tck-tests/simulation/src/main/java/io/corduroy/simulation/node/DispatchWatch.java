@@ -171,6 +171,7 @@ public final class DispatchWatch {
                 && admin.arguments().containsKey("branch")) {
             onDecided(admin.arguments().get("branch"));
         } else if (command instanceof ClientFrame.Attach) {
+            inFlight.values().removeIf(holder -> ledger.replaces(client, holder.client));
             freeUnclaimed(client);
         } else if (command instanceof ClientFrame.Resumed) {
             freeUnclaimed(client);
@@ -411,6 +412,8 @@ public final class DispatchWatch {
                 known.subscription,
                 Letter.numberOf(deliver.message()),
                 deliver.origin().isElsewhere());
+        ledger.reassignments()
+                .onDispatched(known.subscription, Letter.numberOf(deliver.message()), client, deliver.consumerId());
         Owed message = new Owed(known.subscription, deliver.lane(), deliver.sequence());
         if (acknowledged.everything.contains(message)) {
             world.violated("dispatched again although its acknowledgment was answered: " + message + " to " + consumer);

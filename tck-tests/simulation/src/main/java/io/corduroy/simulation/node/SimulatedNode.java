@@ -90,6 +90,16 @@ public final class SimulatedNode implements NodeView {
         }
     }
 
+    /** The process begins an orderly shutdown, which may or may not be complete when it ends. */
+    public void shutDown() {
+        NodeProcess stopping = process;
+        if (stopping != null) {
+            totals.count("shutdowns");
+            stopping.guarded(() -> stopping.partitions().forEach(SimulatedPartition::prepareStop));
+            stopping.after(chance.between(1_000L, 200_000L), () -> crash(false));
+        }
+    }
+
     /** The process dies, with the machine or alone, and starts again after a while. */
     public void crash(boolean power) {
         NodeProcess dying = process;

@@ -145,6 +145,11 @@ public final class SimulatedPartition {
         endTurnSoon();
     }
 
+    void prepareStop() {
+        engine().prepareStop();
+        endTurnSoon();
+    }
+
     void onWritable(ClientInstanceId client) {
         engine().onWritable(client);
         endTurnSoon();

@@ -1,0 +1,58 @@
+package io.corduroy.broker.delivery;
+
+import io.corduroy.broker.state.NumberMap;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which consumer each recently used message group of a partition sticks to.
+ *
+ * <p>Two generations bound the table: when the current one is full, groups that were not used during it are dropped. Order does
+ * not depend on this table, because {@link Groups} keeps a group in place while any of its messages is in flight.
+ */
+final class GroupOwners {
+    /** A consumer across reconnections; empty once it is closed. */
+    static final class Owner {
+        @Nullable
+        Consumer consumer;
+    }
+
+    private final long generationSize;
+    private NumberMap<Owner> current = new NumberMap<>();
+    private NumberMap<Owner> previous = new NumberMap<>();
+    /** The subscriptions whose consumers skipped a message because of an entry. */
+    private final Set<Holdings.Listener> skipping = new LinkedHashSet<>();
+
+    /** @param memoryBytes the partition's share of the heap */
+    GroupOwners(long memoryBytes) {
+        generationSize = Math.max(16, memoryBytes / 2_048);
+    }
+
+    /** The open consumer that a group sticks to, if any. */
+    @Nullable
+    Consumer of(long key) {
+        Owner owner = current.get(key);
+        owner = owner == null ? previous.get(key) : owner;
+        return owner == null ? null : owner.consumer;
+    }
+
+    void assign(long key, Consumer consumer) {
+        current.put(key, consumer.owner);
+        if (current.size() >= generationSize) {
+            previous = current;
+            current = new NumberMap<>();
+            // A consumer must go back to the messages that it skipped before it takes a later one of a dropped group.
+            skipping.forEach(Holdings.Listener::onFreed);
+            skipping.clear();
+        }
+    }
+
+    void onSkipped(Holdings.Listener subscription) {
+        skipping.add(subscription);
+    }
+
+    void onDeleted(Holdings.Listener subscription) {
+        skipping.remove(subscription);
+    }
+}
