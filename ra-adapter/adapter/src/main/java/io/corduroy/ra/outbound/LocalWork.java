@@ -1,5 +1,8 @@
 package io.corduroy.ra.outbound;
 
+import io.corduroy.client.ContainerSession;
+import jakarta.jms.JMSException;
+
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.LocalTransaction;
 import jakarta.resource.spi.LocalTransactionException;
@@ -10,88 +13,28 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A transaction of one session that the server ends itself, for connection factories that are configured so: a branch of its own,
- * committed in one phase.
- */
+/** A local transaction that the server demarcates. It uses no XID, because no transaction manager would recover one. */
 final class LocalWork implements LocalTransaction {
+private final ContainerSession session;
 
-    private final XAResource resource;
-    private @Nullable Xid current;
+LocalWork(ContainerSession session) { this.session = session; }
 
-    LocalWork(XAResource resource) {
-        this.resource = resource;
-    }
+@Override
+public void begin() throws ResourceException {
+try { session.beginLocal(); } catch (JMSException e) { throw failure("begin", e); }
+}
 
-    /** Nobody else makes one that is equal. */
-    private record OwnXid(UUID id) implements Xid {
-        private static final int FORMAT = 0x436f7264; // "Cord"
+@Override
+public void commit() throws ResourceException {
+try { session.commitLocal(); } catch (JMSException e) { throw failure("commit", e); }
+}
 
-        @Override
-        public int getFormatId() {
-            return FORMAT;
-        }
+@Override
+public void rollback() throws ResourceException {
+try { session.rollbackLocal(); } catch (JMSException e) { throw failure("roll back", e); }
+}
 
-        @Override
-        public byte[] getGlobalTransactionId() {
-            return ByteBuffer.allocate(16)
-                    .putLong(id.getMostSignificantBits())
-                    .putLong(id.getLeastSignificantBits())
-                    .array();
-        }
-
-        @Override
-        public byte[] getBranchQualifier() {
-            return new byte[] {1};
-        }
-    }
-
-    private Xid current() throws ResourceException {
-        Xid present = current;
-        if (present == null) {
-            throw new LocalTransactionException("no transaction has begun");
-        }
-        return present;
-    }
-
-    private static ResourceException failure(String what, XAException why) {
-        return new LocalTransactionException(
-                "cannot " + what + " a local transaction: " + why.getMessage() + " (XA error " + why.errorCode + ")",
-                why);
-    }
-
-    @Override
-    public void begin() throws ResourceException {
-        Xid next = new OwnXid(UUID.randomUUID());
-        try {
-            resource.start(next, XAResource.TMNOFLAGS);
-            current = next;
-        } catch (XAException e) {
-            throw failure("begin", e);
-        }
-    }
-
-    @Override
-    public void commit() throws ResourceException {
-        Xid ending = current();
-        current = null;
-        try {
-            resource.end(ending, XAResource.TMSUCCESS);
-            resource.commit(ending, true);
-        } catch (XAException e) {
-            throw failure("commit", e);
-        }
-    }
-
-    @Override
-    public void rollback() throws ResourceException {
-        Xid ending = current();
-        current = null;
-        try {
-            resource.end(ending, XAResource.TMSUCCESS);
-            resource.rollback(ending);
-        } catch (XAException e) {
-            throw failure("roll back", e);
-        }
-    }
+private static ResourceException failure(String what, JMSException why) {
+return new LocalTransactionException("cannot " + what + " a local transaction: " + why.getMessage(), why);
+}
 }

@@ -1,5 +1,7 @@
 package io.corduroy.ra.outbound;
 
+import io.corduroy.client.ContainerSession;
+
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.ra.BrokerAccess;
 import io.corduroy.ra.SessionResource;
@@ -39,7 +41,7 @@ class ManagedSession implements ManagedConnection {
     private final BrokerAccess access;
     private final PoolFigures figures;
     private final XAConnection connection;
-    private final XASession session;
+    private final ContainerSession session;
     private final JMSContext context;
     private final SessionResource resource;
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
@@ -58,7 +60,7 @@ class ManagedSession implements ManagedConnection {
         connection = factory.createXAConnection();
         try {
             connection.setExceptionListener(this::onLost);
-            session = connection.createXASession();
+            session = (ContainerSession) connection.createXASession();
             context = CorduroyXAConnectionFactory.contextOver(connection, session);
             resource = new SessionResource(session.getXAResource());
         } catch (JMSException | RuntimeException e) {
@@ -169,8 +171,10 @@ class ManagedSession implements ManagedConnection {
     // Transactions
 
     boolean isInTransaction() {
-        return resource.isInTransaction();
-    }
+        return resource.isInTransaction() || session.isInLocalTransaction(); }
+
+/** Whether the server ended the last transaction on another thread, as it does on a timeout. */
+boolean isFenced() { return session.isFenced(); }
 
     @Override
     public XAResource getXAResource() {
@@ -179,7 +183,7 @@ class ManagedSession implements ManagedConnection {
 
     @Override
     public LocalTransaction getLocalTransaction() {
-        return new LocalWork(resource);
+        return new LocalWork(session);
     }
 
     // Life
@@ -193,6 +197,7 @@ class ManagedSession implements ManagedConnection {
             }
             uses.remove(left);
         }
+session.liftFence(); // the next user has nothing to do with a transaction that timed out
     }
 
     @Override

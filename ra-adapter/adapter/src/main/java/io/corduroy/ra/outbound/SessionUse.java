@@ -1,5 +1,7 @@
 package io.corduroy.ra.outbound;
 
+import jakarta.jms.TransactionRolledBackException;
+
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -34,6 +36,9 @@ final class SessionUse {
     private volatile @Nullable ServerPool pool;
     /** Whether messages come, now and in the next session. */
     private volatile boolean started;
+
+/** Whether it lost its session to a timeout. The fence follows the application to its next session. */
+private volatile boolean fenced;
 
     private volatile boolean dupsOk;
 
@@ -133,6 +138,12 @@ final class SessionUse {
         if (asked != null) {
             asked.enlist(managed());
         }
+if (fenced) {
+if (!managed().isInTransaction()) {
+throw new TransactionRolledBackException("the server ended the transaction, probably because it timed out; the session cannot send or receive until its next transaction starts", "TRANSACTION_ROLLED_BACK");
+}
+fenced = false;
+}
     }
 
     /** Whether the caller has a transaction. A server that enlists lazily reveals that only by enlisting the session. */
@@ -232,6 +243,7 @@ final class SessionUse {
         ManagedSession former;
         synchronized (this) {
             former = managed;
+if (former != null && former.isFenced()) { fenced = true; }
             managed = null;
             moves++;
         }
@@ -284,6 +296,7 @@ final class SessionUse {
 
     /** As the simplified interface tells it. */
     static JMSRuntimeException unchecked(JMSException why) {
+if (why instanceof TransactionRolledBackException) { return new jakarta.jms.TransactionRolledBackRuntimeException(why.getMessage(), why.getErrorCode(), why); }
         return why instanceof IllegalStateException
                 ? new jakarta.jms.IllegalStateRuntimeException(why.getMessage(), why.getErrorCode(), why)
                 : new JMSRuntimeException(why.getMessage(), why.getErrorCode(), why);
