@@ -55,7 +55,8 @@ enum FrameType {
     RECALL(80, Sender.SERVER, ServerFrameReader::recall),
     BRANCH_DECIDED(81, Sender.SERVER, ServerFrameReader::branchDecided),
     BRANCHES(82, Sender.SERVER, ServerFrameReader::branches),
-    CLOCK(83, Sender.SERVER, ServerFrameReader::clock);
+    CLOCK(83, Sender.SERVER, ServerFrameReader::clock),
+DESTINATION_DELETED(89, Sender.SERVER, ServerFrameReader::destinationDeleted);
 
     /** Which side of a link says it. */
     enum Sender {

@@ -148,7 +148,11 @@ final class ServerFrameReader {
         return new ServerFrame.Recall(in.number("partition"), in.number("consumerId"));
     }
 
-    static ServerFrame branchDecided(FieldReader in) throws MalformedFrameException {
+    static ServerFrame destinationDeleted(FieldReader in) throws MalformedFrameException {
+return new ServerFrame.DestinationDeleted(in.number("partition"), in.number("destinationId"), in.destination());
+}
+
+static ServerFrame branchDecided(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.BranchDecided(in.number("partition"), in.longNumber("requestId"), in.branchState());
     }
 

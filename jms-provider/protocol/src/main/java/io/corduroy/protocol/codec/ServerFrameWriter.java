@@ -141,7 +141,12 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     }
 
     @Override
-    public void onRecall(ServerFrame.Recall frame) {
+    public void onDestinationDeleted(ServerFrame.DestinationDeleted frame) {
+out.number("partition", frame.partition()).number("destinationId", frame.destinationId()).destination(frame.destination());
+}
+
+@Override
+public void onRecall(ServerFrame.Recall frame) {
         out.number("partition", frame.partition()).number("consumerId", frame.consumerId());
     }
 

@@ -1,5 +1,7 @@
 package io.corduroy.protocol.frame;
 
+import io.corduroy.protocol.DestinationName;
+
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ErrorCode;
@@ -51,6 +53,8 @@ public sealed interface ServerFrame extends Frame {
         void onRows(Rows frame);
 
         void onRecall(Recall frame);
+
+default void onDestinationDeleted(DestinationDeleted frame) {}
 
         void onBranchDecided(BranchDecided frame);
 
@@ -454,6 +458,15 @@ public sealed interface ServerFrame extends Frame {
             handler.onRecall(this);
         }
     }
+
+/** A queue or topic was deleted: the client resolves its name again before the next use. Since protocol version 2. */
+record DestinationDeleted(int partition, int destinationId, DestinationName destination) implements ServerFrame {
+@Override
+public int typeNumber() { return 89; }
+
+@Override
+public void dispatch(Handler handler) { handler.onDestinationDeleted(this); }
+}
 
     /** The answer to an administrative command: a table, cells by column name in the order of the columns. */
     record Rows(int partition, long requestId, List<Map<String, String>> rows) implements ServerFrame {
