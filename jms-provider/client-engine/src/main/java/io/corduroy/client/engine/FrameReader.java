@@ -184,15 +184,15 @@ final class FrameReader implements ServerFrame.Handler {
 
     @Override
     public void onDestinationDeleted(ServerFrame.DestinationDeleted frame) {
-DestinationState known = registry.findDestination(frame.destination(), 0);
-if (known == null || (known.partition == frame.partition() && known.id == frame.destinationId())) {
-registry.invalidate(frame.destination());
-outbox.onDestinationDeleted(frame.destination());
-}
-}
+        DestinationState known = registry.findDestination(frame.destination(), 0);
+        if (known == null || (known.partition == frame.partition() && known.id == frame.destinationId())) {
+            registry.invalidate(frame.destination());
+            outbox.onDestinationDeleted(frame.destination());
+        }
+    }
 
-@Override
-public void onRecall(ServerFrame.Recall frame) {
+    @Override
+    public void onRecall(ServerFrame.Recall frame) {
         registry.consumer(frame.consumerId(), frame.partition()).ifPresent(releases::onRecall);
     }
 

@@ -56,7 +56,7 @@ enum FrameType {
     BRANCH_DECIDED(81, Sender.SERVER, ServerFrameReader::branchDecided),
     BRANCHES(82, Sender.SERVER, ServerFrameReader::branches),
     CLOCK(83, Sender.SERVER, ServerFrameReader::clock),
-DESTINATION_DELETED(89, Sender.SERVER, ServerFrameReader::destinationDeleted);
+    DESTINATION_DELETED(89, Sender.SERVER, ServerFrameReader::destinationDeleted);
 
     /** Which side of a link says it. */
     enum Sender {

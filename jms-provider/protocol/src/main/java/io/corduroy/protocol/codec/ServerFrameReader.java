@@ -149,10 +149,10 @@ final class ServerFrameReader {
     }
 
     static ServerFrame destinationDeleted(FieldReader in) throws MalformedFrameException {
-return new ServerFrame.DestinationDeleted(in.number("partition"), in.number("destinationId"), in.destination());
-}
+        return new ServerFrame.DestinationDeleted(in.number("partition"), in.number("destinationId"), in.destination());
+    }
 
-static ServerFrame branchDecided(FieldReader in) throws MalformedFrameException {
+    static ServerFrame branchDecided(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.BranchDecided(in.number("partition"), in.longNumber("requestId"), in.branchState());
     }
 

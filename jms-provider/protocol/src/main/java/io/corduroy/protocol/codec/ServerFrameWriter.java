@@ -142,11 +142,13 @@ final class ServerFrameWriter implements ServerFrame.Handler {
 
     @Override
     public void onDestinationDeleted(ServerFrame.DestinationDeleted frame) {
-out.number("partition", frame.partition()).number("destinationId", frame.destinationId()).destination(frame.destination());
-}
+        out.number("partition", frame.partition())
+                .number("destinationId", frame.destinationId())
+                .destination(frame.destination());
+    }
 
-@Override
-public void onRecall(ServerFrame.Recall frame) {
+    @Override
+    public void onRecall(ServerFrame.Recall frame) {
         out.number("partition", frame.partition()).number("consumerId", frame.consumerId());
     }
 

@@ -1,9 +1,8 @@
 package io.corduroy.protocol.frame;
 
-import io.corduroy.protocol.DestinationName;
-
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
@@ -54,7 +53,7 @@ public sealed interface ServerFrame extends Frame {
 
         void onRecall(Recall frame);
 
-default void onDestinationDeleted(DestinationDeleted frame) {}
+        default void onDestinationDeleted(DestinationDeleted frame) {}
 
         void onBranchDecided(BranchDecided frame);
 
@@ -459,14 +458,18 @@ default void onDestinationDeleted(DestinationDeleted frame) {}
         }
     }
 
-/** A queue or topic was deleted: the client resolves its name again before the next use. Since protocol version 2. */
-record DestinationDeleted(int partition, int destinationId, DestinationName destination) implements ServerFrame {
-@Override
-public int typeNumber() { return 89; }
+    /** A queue or topic was deleted: the client resolves its name again before the next use. Since protocol version 2. */
+    record DestinationDeleted(int partition, int destinationId, DestinationName destination) implements ServerFrame {
+        @Override
+        public int typeNumber() {
+            return 89;
+        }
 
-@Override
-public void dispatch(Handler handler) { handler.onDestinationDeleted(this); }
-}
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onDestinationDeleted(this);
+        }
+    }
 
     /** The answer to an administrative command: a table, cells by column name in the order of the columns. */
     record Rows(int partition, long requestId, List<Map<String, String>> rows) implements ServerFrame {

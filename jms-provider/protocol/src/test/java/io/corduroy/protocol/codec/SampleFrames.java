@@ -129,7 +129,7 @@ final class SampleFrames {
                 new ServerFrame.Piece(1, 210, piece),
                 new ServerFrame.ConsumerClosed(1, 30, ErrorCode.DESTINATION_UNKNOWN, "deleted"),
                 new ServerFrame.Recall(1, 30),
-new ServerFrame.DestinationDeleted(1, 7, new DestinationName(DestinationName.Kind.TOPIC, "prices")),
+                new ServerFrame.DestinationDeleted(1, 7, new DestinationName(DestinationName.Kind.TOPIC, "prices")),
                 new ServerFrame.BranchDecided(1, 217, BranchState.ROLLED_BACK),
                 new ServerFrame.Branches(
                         1,

@@ -1,7 +1,6 @@
 package io.corduroy.ra.outbound;
 
 import io.corduroy.client.ContainerSession;
-
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.ra.BrokerAccess;
 import io.corduroy.ra.SessionResource;
@@ -9,7 +8,6 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
-import jakarta.jms.XASession;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionEvent;
 import jakarta.resource.spi.ConnectionEventListener;
@@ -171,10 +169,13 @@ class ManagedSession implements ManagedConnection {
     // Transactions
 
     boolean isInTransaction() {
-        return resource.isInTransaction() || session.isInLocalTransaction(); }
+        return resource.isInTransaction() || session.isInLocalTransaction();
+    }
 
-/** Whether the server ended the last transaction on another thread, as it does on a timeout. */
-boolean isFenced() { return session.isFenced(); }
+    /** Whether the server ended the last transaction on another thread, as it does on a timeout. */
+    boolean isFenced() {
+        return session.isFenced();
+    }
 
     @Override
     public XAResource getXAResource() {
@@ -197,7 +198,7 @@ boolean isFenced() { return session.isFenced(); }
             }
             uses.remove(left);
         }
-session.liftFence(); // the next user has nothing to do with a transaction that timed out
+        session.liftFence(); // the next user has nothing to do with a transaction that timed out
     }
 
     @Override

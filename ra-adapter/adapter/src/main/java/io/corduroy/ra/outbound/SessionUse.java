@@ -1,7 +1,5 @@
 package io.corduroy.ra.outbound;
 
-import jakarta.jms.TransactionRolledBackException;
-
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
@@ -11,6 +9,7 @@ import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
 import jakarta.jms.TopicSession;
+import jakarta.jms.TransactionRolledBackException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +36,8 @@ final class SessionUse {
     /** Whether messages come, now and in the next session. */
     private volatile boolean started;
 
-/** Whether it lost its session to a timeout. The fence follows the application to its next session. */
-private volatile boolean fenced;
+    /** Whether it lost its session to a timeout. The fence follows the application to its next session. */
+    private volatile boolean fenced;
 
     private volatile boolean dupsOk;
 
@@ -138,12 +137,14 @@ private volatile boolean fenced;
         if (asked != null) {
             asked.enlist(managed());
         }
-if (fenced) {
-if (!managed().isInTransaction()) {
-throw new TransactionRolledBackException("the server ended the transaction, probably because it timed out; the session cannot send or receive until its next transaction starts", "TRANSACTION_ROLLED_BACK");
-}
-fenced = false;
-}
+        if (fenced) {
+            if (!managed().isInTransaction()) {
+                throw new TransactionRolledBackException(
+                        "the server ended the transaction, probably because it timed out; the session cannot send or receive until its next transaction starts",
+                        "TRANSACTION_ROLLED_BACK");
+            }
+            fenced = false;
+        }
     }
 
     /** Whether the caller has a transaction. A server that enlists lazily reveals that only by enlisting the session. */
@@ -243,7 +244,9 @@ fenced = false;
         ManagedSession former;
         synchronized (this) {
             former = managed;
-if (former != null && former.isFenced()) { fenced = true; }
+            if (former != null && former.isFenced()) {
+                fenced = true;
+            }
             managed = null;
             moves++;
         }
@@ -296,7 +299,9 @@ if (former != null && former.isFenced()) { fenced = true; }
 
     /** As the simplified interface tells it. */
     static JMSRuntimeException unchecked(JMSException why) {
-if (why instanceof TransactionRolledBackException) { return new jakarta.jms.TransactionRolledBackRuntimeException(why.getMessage(), why.getErrorCode(), why); }
+        if (why instanceof TransactionRolledBackException) {
+            return new jakarta.jms.TransactionRolledBackRuntimeException(why.getMessage(), why.getErrorCode(), why);
+        }
         return why instanceof IllegalStateException
                 ? new jakarta.jms.IllegalStateRuntimeException(why.getMessage(), why.getErrorCode(), why)
                 : new JMSRuntimeException(why.getMessage(), why.getErrorCode(), why);
