@@ -185,6 +185,9 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
                 return;
             }
             whenFailed = cause -> stopped.complete(null);
+            if (alone) {
+                guarded(PartitionEngine::prepareStop); // a replica does so while its peers can still commit
+            }
             whenAnswered(
                     () -> disk.checkpointAll(() -> guarded(PartitionEngine::checkpoint), () -> stopped.complete(null)));
         });
