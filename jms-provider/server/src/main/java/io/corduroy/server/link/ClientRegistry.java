@@ -75,6 +75,10 @@ final class ClientRegistry {
         return List.copyOf(links);
     }
 
+    synchronized boolean isClosed() {
+        return closed;
+    }
+
     synchronized List<ServerLink> links() {
         return List.copyOf(links);
     }

@@ -89,9 +89,11 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         link = opened;
         pauses = new ReadingPauses(opened);
         if (!registry.arrive(this)) {
-            refuseNow(
-                    ErrorCode.RESOURCE_EXHAUSTED,
-                    "too many connections, or the server is shutting down; see listen.max-connections");
+            if (registry.isClosed()) { // a transient error, so that the client keeps reconnecting
+                refuseNow(ErrorCode.SHUTTING_DOWN, "the server is shutting down");
+            } else {
+                refuseNow(ErrorCode.RESOURCE_EXHAUSTED, "too many connections; see listen.max-connections");
+            }
         }
     }
 

@@ -378,7 +378,7 @@ class ServerLinkTest {
 
         assertThat(client.expect(Refused.class).code()).isEqualTo(ErrorCode.SHUTTING_DOWN);
         client.expectEnd();
-        assertThat(overTcp().expect(Refused.class).code()).isEqualTo(ErrorCode.RESOURCE_EXHAUSTED);
+        assertThat(overTcp().expect(Refused.class).code()).isEqualTo(ErrorCode.SHUTTING_DOWN);
     }
 
     @Test
