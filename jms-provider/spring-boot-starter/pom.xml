@@ -22,6 +22,12 @@
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
+            <!-- Matches the parent's logback-classic in this module's tests. -->
+            <dependency>
+                <groupId>ch.qos.logback</groupId>
+                <artifactId>logback-core</artifactId>
+                <version>${logback.version}</version>
+            </dependency>
         </dependencies>
     </dependencyManagement>
     <dependencies>
@@ -32,6 +38,13 @@
         <dependency>
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-server</artifactId>
+            <exclusions>
+                <!-- Actuator would configure a Prometheus registry that the application has not asked for. -->
+                <exclusion>
+                    <groupId>io.micrometer</groupId>
+                    <artifactId>micrometer-registry-prometheus</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>

@@ -1,0 +1,176 @@
+package io.corduroy.junit;
+
+import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.server.ControlledBroker;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.XAConnectionFactory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * Runs an embedded broker on a temporary directory: one per test if registered in an instance field, one per class if in a static
+ * field or with {@code ExtendWith}. Test methods may take a connection factory or this extension as a parameter.
+ *
+ * <pre>
+ * &#64;RegisterExtension
+ * final CorduroyExtension broker = new CorduroyExtension();
+ * </pre>
+ */
+public final class CorduroyExtension
+        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+
+    /** Small files make the start quick. */
+    private final Map<String, String> settings = new HashMap<>(Map.of("log.segment-size", "8MiB"));
+
+    private volatile @Nullable Running running;
+
+    /** A broker, and the ID of the test or class whose end stops it. */
+    private record Running(ControlledBroker broker, Path directory, String owner) {}
+
+    /** Creates the extension; JUnit starts the broker. */
+    public CorduroyExtension() {}
+
+    /**
+     * Sets a broker setting by its name in the configuration file, such as {@code node.partitions}.
+     *
+     * @return this extension
+     * @throws IllegalStateException if the broker is already running
+     */
+    public synchronized CorduroyExtension withSetting(String name, String value) {
+        if (running != null) {
+            throw new IllegalStateException(
+                    "cannot set " + name + " on a running broker; set it where the extension is created");
+        }
+        settings.put(name, value);
+        return this;
+    }
+
+    /** The broker's URL, valid in this JVM. Client options can be appended after a question mark. */
+    public String url() {
+        return broker().url();
+    }
+
+    /** A new factory for ordinary and XA connections to the broker. */
+    public CorduroyXAConnectionFactory connectionFactory() {
+        return new CorduroyXAConnectionFactory(url());
+    }
+
+    /** Shuts the broker down and recovers it from its log. Persistent messages survive, and open connections reconnect. */
+    public void restart() {
+        try {
+            broker().restart();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Advances the clock of the broker and its clients, for delivery delays, redelivery delays and expiry. Messages that become due
+     * arrive asynchronously, so receive them with a timeout.
+     *
+     * @throws IllegalArgumentException if the duration is negative or longer than 365,000 days
+     */
+    public void advanceClock(Duration duration) {
+        try {
+            broker().advanceClock(duration);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The broker's time: the system's plus all advances. */
+    public Instant now() {
+        return broker().now();
+    }
+
+    private ControlledBroker broker() {
+        Running present = running;
+        if (present == null) {
+            throw new IllegalStateException("the broker is not running; annotate the field with @RegisterExtension,"
+                    + " and make it static to use the broker before @BeforeEach");
+        }
+        return present.broker();
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException {
+        startUnlessRunning(context);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws IOException {
+        startUnlessRunning(context);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) throws IOException {
+        stopIfOwnedBy(context);
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) throws IOException {
+        stopIfOwnedBy(context);
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        Class<?> type = parameter.getParameter().getType();
+        boolean factory =
+                ConnectionFactory.class.isAssignableFrom(type) || XAConnectionFactory.class.isAssignableFrom(type);
+        // An annotated parameter, such as @Autowired or @Mock, belongs to another extension.
+        return parameter.getParameter().getAnnotations().length == 0
+                && (type == CorduroyExtension.class
+                        || (factory && type.isAssignableFrom(CorduroyXAConnectionFactory.class)));
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == CorduroyExtension.class ? this : connectionFactory();
+    }
+
+    private synchronized void startUnlessRunning(ExtensionContext context) throws IOException {
+        if (running != null) {
+            return;
+        }
+        Path directory = Files.createTempDirectory("corduroy-junit-");
+        try {
+            running = new Running(ControlledBroker.start(directory, settings), directory, context.getUniqueId());
+        } catch (IOException | RuntimeException e) {
+            delete(directory);
+            throw e;
+        }
+    }
+
+    private synchronized void stopIfOwnedBy(ExtensionContext context) throws IOException {
+        Running present = running;
+        if (present != null && present.owner().equals(context.getUniqueId())) {
+            running = null;
+            present.broker().close();
+            delete(present.directory());
+        }
+    }
+
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}
