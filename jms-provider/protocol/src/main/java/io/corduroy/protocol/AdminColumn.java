@@ -9,21 +9,21 @@ public enum AdminColumn {
     /** A partition. */
     PARTITION(
             "partition",
-            "Number of the partition it is on; of a queue that is spread: of all, and the first has its settings."),
+            "Partition number. For a partitioned queue, all its partitions; the first holds its settings."),
     /** Depth. */
-    MESSAGES("messages", "Messages not yet acknowledged, the following included."),
+    MESSAGES("messages", "Unacknowledged messages, including in-flight and delayed ones."),
     /** In flight. */
-    IN_FLIGHT("in-flight", "Of these, delivered to a consumer."),
+    IN_FLIGHT("in-flight", "Messages dispatched to a consumer and not yet acknowledged."),
     /** Delayed. */
-    DELAYED("delayed", "Of these, not due yet: delivery delay or redelivery delay."),
+    DELAYED("delayed", "Messages waiting for a delivery or redelivery delay."),
     /** Bytes. */
-    BYTES("bytes", "Their bytes in the log."),
+    BYTES("bytes", "Size of the messages in the log."),
     /** Age. */
-    OLDEST_MS("oldest-ms", "Age of the oldest in milliseconds; empty if there is none."),
+    OLDEST_MS("oldest-ms", "Age of the oldest message in milliseconds; empty if there is none."),
     /** Retention. */
-    RETAINED("retained", "Acknowledged messages that are kept for replay; they are no part of the messages."),
+    RETAINED("retained", "Acknowledged messages that are retained; not counted in messages."),
     /** Retention. */
-    RETAINED_BYTES("retained-bytes", "Bytes of these records."),
+    RETAINED_BYTES("retained-bytes", "Size of the retained messages."),
     /** Consumers. */
     CONSUMERS("consumers", "Open consumers."),
     /** Subscriptions. */
@@ -43,33 +43,33 @@ public enum AdminColumn {
     /** A subscription. */
     SUBSCRIPTION("subscription", "Name of the subscription; empty if it has none."),
     /** A subscription's owner. */
-    CLIENT_ID("client-id", "Client identifier it belongs to; empty if to none."),
+    CLIENT_ID("client-id", "Client ID; empty if there is none."),
     /** A subscription's filter. */
-    SELECTOR("selector", "Its selector; empty for all messages."),
+    SELECTOR("selector", "Selector of the subscription; empty if it has none."),
     /** Answer of a purge or move. */
     AFFECTED("affected", "How many messages were removed or moved."),
     /** A node. */
-    NODE("node", "Number of the node."),
+    NODE("node", "Node ID."),
     /** A leader's reign. */
-    EPOCH("epoch", "The leader's reign."),
+    EPOCH("epoch", "Leader epoch."),
     /** A log. */
     START_POSITION("start-position", "First byte of the log that still exists."),
     /** A log. */
-    COMMIT_POSITION("commit-position", "Everything below it is confirmed."),
+    COMMIT_POSITION("commit-position", "Position up to which the log is committed."),
     /** A log. */
-    END_POSITION("end-position", "Where the log ends."),
+    END_POSITION("end-position", "End position of the log."),
     /** A backup. */
     DIRECTORY("directory", "The directory that was written, and on which node."),
     /** A log. */
-    SEGMENTS("segments", "Files of the log."),
+    SEGMENTS("segments", "Log segment files."),
     /** A log. */
-    LIVE_BYTES("live-bytes", "Bytes in them that somebody still needs."),
+    LIVE_BYTES("live-bytes", "Bytes of live records in the log."),
     /** A log. */
     BATCHES("batches", "Batches written since the node started."),
     /** A log. */
-    FORCES("forces", "How often the disk was forced since the node started."),
+    FORCES("forces", "Number of fsync calls since the node started."),
     /** A partition. */
-    DESTINATIONS("destinations", "Queues and topics on it."),
+    DESTINATIONS("destinations", "Queues and topics on the partition."),
     /** A partition. */
     CLIENTS("clients", "Attached client connections."),
     /** A partition. */
@@ -79,10 +79,9 @@ public enum AdminColumn {
     /** A transaction. */
     STATE(
             "state",
-            "open, prepared, in doubt (prepared, and the decider is being asked), committed (others have not confirmed),"
-                    + " or what an operator has decided."),
+            "open, prepared, in doubt (waiting for the coordinator), committed (not yet on all partitions), or a heuristic outcome."),
     /** A transaction. */
-    DECIDER("decider", "Number of the partition that decides about it; empty if that is not known yet."),
+    DECIDER("decider", "Partition that coordinates the transaction; empty if not yet known."),
     /** A transaction. */
     SENDS("sends", "Persistent messages sent in it on this partition."),
     /** A transaction. */
@@ -90,31 +89,31 @@ public enum AdminColumn {
     /** A branch. */
     AGE_MS("age-ms", "Milliseconds since the branch was prepared."),
     /** A branch. */
-    BRANCH("branch", "Which branch of a global transaction (XA) it is in: format, global transaction and branch."),
+    BRANCH("branch", "XA branch ID: format ID, global transaction ID and branch qualifier."),
     /** A node. */
-    PRESENCE("presence", "here, or gone; with \"draining\" if it is to lead nothing, \"leaving\" if to leave."),
+    PRESENCE(
+            "presence",
+            "here (online) or gone (offline), with \"draining\" or \"leaving\" during a drain or decommissioning."),
     /** A node. */
     ADDRESS("address", "Where clients reach the node."),
     /** A node. */
-    LEADS("leads", "Numbers of the partitions that it leads."),
+    LEADS("leads", "Partitions that the node leads."),
     /** A node. */
-    BEHIND(
-            "behind",
-            "Numbers of the partitions of which it still copies what others have; empty when it has caught up."),
+    BEHIND("behind", "Partitions on which the node is still catching up."),
     /** A node. */
     RELEASE("release", "Version of the program that the node runs."),
     /** A cluster. */
-    LEVEL("level", "Level of what the cluster writes: releases that cannot read it are not let in."),
+    LEVEL("level", "Cluster level: the version of the data format. Releases that cannot read it cannot join."),
     /** A node. */
     NEWEST_LEVEL("newest-level", "The highest level that the node can read; see \"corduroy cluster upgrade\"."),
     /** A partition. */
-    LEADER("leader", "Number of the node that leads the partition; empty if nobody does at the moment."),
+    LEADER("leader", "ID of the leader; empty if there is none."),
     /** A partition. */
-    REPLICAS("replicas", "Numbers of the nodes that have a copy; who should rather lead comes first."),
+    REPLICAS("replicas", "IDs of the nodes that hold a replica, preferred leader first."),
     /** Something under way. */
-    MOVE("move", "What is under way: who has copies of a partition and who is to have them, or which node leaves."),
+    MOVE("move", "Reassignment in progress: current and target replicas, or the node being decommissioned."),
     /** How far it is. */
-    PROGRESS("progress", "How much those have that are copying, in percent; empty if nobody is."),
+    PROGRESS("progress", "Progress of new replicas in percent; empty if none is syncing."),
     /** A node. */
     OFFLINE("offline", "Partitions with a replica on this node that have no working leader."),
     /** A node. */

@@ -1,0 +1,179 @@
+package io.corduroy.cli;
+
+import static io.corduroy.cli.ReferencePage.code;
+import static io.corduroy.cli.ReferencePage.prose;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.url.UrlOption;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.config.Setting;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Keeps docs/reference equal to the code. Reflection reads the tables that are not public API. */
+class ReferenceTest {
+    private static final Path ROOT = Path.of("..", "..");
+
+    @Test
+    void commands() throws IOException {
+        assertCurrent("commands.md", CommandReference.page());
+    }
+
+    @Test
+    void settings() throws Exception {
+        ReferencePage page = new ReferencePage(
+                "Settings",
+                "See [configuration](../configuration.md) for the file format, environment variables and destination rules.");
+        String section = "";
+        for (Object entry : (List<?>) constant("server.config.Settings.ALL")) {
+            Setting<?> setting = (Setting<?>) entry;
+            if (!setting.section().equals(section)) {
+                section = setting.section();
+                page.block("## " + section).table("Setting", "Default", "Allowed", "Description");
+            }
+            // An indented line that begins with a word explains that value.
+            String description = prose(setting.comment().stream()
+                    .map(line -> line.replaceFirst("^ {2}(\\w+) ", "`$1`: "))
+                    .toArray(String[]::new));
+            page.row(
+                    code(setting.key()),
+                    code(defaultOf(setting)),
+                    prose(setting.type().allowed()),
+                    description);
+        }
+        assertCurrent("settings.md", page);
+    }
+
+    @Test
+    void urlOptions() throws IOException {
+        ReferencePage page = new ReferencePage(
+                "URL options", "Options follow the address: `corduroy://localhost:9750?prefetch=1&user=alice`.");
+        page.table("Option", "Default", "Description");
+        UrlOption.all()
+                .forEach(option ->
+                        page.row(code(option.name()), code(option.defaultValue()), prose(option.description())));
+        assertCurrent("url-options.md", page);
+    }
+
+    @Test
+    void metrics() throws Exception {
+        ReferencePage page = new ReferencePage(
+                "Metrics",
+                "Metrics are published through JMX (`metrics.jmx`), in Prometheus format (`metrics.http-port`),"
+                        + " and to the Micrometer registry of an application that embeds the broker.");
+        addMetrics(page, "Node", "none");
+        addMetrics(page, "Partition", "`partition`");
+        addMetrics(page, "Destination", "`partition`, `kind`, `name`");
+        assertCurrent("metrics.md", page);
+    }
+
+    private static void addMetrics(ReferencePage page, String type, String labels) throws ReflectiveOperationException {
+        page.block("## " + type).block("MBean: `io.corduroy:type=" + type + ",*`. Labels: " + labels + ".");
+        page.table("Prometheus", "Micrometer", "JMX attribute", "Type", "Description");
+        String prefix = "corduroy." + type.toLowerCase(Locale.ROOT) + ".";
+        for (Object metric : (List<?>) constant("server.metrics.Figures.OF_" + type.toUpperCase(Locale.ROOT))) {
+            page.row(
+                    code(call(metric, "prometheusName", prefix.replace('.', '_'))),
+                    code(prefix + call(metric, "name")),
+                    code(call(metric, "attributeName")),
+                    call(metric, "counts").equals("true") ? "counter" : "gauge",
+                    prose(call(metric, "description")));
+        }
+    }
+
+    @Test
+    void errorCodes() throws IOException {
+        String source = Files.readString(
+                ROOT.resolve("jms-provider/protocol/src/main/java/io/corduroy/protocol/ErrorCode.java"));
+        ReferencePage page = new ReferencePage(
+                "Error codes",
+                "When the broker rejects a request, `JMSException.getErrorCode()` returns one of these names.");
+        page.table("Code", "Wire number", "Meaning");
+        for (ErrorCode error : ErrorCode.values()) {
+            int declaration = source.indexOf(" " + error.name() + "(");
+            String javadoc =
+                    source.substring(source.lastIndexOf("/**", declaration) + 3, source.lastIndexOf("*/", declaration));
+            page.row(
+                    code(error.name()),
+                    String.valueOf(error.number()),
+                    prose(javadoc.replaceAll("\\n\\s*\\*", " ").replaceAll("\\{@\\w+ #?([^}]*)}", "`$1`")));
+        }
+        assertCurrent("error-codes.md", page);
+    }
+
+    @Test
+    void limits() throws Exception {
+        ReferencePage page = new ReferencePage(
+                "Limits",
+                "The [settings](settings.md) page describes the configurable limits."
+                        + " See [limits](../limits.md) for those derived from the heap size.");
+        page.block("## Configurable").table("Setting", "Default", "Allowed");
+        for (Object entry : (List<?>) constant("server.config.Settings.ALL")) {
+            Setting<?> setting = (Setting<?>) entry;
+            if (setting.key().matches("limits\\..*|.*(\\.max-.*|memory|partitions|buffer|duplicate-ids)")) {
+                page.row(
+                        code(setting.key()),
+                        code(defaultOf(setting)),
+                        prose(setting.type().allowed()));
+            }
+        }
+        page.block("## Fixed").table("Limit", "Maximum");
+        String[][] fixed = {
+            {"Characters in a destination name", "protocol.DestinationName.MAX_NAME_LENGTH"},
+            {"Characters in a selector (also limited to 65,535 bytes of UTF-8)", "selector.Selector.MAX_LENGTH"},
+            {"Nesting depth of a selector", "selector.Selector.MAX_DEPTH"},
+            {"Nesting depth of an ObjectMessage", "client.message.AllocationLimits.MAX_DEPTH"},
+            {"Bytes in an XA global transaction ID or branch qualifier", "protocol.BranchId.MAX_HALF_BYTES"},
+            {"Prepared transactions per partition", "broker.Transactions.PREPARED_AT_MOST"},
+            {"Heuristic outcomes per partition", "broker.GlobalBranches.HEURISTIC_AT_MOST"},
+            {"Duplicate IDs per partition", "broker.state.DuplicateWindow.MOST_OF_ALL"},
+            {"Characters in a user name", "server.login.Users.MAX_NAME"},
+            {"Pending authentications per node", "server.login.FileAuthenticator.MAX_WAITING"},
+            {"Pending authentications per client host", "server.login.FileAuthenticator.MAX_WAITING_OF_HOST"},
+            {"Bytes per line for `message send --lines`", "server.text.TextLines.MAX_LINE_BYTES"},
+            {"Bytes of a BytesMessage shown by `message peek`", "cli.MessageBody.MAX_PREVIEW_BYTES"}
+        };
+        for (String[] limit : fixed) {
+            page.row(limit[0], String.format(Locale.ROOT, "%,d", ((Number) constant(limit[1])).longValue()));
+        }
+        assertCurrent("limits.md", page);
+    }
+
+    private static void assertCurrent(String name, ReferencePage page) throws IOException {
+        Path file = ROOT.resolve("docs/reference").resolve(name);
+        if (Boolean.getBoolean("docs.update")) {
+            Files.writeString(file, page.toString());
+        }
+        assertThat(file)
+                .as("stale reference; run: %s", ReferencePage.UPDATE)
+                .usingCharset(StandardCharsets.UTF_8)
+                .hasContent(page.toString());
+    }
+
+    private static <T> String defaultOf(Setting<T> setting) {
+        return setting.type().format(setting.defaultValue());
+    }
+
+    private static Object constant(String name) throws ReflectiveOperationException {
+        int dot = name.lastIndexOf('.');
+        Field field = Class.forName("io.corduroy." + name.substring(0, dot)).getDeclaredField(name.substring(dot + 1));
+        field.setAccessible(true);
+        return field.get(null);
+    }
+
+    private static String call(Object target, String name, Object... arguments) throws ReflectiveOperationException {
+        Method method = target.getClass()
+                .getDeclaredMethod(
+                        name, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new));
+        method.setAccessible(true);
+        return String.valueOf(method.invoke(target, arguments));
+    }
+}
