@@ -388,7 +388,9 @@ final class Administration {
         if (topic.name().kind().isTemporary()) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, topic.name() + " is temporary");
         }
-        selector(asked);
+        if (!DurableSelectors.fitsLevel(selector(asked), journal.level())) {
+            throw new Refused(ErrorCode.INVALID_SELECTOR, DurableSelectors.LEVEL_TOO_LOW);
+        }
         String text = asked.request().text(AdminArgument.SELECTOR).orElse("");
         journal.append(journal.write.subscriptionCreated(topic.id(), spec, text));
         journal.doneWhenApplied(asked.link(), asked.requestId());

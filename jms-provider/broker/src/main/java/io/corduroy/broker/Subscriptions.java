@@ -77,6 +77,9 @@ final class Subscriptions {
                     "mode " + command.mode() + " with credit " + command.credit() + " is not offered");
         }
         Selector selector = parse(command.selector());
+        if (spec.kind().isDurable() && !DurableSelectors.fitsLevel(selector, journal.level())) {
+            throw new Refused(ErrorCode.INVALID_SELECTOR, DurableSelectors.LEVEL_TOO_LOW);
+        }
         RedeliveryPolicy redelivery = parse(command.redelivery());
         Consumer before = client.consumers.remove(command.consumerId());
         if (before != null) {

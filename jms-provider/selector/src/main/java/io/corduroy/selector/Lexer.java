@@ -7,10 +7,13 @@ final class Lexer {
     private static final String EXPECTED_ANYTHING = "expected a literal, an identifier or an operator";
 
     private final String text;
+    private final int lastLineBreak;
+    private boolean hasDoubleMinus;
     private int at;
 
     Lexer(String text) {
         this.text = text;
+        this.lastLineBreak = Math.max(text.lastIndexOf('\n'), text.lastIndexOf('\r'));
     }
 
     Token next() throws SelectorException {
@@ -130,9 +133,20 @@ final class Lexer {
         };
     }
 
-    /** Two at once begin a comment in SQL and mean something else in Java: better refused than misread. */
+    /** Whether the text so far has {@code --} outside of strings. */
+    boolean hasDoubleMinus() {
+        return hasDoubleMinus;
+    }
+
+    /** SQL comments are not supported, so {@code --} is rejected where it may be one: before white space or a later line break. */
+    private boolean mayStartComment() {
+        return at < lastLineBreak || (at + 2 < text.length() && isWhitespace(text.charAt(at + 2)));
+    }
+
     private Token minus() throws SelectorException {
-        if (text.startsWith("-", at + 1)) {
+        boolean isDouble = text.startsWith("--", at);
+        hasDoubleMinus |= isDouble;
+        if (isDouble && mayStartComment()) {
             throw new SelectorException(
                     at + 1, "found --, expected no comment (to subtract a negative number write a space between)");
         }

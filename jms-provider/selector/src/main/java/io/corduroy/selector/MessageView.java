@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Header fields come through the same door as properties. A selector asks for no other header fields than
  * JMSDeliveryMode (the strings {@code PERSISTENT} and {@code NON_PERSISTENT}, 3.8.1.3), JMSPriority, JMSMessageID,
- * JMSTimestamp, JMSCorrelationID and JMSType; {@link Selector#parse(String)} refuses the others (3.8.1.1).
+ * JMSTimestamp, JMSCorrelationID, JMSType (3.8.1.1) and JMSExpiration; {@link Selector#parse(String)} rejects the others.
  */
 @FunctionalInterface
 public interface MessageView {

@@ -29,10 +29,16 @@ import java.util.Set;
  * evaluated without a deep stack too.
  */
 final class Parser {
-    private static final Set<String> HEADERS =
-            Set.of("JMSDeliveryMode", "JMSPriority", "JMSMessageID", "JMSTimestamp", "JMSCorrelationID", "JMSType");
+    private static final Set<String> HEADERS = Set.of(
+            "JMSDeliveryMode",
+            "JMSPriority",
+            "JMSMessageID",
+            "JMSTimestamp",
+            "JMSCorrelationID",
+            "JMSType",
+            "JMSExpiration");
     private static final String HEADERS_IN_WORDS =
-            "JMSDeliveryMode, JMSPriority, JMSMessageID, JMSTimestamp, JMSCorrelationID, JMSType";
+            "JMSDeliveryMode, JMSPriority, JMSMessageID, JMSTimestamp, JMSCorrelationID, JMSType, JMSExpiration";
 
     private final Lexer lexer;
     private final Set<String> identifiers = new LinkedHashSet<>();
@@ -58,6 +64,10 @@ final class Parser {
     /** The header fields and properties named in the text, in order of appearance. */
     Set<String> identifiers() {
         return identifiers;
+    }
+
+    boolean usesExtensions() {
+        return lexer.hasDoubleMinus() || identifiers.contains("JMSExpiration");
     }
 
     /** How many arithmetic results an evaluation has to keep. */

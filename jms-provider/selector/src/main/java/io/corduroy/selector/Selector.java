@@ -24,6 +24,7 @@ public final class Selector {
     private final Set<String> identifiers;
     private final Condition condition;
     private final int accumulatorCount;
+    private final boolean usesExtensions;
 
     /** The accumulators of the latest evaluation that is over: kept, so that arithmetic allocates nothing per message. */
     private final AtomicReference<Accumulator @Nullable []> idleAccumulators = new AtomicReference<>();
@@ -33,6 +34,7 @@ public final class Selector {
         this.condition = parser.selector();
         this.identifiers = Collections.unmodifiableSet(parser.identifiers());
         this.accumulatorCount = parser.accumulators();
+        this.usesExtensions = parser.usesExtensions();
     }
 
     /**
@@ -95,6 +97,11 @@ public final class Selector {
      */
     public Set<String> identifiers() {
         return identifiers;
+    }
+
+    /** Returns whether the selector has {@code JMSExpiration} or {@code --}, which the first release cannot parse. */
+    public boolean usesExtensions() {
+        return usesExtensions;
     }
 
     /** Selectors of the same text are equal; that two texts mean the same is not found out. */

@@ -24,8 +24,14 @@ import java.util.function.IntPredicate;
 final class NaiveParser {
     private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");
     private static final Set<String> NEGATABLE = Set.of("BETWEEN", "IN", "LIKE");
-    private static final Set<String> HEADERS =
-            Set.of("JMSDeliveryMode", "JMSPriority", "JMSMessageID", "JMSTimestamp", "JMSCorrelationID", "JMSType");
+    private static final Set<String> HEADERS = Set.of(
+            "JMSDeliveryMode",
+            "JMSPriority",
+            "JMSMessageID",
+            "JMSTimestamp",
+            "JMSCorrelationID",
+            "JMSType",
+            "JMSExpiration");
 
     /** It is no selector. */
     static final class Refused extends Exception {

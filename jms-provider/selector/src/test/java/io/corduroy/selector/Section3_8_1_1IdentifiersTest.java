@@ -42,7 +42,15 @@ class Section3_8_1_1IdentifiersTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"JMSDeliveryMode", "JMSPriority", "JMSMessageID", "JMSTimestamp", "JMSCorrelationID", "JMSType"})
+            strings = {
+                "JMSDeliveryMode",
+                "JMSPriority",
+                "JMSMessageID",
+                "JMSTimestamp",
+                "JMSCorrelationID",
+                "JMSType",
+                "JMSExpiration"
+            })
     void theseHeaderFieldsMayBeNamed(String header) {
         assertThat(evaluate(header + " IS NULL")).isEqualTo(Truth.TRUE);
     }
@@ -52,7 +60,6 @@ class Section3_8_1_1IdentifiersTest {
             strings = {
                 "JMSDestination",
                 "JMSReplyTo",
-                "JMSExpiration",
                 "JMSRedelivered",
                 "JMSDeliveryTime",
                 "JMS",
@@ -65,7 +72,7 @@ class Section3_8_1_1IdentifiersTest {
                 .hasMessage("selector, column 10: found " + header
                         + ", expected a property or one of the header fields that"
                         + " selectors may name: JMSDeliveryMode, JMSPriority, JMSMessageID, JMSTimestamp, JMSCorrelationID,"
-                        + " JMSType");
+                        + " JMSType, JMSExpiration");
     }
 
     @ParameterizedTest
@@ -116,7 +123,7 @@ class Section3_8_1_1IdentifiersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a = 1 -- comment", "a = 1 /* comment */", "/* c */ a = 1"})
+    @ValueSource(strings = {"a = 1 -- comment", "a = 1 --comment\n", "a = 1 /* comment */", "/* c */ a = 1"})
     void commentsAreNotSupported(String text) {
         assertThatThrownBy(() -> Selector.parse(text)).isInstanceOf(SelectorException.class);
     }

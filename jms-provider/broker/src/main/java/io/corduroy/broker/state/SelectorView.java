@@ -49,6 +49,7 @@ public final class SelectorView implements MessageView {
                 case "JMSDeliveryMode" -> record.persistent() ? "PERSISTENT" : "NON_PERSISTENT";
                 case "JMSPriority" -> record.priority();
                 case "JMSTimestamp" -> record.timestampMs();
+                case "JMSExpiration" -> record.expirationMs();
                 case "JMSMessageID" -> record.identity(logId).toString();
                 case "JMSCorrelationID" -> encoded.correlationId().orElse(null);
                 case "JMSType" -> encoded.type().orElse(null);
