@@ -33,19 +33,20 @@ public final class PartitionLog {
     private final FlushQueue flushes;
     private final BatchCache cache;
     private final Checkpoints checkpoints;
-    private final ReadHandles handles = new ReadHandles();
+    private final SegmentReads reads;
+private final Checkpointer checkpointer;
+private final SegmentMaintenance maintenance;
     private final KeptEntries kept;
     private final LogTail tail;
     private final HeldCopies copies;
 
-    private @Nullable MaintenanceTask maintenance;
+    
     private @Nullable Throwable failure;
     private final long openedEnd;
     private boolean replicated;
     private long appliedPosition;
     private long appliedEpoch;
-    private boolean checkpointing;
-    private int truncations;
+    
 
     PartitionLog(Recovery.Recovered recovered, Storage storage, LogConfig config) {
         this.storage = storage;
@@ -58,7 +59,10 @@ public final class PartitionLog {
         cache = new BatchCache(config.tailCacheBytes(), config.readCacheBytes());
         checkpoints = recovered.checkpoints();
         tail = new LogTail(recovered, storage, config, flushes, cache);
-        openedEnd = recovered.endPosition();
+        reads = new SegmentReads(segments, flushes);
+checkpointer = new Checkpointer(storage, config, segments, flushes, checkpoints, copies, kept);
+maintenance = new SegmentMaintenance(storage, config, segments, space, flushes, checkpoints, copies, reads, cache);
+openedEnd = recovered.endPosition();
         appliedPosition = recovered.appliedPosition();
         appliedEpoch = recovered.appliedEpoch();
     }
@@ -72,7 +76,15 @@ public final class PartitionLog {
      * @throws CorruptLogException if bytes that were once forced are damaged or missing
      */
     public static OpenedLog open(Storage storage, LogConfig config) throws IOException {
-        return new Recovery(storage, config).run();
+        return new Recovery(storage, config, false).run();
+    }
+
+    /**
+     * Like {@link #open}, for a log that has other replicas. A flipped bit in the last batches is reported as corruption
+     * instead of being truncated as a torn write: the replica may have acknowledged them, and can fetch them again.
+     */
+    public static OpenedLog openReplica(Storage storage, LogConfig config) throws IOException {
+        return new Recovery(storage, config, true).run();
     }
 
     public LogConfig config() {
@@ -182,7 +194,7 @@ public final class PartitionLog {
             throw new IllegalArgumentException("cannot truncate to " + position + ": applied up to " + appliedPosition
                     + ", ends at " + tail.sealedEnd());
         }
-        truncations++;
+        reads.onTruncated();
         tail.truncate(position, epoch);
     }
 
@@ -243,7 +255,7 @@ public final class PartitionLog {
         }
         tail.seal();
         if (config.isTransient()) {
-            flushes.skipDead(this::isDead);
+            flushes.skipDead(segment -> segment.isDead(appliedPosition));
             if (space.isDiskFull() || flushes.unwrittenBytes() <= config.writeBehindBytes()) {
                 return null;
             }
@@ -325,41 +337,19 @@ public final class PartitionLog {
      * @throws IllegalArgumentException if nothing is written there yet
      */
     public ReadTask read(long batchPosition, int readAheadBytes) {
-        if (batchPosition < 0 || batchPosition >= flushes.writtenPosition()) {
-            throw new IllegalArgumentException(
-                    "position " + batchPosition + " is not below the written position " + flushes.writtenPosition());
-        }
-        Segment segment = segments.find(batchPosition);
-        if (segment == null) {
-            throw new DeletedPositionException(batchPosition);
-        }
-        segment.pendingReads++;
-        long end = Math.min(segment.end, flushes.writtenPosition());
-        return new ReadTask(segment, batchPosition, end, readAheadBytes, truncations);
+        return reads.begin(batchPosition, readAheadBytes);
     }
 
     public void onRead(ReadTask.Result result) {
-        onReadEnded(result.task());
-        if (result.task().truncations() == truncations) {
+        reads.end(result.task(), checkpointer.isWriting());
+        if (reads.isCurrent(result.task())) {
             cache.wereRead(result.batches());
-        } // else some of it may be gone; who still wants it asks again
+        }
     }
 
     /** A read that ended in an exception, or was never run. */
     public void onReadFailed(ReadTask task) {
-        onReadEnded(task);
-    }
-
-    private void onReadEnded(ReadTask task) {
-        Segment segment = task.segment();
-        if (segment.pendingReads == 0) {
-            throw new IllegalStateException("no read of position " + task.position() + " is pending");
-        }
-        segment.pendingReads--;
-        handles.onRead(segment);
-        if (!checkpointing) { // a checkpoint may be forcing what a flush has forced meanwhile
-            handles.closeSurplus(flushes.writtenPosition());
-        }
+        reads.end(task, checkpointer.isWriting());
     }
 
     // What is live
@@ -488,61 +478,13 @@ public final class PartitionLog {
      */
     public @Nullable CheckpointTask checkpoint(CheckpointState state) {
         requireUsable();
-        if (config.isTransient()) {
-            throw new IllegalStateException("a transient log has no checkpoints");
-        }
-        if (appliedPosition > flushes.writtenPosition()) {
-            throw new IllegalStateException(
-                    "applied up to " + appliedPosition + ", but only written up to " + flushes.writtenPosition());
-        }
-        if (checkpointing || flushes.isErasing()) {
-            return null;
-        }
-        checkpointing = true;
-        List<SegmentInfo> mustExist = segments.all().stream()
-                .filter(s -> s.placed && s.base <= appliedPosition && !isDead(s))
-                .map(Segment::info)
-                .toList();
-        long forced = replicated // of what is not committed some may be taken back later
-                ? appliedPosition
-                : Math.max(flushes.forcedPosition(), appliedPosition);
-        CheckpointHeader header = new CheckpointHeader(
-                checkpoints.nextGeneration(), appliedPosition, forced, appliedEpoch, mustExist, state.references());
-        return new CheckpointTask(
-                storage,
-                header,
-                state,
-                flushes.dirtyBelow(appliedPosition),
-                checkpoints.obsolete(copies),
-                CheckpointReserve.of(storage, config));
-    }
+return checkpointer.begin(state, appliedPosition, appliedEpoch, replicated);
+}
 
     public void onCheckpointed(CheckpointTask.Result result) {
-        if (!checkpointing) {
-            throw new IllegalStateException("no checkpoint is being written");
-        }
-        checkpointing = false;
-        if (result.logForceFailed()) {
-            fail("a force before a checkpoint failed", result.failure().orElseThrow());
-        } else if (result.failure().isPresent()) {
-            LOG.warn(
-                    "no checkpoint could be written: directory={}",
-                    storage.location(),
-                    result.failure().get());
-        } else {
-            checkpoints.onWritten(result.header(), result.deleted());
-            flushes.onForced(result.appliedPosition());
-            closeUnused();
-        }
-    }
-
-    private void closeUnused() {
-        try {
-            kept.closeAllBut(checkpoints.inUse());
-        } catch (IOException e) {
-            LOG.warn("an old checkpoint could not be closed: directory={}", storage.location(), e);
-        }
-    }
+checkpointer.end(result);
+if (result.logForceFailed()) { fail("the fsync before a checkpoint failed", result.failure().orElseThrow()); }
+}
 
     /**
      * Reads what a checkpoint keeps for the owner. Blocks on the disk if the system has it not in memory; the owner refers to what its newest successful checkpoint
@@ -564,14 +506,8 @@ public final class PartitionLog {
      * Size of the segments in which nothing is live and that wait for checkpoints to say so: two more, and they are deleted.
      */
     public long deadBytesAwaitingCheckpoints() {
-        long bytes = 0;
-        for (Segment segment : segments.all()) {
-            if (segment.placed && isDead(segment) && !checkpoints.coverDeletionOf(segment)) {
-                bytes += segment.sizeBytes;
-            }
-        }
-        return bytes;
-    }
+return maintenance.deadBytesAwaitingCheckpoints(appliedPosition);
+}
 
     /**
      * What the background thread should do now: delete what is dead, prepare the next segment. Null if there is nothing, or while a task is under way.
@@ -580,86 +516,25 @@ public final class PartitionLog {
      * @param nowMs the owner's clock, paces the attempts on a full disk
      */
     public @Nullable MaintenanceTask takeMaintenance(long nowMs) {
-        if (maintenance != null || failure != null) {
-            return null;
-        }
-        List<MaintenanceTask.Condemned> condemned = condemn();
-        MaintenanceTask.Spare toPrepare =
-                condemned.isEmpty() ? space.toPrepare(nowMs) : null; // recycling may make it unnecessary
-        if (condemned.isEmpty() && toPrepare == null) {
-            return null;
-        }
-        maintenance = new MaintenanceTask(storage, condemned, toPrepare, !config.isTransient());
-        return maintenance;
-    }
+return failure == null ? maintenance.begin(nowMs, appliedPosition, tail.keptFrom()) : null;
+}
 
-    private List<MaintenanceTask.Condemned> condemn() {
-        List<MaintenanceTask.Condemned> condemned = new ArrayList<>();
-        int spares = space.spareCount();
-        for (Segment segment : List.copyOf(segments.all())) {
-            if (!isDead(segment)
-                    || !checkpoints.coverDeletionOf(segment)
-                    || segment.pendingReads > 0
-                    || flushes.isForcing(segment)
-                    || copies.need(segment.file.name())
-                    || segment.end > tail.keptFrom()) {
-                continue;
-            }
-            if (!segment.placed) {
-                if (segment.end <= flushes.writtenPosition()) {
-                    segments.remove(segment); // dead before it was ever written
-                }
-                continue;
-            }
-            boolean recycle = !config.isTransient()
-                    && spares < config.maxSpareSegments()
-                    && segment.sizeBytes == config.segmentBytes();
-            spares += recycle ? 1 : 0;
-            condemned.add(new MaintenanceTask.Condemned(segment, recycle ? space.nextSpareName() : ""));
-            segments.remove(segment); // from here on its positions are deleted, whenever the file goes
-            handles.forget(segment);
-            cache.forget(segment.base, segment.end);
-        }
-        return condemned;
-    }
+public void onMaintained(MaintenanceTask.Result result) { maintenance.end(result); }
 
-    private boolean isDead(Segment segment) {
-        return segment.sealed && segment.live == 0 && segment.end <= appliedPosition;
+/** The checkpoints in use and the applied parts of all segments, for {@link LogRepair#verify}. */
+public List<LogExtent> extents() {
+    long end = Math.min(appliedPosition, flushes.writtenPosition());
+    List<LogExtent> extents = new ArrayList<>();
+    for (long generation : checkpoints.inUse()) {
+        extents.add(new LogExtent(FileNames.checkpoint(generation), 0, Long.MAX_VALUE));
     }
-
-    public void onMaintained(MaintenanceTask.Result result) {
-        if (maintenance == null) {
-            throw new IllegalStateException("no maintenance is under way");
+    for (Segment segment : segments.all()) {
+        if (segment.placed && segment.base < Math.min(segment.end, end)) {
+            extents.add(new LogExtent(segment.file.name(), segment.base, Math.min(segment.end, end)));
         }
-        maintenance = null;
-        boolean wasFull = space.isDiskFull();
-        result.spares().forEach(space::add);
-        if (result.prepareFailed()) {
-            space.onDiskFull();
-        } else if (result.prepared()) {
-            space.onRoomFound();
-        }
-        report(result, wasFull);
     }
-
-    private void report(MaintenanceTask.Result result, boolean wasFull) {
-        if (wasFull && !space.isDiskFull()) {
-            LOG.info("there is room on the disk again: directory={}", storage.location());
-        }
-        if (wasFull && result.prepareFailed()) {
-            return; // it is asked for room every second: that is said once
-        }
-        result.failure().ifPresent(cause -> {
-            if (result.diskFull()) {
-                LOG.warn(
-                        "the disk is full; when the prepared files are full as well, sends are refused until there is room: directory={} cause={}",
-                        storage.location(),
-                        cause.getMessage());
-            } else {
-                LOG.warn("maintenance could not finish: directory={}", storage.location(), cause);
-            }
-        });
-    }
+    return extents;
+}
 
     // Being copied
 

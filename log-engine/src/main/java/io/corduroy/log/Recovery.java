@@ -33,6 +33,7 @@ final class Recovery {
 
     private final Storage storage;
     private final LogConfig config;
+    private final boolean ofReplica;
     private final TreeMap<Long, Segment> files = new TreeMap<>();
     private final SegmentTable table = new SegmentTable();
     private final Checkpoints checkpoints;
@@ -53,13 +54,25 @@ final class Recovery {
             long appliedEpoch,
             long epoch) {}
 
-    Recovery(Storage storage, LogConfig config) {
+    Recovery(Storage storage, LogConfig config, boolean ofReplica) {
+ this.ofReplica = ofReplica;
         this.storage = storage;
         this.config = config;
         this.checkpoints = new Checkpoints(!config.isTransient());
     }
 
     OpenedLog run() throws IOException {
+        try {
+            return recover();
+        } catch (CorruptLogException e) {
+            for (Segment segment : files.values()) {
+                segment.file.close();
+            }
+            throw e;
+        }
+    }
+
+    private OpenedLog recover() throws IOException {
         ReceivedCopy.resume(storage);
         deleteTemporaries();
         storage.forceDirectory(); // a process that was killed may have left names that are visible and not durable
@@ -263,6 +276,10 @@ final class Recovery {
                     reason.expected,
                     remains.witness() + " says that everything up to position " + remains.forcedPosition()
                             + " was forced, so this is damage and no interrupted write: " + RESTORE);
+        }
+        if (ofReplica && last != null && !isCleanEnd(reason) && FlippedBit.isAt(last, position)) {
+            throw new CorruptLogException(file, position, reason.found, reason.expected,
+                    "a single bit differs, so this is corruption and not a torn write: " + RESTORE);
         }
         repair(last, remainsEnd, later);
         if (!remains.found() && (end == null || isCleanEnd(end))) {

@@ -31,6 +31,11 @@ final class Segment {
         return base + sizeBytes - end;
     }
 
+    /** Whether all of it is applied and none of its records is needed any more. */
+    boolean isDead(long appliedPosition) {
+        return sealed && live == 0 && end <= appliedPosition;
+    }
+
     SegmentInfo info() {
         return new SegmentInfo(base, end, sizeBytes, live, total, sealed);
     }

@@ -68,6 +68,8 @@ public final class MetadataReplica {
     private long outdatedEpoch;
     private boolean leaving;
     private boolean checkpointing;
+private boolean checkpointRequested;
+private boolean mayFound = true;
 
     /** What it wants done; outcomes come back through the methods that are named. */
     public interface Outbox extends ReplicaOutbox {
@@ -206,7 +208,7 @@ public final class MetadataReplica {
     public void onTick(long nowMs, long nowNs) {
         if (leaving) {
             replica.resign(nowNs);
-        } else if (!replica.isLeading() && succession.isDue(replica.leader(nowNs), replica.membership(), nowNs)) {
+        } else if (!replica.isLeading() && (mayFound || replica.isInitialized()) && succession.isDue(replica.leader(nowNs), replica.membership(), nowNs)) {
             replica.onNominated(Math.max(replica.epoch(), outdatedEpoch) + 1, node, nowNs);
         }
         replica.onTick(nowNs);
@@ -256,6 +258,21 @@ public final class MetadataReplica {
     /** The log, for whoever runs its tasks. */
     public PartitionLog log() {
         return log;
+    }
+
+    /** The replica of the log, for health reports and repair. */
+    public Replica replica() {
+        return replica;
+    }
+
+    /** Writes a checkpoint soon, even if none is due. */
+    public void requestCheckpoint() {
+        checkpointRequested = true;
+    }
+
+    /** This replica replaces a damaged one: while its log is empty it must not found a new cluster. */
+    public void forbidFounding() {
+        mayFound = false;
     }
 
     // A turn
@@ -369,10 +386,11 @@ public final class MetadataReplica {
         // The first one comes soon: a node that is started again has to know for certain to which cluster it belongs,
         // before it meets others.
         boolean isFirst = log.checkpointPosition() == 0 && image.id() != 0;
-        if (!checkpointing && (isFirst || isCheckpointDue())) {
+        if (!checkpointing && (isFirst || checkpointRequested || isCheckpointDue())) {
             CheckpointTask task = checkpoint(log, history, image);
             if (task != null) {
                 checkpointing = true;
+checkpointRequested = false;
                 outbox.checkpoint(task);
             }
         }

@@ -1,5 +1,6 @@
 package io.corduroy.replication;
 
+import java.util.ArrayList;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.replication.PeerMessage.AppendAnswer;
@@ -157,6 +158,17 @@ final class Leadership {
                 .toList();
     }
 
+    List<FollowerProgress> followers(long nowNs) {
+        List<FollowerProgress> followers = new ArrayList<>();
+        for (Peer peer : peers.values()) {
+            long lagBytes = Math.max(0, lackedBytes(peer.node));
+            boolean counts = !membership().isVoter(peer.node) || membership().isVoter(peer.node, peer.disk);
+            followers.add(new FollowerProgress(peer.node, peer.matchPosition, lagBytes, isHeard(peer.node, nowNs),
+                    counts && lagBytes <= config.windowBytes()));
+        }
+        return followers;
+    }
+
     private long lackedBytes(int node) {
         Peer peer = peers.get(node);
         return peer == null ? 0 : commitPosition - peer.matchPosition;
@@ -297,7 +309,7 @@ final class Leadership {
         if (peer == null) {
             return; // it has left
         }
-        if (peer.disk != answer.disk()) {
+        if (peer.disk != answer.disk() || hasLostItsTail(peer, answer)) {
             peer = new Peer(from, answer.disk(), peer.nextPosition, nowNs, config.leaseNs());
             peers.put(from, peer);
         }
@@ -318,6 +330,11 @@ final class Leadership {
         push(peer, nowNs);
         commit();
         replaceDisk(peer, nowNs);
+    }
+
+    /** Whether a follower's log ends before what it once acknowledged: its recovery took damage for a torn write. */
+    private static boolean hasLostItsTail(Peer peer, AppendAnswer answer) {
+        return !answer.matches() && answer.sentNs() > peer.answeredSentNs && answer.tryPosition() < peer.matchPosition;
     }
 
     /** It lacks something, and should go on where both logs are equal: at once, but if it has refused what comes there before, no sooner than it hears from this leader anyway. */

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One partition's replica on this node: it follows, is a candidate, or leads.
+ * One partition's replica on this node: it follows, is a candidate, or leads. {@code Role} lists the transitions.
  *
  * <p>It decides what goes into the log while it follows, and which reign it is. While it {@link #isServing}, its owner appends; in any role the owner flushes the log, applies
  * what lies below {@link #commitPosition()}, and tells this what happened. All methods are for the one thread that owns the partition. Times are of a monotonic clock, in
@@ -26,20 +26,21 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replica {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-    /** How long a successor may need to catch up, before another one may be asked. */
-    private static final int PATIENT_LEASES = 4;
+    
 
     private final int self;
     private final ReplicaConfig config;
     private final Rules rules;
     private final LocalCopy copy;
     private final ReplicaOutbox outbox;
+private final LeadershipTransfer transfer;
 
     private Promise promise;
     private Promise saved;
     private long commitPosition;
 
-    private @Nullable Following following;
+    private Role role = Role.FOLLOWER;
+private @Nullable Following following;
     private @Nullable Candidacy candidacy;
     private @Nullable Leadership leadership;
     private @Nullable Fetching fetching;
@@ -48,12 +49,7 @@ public final class Replica {
 
     /** The epoch that this node was nominated for last. */
     private long nominatedEpoch;
-    /** Who should lead instead of this replica, -1 if nobody. */
-    private int successor = -1;
-
-    private long successorSinceNs;
-    private boolean isYielding;
-    private long yieldingSinceNs;
+    
     /** A leader of this epoch has stopped so that this replica can lead. */
     private long releasedEpoch;
 
@@ -94,6 +90,7 @@ public final class Replica {
         this.rules = rules;
         this.copy = new LocalCopy(log, history, rules, config);
         this.outbox = outbox;
+transfer = new LeadershipTransfer(copy, config);
         // A log that came from elsewhere may know of a later epoch than this replica: somebody led in it.
         this.saved = saved.epoch() < history.lastEpoch() ? saved.next(history.lastEpoch(), 0) : saved;
         promise = this.saved;
@@ -111,7 +108,7 @@ public final class Replica {
 
     /** Whether this replica leads and a majority has heard from it lately: only then may its owner append, hand out and read. Ask at the moment of doing so. */
     public boolean isServing(long nowNs) {
-        return leadership != null && leadership.isEstablished() && !isYielding && hasLease(leadership, nowNs);
+        return leadership != null && leadership.isEstablished() && !transfer.blocksAppends() && hasLease(leadership, nowNs);
     }
 
     private boolean hasLease(Leadership leading, long nowNs) {
@@ -120,8 +117,7 @@ public final class Replica {
 
     /** Whether this replica leads, or believes so. */
     public boolean isLeading() {
-        return leadership != null;
-    }
+        return role == Role.LEADER; }
 
     /** The highest epoch that this replica has promised to somebody. */
     public long epoch() {
@@ -165,6 +161,23 @@ public final class Replica {
         return leadership == null ? List.of() : leadership.behind(nowNs);
     }
 
+    /** The progress of all other replicas; empty unless this one leads. */
+    public List<FollowerProgress> followers(long nowNs) {
+        return leadership == null ? List.of() : leadership.followers(nowNs);
+    }
+
+    /** Whether the log contains anything from a leader. An empty one knows only the partition's initial voters. */
+    public boolean isInitialized() {
+        return copy.history().membership().isFounded();
+    }
+
+    /** Whether a committed membership names this replica: as a voter with its current disk identity, or as a learner. */
+    public boolean isMember() {
+        Membership now = copy.history().membership();
+        return now.isFounded() && membershipPosition() <= commitPosition()
+                && (now.isVoter(self, promise.disk()) || now.learners().contains(self));
+    }
+
     /** Whether this replica takes over the whole log of another one. */
     public boolean isCopying() {
         return fetching != null;
@@ -180,10 +193,9 @@ public final class Replica {
     public void onNominated(long epoch, int node, long nowNs) {
         if (node != self) {
             if (leadership != null && epoch > leadership.epoch()) {
-                letLead(node, nowNs);
+                transfer.begin(node, nowNs);
             }
-            if (candidacy != null && epoch > candidacy.epoch()) {
-                candidacy = null;
+            if (candidacy != null && epoch > candidacy.epoch()) { withdraw("another node is nominated");
             }
             return;
         }
@@ -204,21 +216,19 @@ public final class Replica {
             now.voters().stream().filter(node -> node != self).findFirst().ifPresent(outbox::onBetter);
             return;
         }
-        candidacy = new Candidacy(self, promise.disk(), nominatedEpoch, copy, rules, outbox);
+        become(Role.PRE_CANDIDATE, "nominated");
+candidacy = new Candidacy(self, promise.disk(), nominatedEpoch, copy, rules, outbox);
         ask(candidacy, nowNs);
     }
 
     /** Lets another replica lead, if this one does: whoever lacks least. Ask again if it still leads after a while. */
     public void resign(long nowNs) {
-        if (leadership != null && successor < 0) {
-            letLead(leadership.closest(nowNs), nowNs);
+        if (leadership != null && transfer.successor() < 0) {
+            transfer.begin(leadership.closest(nowNs), nowNs);
         }
     }
 
-    private void letLead(int node, long nowNs) {
-        successor = node;
-        successorSinceNs = nowNs;
-    }
+    
 
     /** The owner has appended, and the log has sealed batches: they go to the others while this node's disk takes them. */
     public void onAppended(long nowNs) {
@@ -291,7 +301,7 @@ public final class Replica {
             ask(candidacy, nowNs);
         }
         if (leadership != null && leadership.sinceHeardNs(nowNs) > 2 * config.leaseNs()) {
-            stopLeading("no majority has answered for long");
+            become(Role.FOLLOWER, "no majority has answered for long");
         }
     }
 
@@ -328,8 +338,8 @@ public final class Replica {
             if (leading.change(next.get(), nowNs)) {
                 LOG.info("replicas move: node={} from={} to={} wished={}", self, now, next.get(), wished.voters());
             }
-        } else if (this.successor < 0 && now.isAsWishedBut(self, wished)) {
-            letLead(leading.isHeard(successor, nowNs) ? successor : leading.closest(nowNs), nowNs);
+        } else if (transfer.successor() < 0 && now.isAsWishedBut(self, wished)) {
+            transfer.begin(leading.isHeard(successor, nowNs) ? successor : leading.closest(nowNs), nowNs);
         }
     }
 
@@ -378,10 +388,10 @@ public final class Replica {
                 throw new IllegalStateException(
                         "node " + leader + " leads in epoch " + epoch + ", and so does this one");
             }
-            stopLeading("node " + leader + " leads in epoch " + epoch);
+            become(Role.FOLLOWER, "node " + leader + " leads in epoch " + epoch);
         }
         if (epoch > releasedEpoch) { // else it has stopped so that this replica can lead, and said this before
-            candidacy = null;
+withdraw("there is a leader");
         }
         if (epoch > promise.epoch()) {
             promise(promise.next(epoch, 0));
@@ -404,7 +414,7 @@ public final class Replica {
             return;
         }
         if (answer.epoch() > leadership.epoch()) {
-            stopLeading("node " + from + " has promised epoch " + answer.epoch());
+            become(Role.FOLLOWER, "node " + from + " has promised epoch " + answer.epoch());
         } else if (answer.epoch() == leadership.epoch()) {
             leadership.onAnswer(from, answer, nowNs);
             learnCommitted(leadership);
@@ -416,21 +426,39 @@ public final class Replica {
         if (leading.isEstablished()
                 && !copy.history().membership().isVoter(self, promise.disk())
                 && copy.history().membershipPosition() <= commitPosition) {
-            stopLeading("this node has no vote any more");
+            become(Role.FOLLOWER, "this node has no vote any more");
         }
     }
 
-    private void stopLeading(String why) {
+    // Transitions
+
+    /** The only place where the role changes. It drops the old role's state; the caller creates the new one's. */
+    private void become(Role next, String why) {
+        if (!role.mayBecome(next)) {
+            throw new IllegalStateException("illegal transition from " + role + " to " + next + ": " + why);
+        }
+        LOG.debug("role changed: node={} from={} to={} reason={}", self, role, next, why);
         if (leadership != null) {
-            LOG.info("stopped leading: node={} {} why={}", self, leadership, why);
+            LOG.info("stepped down as leader: node={} {} reason={}", self, leadership, why);
             copy.dropUnsealed();
             commitPosition = commitPosition();
             leadership.end();
+            leadership = null;
+            following = null;
         }
-        leadership = null;
-        following = null;
-        isYielding = false;
-        successor = -1;
+        if (next == Role.CANDIDATE) {
+            following = null;
+        } else {
+            candidacy = null;
+        }
+        transfer.cancel();
+        role = next;
+    }
+
+    private void withdraw(String why) {
+        if (role == Role.PRE_CANDIDATE || role == Role.CANDIDATE) {
+            become(Role.FOLLOWER, why);
+        }
     }
 
     // Copying everything
@@ -487,10 +515,7 @@ public final class Replica {
         if (rival != null && isFirstContest(request)) { // the first leader needs everybody, so all but one give way
             if (self < from || !rival.isPreVote()) {
                 answerVote(from, request.disk(), request.epoch(), true, false);
-                return;
-            }
-            candidacy = null;
-        }
+                return; } withdraw("a rival with a lower id contests the first election"); }
         boolean agrees = wouldElect(request.disk(), request.epoch(), request.released(), nowNs)
                 && rules.isAsGood(
                         request.lastEpoch(),
@@ -502,10 +527,9 @@ public final class Replica {
             return;
         }
         if (leadership != null) {
-            stopLeading("node " + from + " is elected for epoch " + request.epoch());
+            become(Role.FOLLOWER, "node " + from + " is elected for epoch " + request.epoch());
         }
-        if (candidacy != null && candidacy.epoch() <= request.epoch()) {
-            candidacy = null;
+        if (candidacy != null && candidacy.epoch() <= request.epoch()) { withdraw("it votes for another node");
         }
         following = null;
         if (request.epoch() > promise.epoch()) {
@@ -554,8 +578,7 @@ public final class Replica {
             candidate.onGranted(from, answer.disk());
             lead(candidate, nowNs);
         } else if (answer.epoch() > candidate.epoch()) {
-            candidacy = null;
-            outbox.onOutdated(answer.epoch());
+            withdraw("a voter has a higher epoch"); outbox.onOutdated(answer.epoch());
         } else if (!rules.isAsGood(
                 copy.history().lastEpoch(), copy.endPosition(), answer.lastEpoch(), answer.endPosition())) {
             outbox.onBetter(from); // others may still agree: that log may hold what was never committed
@@ -571,49 +594,28 @@ public final class Replica {
         }
         if (candidate.isPreVote()) {
             if (!rules.mayPromise(promise, candidate.epoch(), promise.disk())) {
-                candidacy = null;
-                outbox.onOutdated(promise.epoch());
+                withdraw("it has already voted in this epoch"); outbox.onOutdated(promise.epoch());
                 return;
             }
-            candidate.beginVote();
-            following = null;
+            become(Role.CANDIDATE, "a quorum granted the pre-vote");
+candidate.beginVote();
             promise(promise.next(candidate.epoch(), promise.disk()));
             candidate.ask(releasedEpoch, nowNs);
             return;
         }
-        candidacy = null;
-        releasedEpoch = 0;
-        successor = -1;
+        become(Role.LEADER, "elected");
+releasedEpoch = 0;
         leadership = new Leadership(candidate, copy, rules, config, outbox, commitPosition, nowNs);
         LOG.info("leading: node={} {}", self, leadership);
     }
 
     // Handing over
 
-    /** Lets the successor catch up, stops, lets it have the rest, and says so. If that takes longer than a lease, it goes on itself. */
     private void handOver(Leadership leading, long nowNs) {
-        boolean inVain = !isYielding && nowNs - successorSinceNs > PATIENT_LEASES * config.leaseNs();
-        if (successor < 0 || inVain || !copy.history().membership().isVoter(successor)) {
-            successor = -1; // who is away, or only learns, cannot take over
-            isYielding = false;
-            return;
-        }
-        if (!isYielding && leading.isClose(successor)) {
-            isYielding = true;
-            yieldingSinceNs = nowNs;
-        }
-        if (isYielding) {
-            copy.seal(); // nothing more is appended
-            leading.onAppended(nowNs);
-        }
-        if (isYielding && leading.hasEverything(successor)) {
-            int next = successor;
-            long epoch = leading.epoch();
-            stopLeading("node " + next + " takes over");
-            outbox.send(next, new TakeOver(epoch));
-        } else if (isYielding && nowNs - yieldingSinceNs > config.leaseNs()) {
-            isYielding = false;
-            successor = -1;
+        if (transfer.advance(leading, nowNs)) {
+            int next = transfer.successor();
+            become(Role.FOLLOWER, "node " + next + " takes over");
+            outbox.send(next, new TakeOver(leading.epoch()));
         }
     }
 

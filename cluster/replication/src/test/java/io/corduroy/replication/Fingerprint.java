@@ -34,11 +34,12 @@ record Fingerprint(long high, long low) {
             // What is in memory is on the disk too, or on its way there: it is only found sooner.
             "io.corduroy.log.PartitionLog.cache",
             "io.corduroy.log.LogTail.cache",
+"io.corduroy.log.SegmentMaintenance.cache",
             // Room for the next batch; LoneNode sees to it that none is open.
             "io.corduroy.log.LogTail.draft",
             // Files that are open.
             "io.corduroy.log.SegmentFile.opened",
-            "io.corduroy.log.PartitionLog.handles",
+            "io.corduroy.log.SegmentReads.handles",
             // They keep apart what the search keeps apart itself.
             "io.corduroy.replication.SimulatedNode.incarnation",
             "io.corduroy.replication.SimulatedNode.savedByNs");

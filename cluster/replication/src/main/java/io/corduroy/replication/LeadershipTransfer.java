@@ -1,0 +1,66 @@
+package io.corduroy.replication;
+
+/**
+ * Transfers leadership: the leader lets the successor catch up, stops appending and sends the rest. If that last step
+ * takes longer than a lease, the leader resumes.
+ */
+final class LeadershipTransfer {
+    /** How long a successor may need to catch up before another one may be chosen. */
+    private static final int CATCH_UP_LEASES = 4;
+
+    private final LocalCopy copy;
+    private final ReplicaConfig config;
+    private int successor = -1;
+    private long beganNs;
+    private boolean blocksAppends;
+    private long blockedSinceNs;
+
+    LeadershipTransfer(LocalCopy copy, ReplicaConfig config) {
+        this.copy = copy;
+        this.config = config;
+    }
+
+    void begin(int node, long nowNs) {
+        successor = node;
+        beganNs = nowNs;
+    }
+
+    void cancel() {
+        successor = -1;
+        blocksAppends = false;
+    }
+
+    /** The next leader; -1 if no transfer is in progress. */
+    int successor() {
+        return successor;
+    }
+
+    boolean blocksAppends() {
+        return blocksAppends;
+    }
+
+    /** Takes the next step; returns whether the successor has the whole log and can take over. */
+    boolean advance(Leadership leading, long nowNs) {
+        boolean timedOut = !blocksAppends && nowNs - beganNs > CATCH_UP_LEASES * config.leaseNs();
+        if (successor < 0 || timedOut || !copy.history().membership().isVoter(successor)) {
+            cancel();
+            return false;
+        }
+        if (!blocksAppends) {
+            if (!leading.isClose(successor)) {
+                return false;
+            }
+            blocksAppends = true;
+            blockedSinceNs = nowNs;
+        }
+        copy.seal();
+        leading.onAppended(nowNs);
+        if (leading.hasEverything(successor)) {
+            return true;
+        }
+        if (nowNs - blockedSinceNs > config.leaseNs()) {
+            cancel();
+        }
+        return false;
+    }
+}

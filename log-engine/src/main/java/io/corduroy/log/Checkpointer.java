@@ -1,0 +1,93 @@
+package io.corduroy.log;
+
+import java.util.List;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
+import io.corduroy.log.storage.Storage;
+/** Prepares checkpoints, one at a time, and records their outcome. */
+final class Checkpointer {
+private static final Logger LOG = LoggerFactory.getLogger(Checkpointer.class);
+
+private final Storage storage;
+private final LogConfig config;
+private final SegmentTable segments;
+private final FlushQueue flushes;
+private final Checkpoints checkpoints;
+private final HeldCopies copies;
+private final KeptEntries kept;
+private boolean checkpointing;
+
+Checkpointer(Storage storage, LogConfig config, SegmentTable segments, FlushQueue flushes, Checkpoints checkpoints, HeldCopies copies, KeptEntries kept) {
+this.storage = storage;
+this.config = config;
+this.segments = segments;
+this.flushes = flushes;
+this.checkpoints = checkpoints;
+this.copies = copies;
+this.kept = kept;
+}
+
+boolean isWriting() { return checkpointing; }
+
+/** See {@link PartitionLog#checkpoint}. */
+@Nullable CheckpointTask begin(CheckpointState state, long appliedPosition, long appliedEpoch, boolean replicated) {
+        if (config.isTransient()) {
+            throw new IllegalStateException("a transient log has no checkpoints");
+        }
+        if (appliedPosition > flushes.writtenPosition()) {
+            throw new IllegalStateException(
+                    "applied up to " + appliedPosition + ", but only written up to " + flushes.writtenPosition());
+        }
+        if (checkpointing || flushes.isErasing()) {
+            return null;
+        }
+        checkpointing = true;
+        List<SegmentInfo> mustExist = segments.all().stream()
+                .filter(s -> s.placed && s.base <= appliedPosition && !s.isDead(appliedPosition))
+                .map(Segment::info)
+                .toList();
+        long forced = replicated // of what is not committed some may be taken back later
+                ? appliedPosition
+                : Math.max(flushes.forcedPosition(), appliedPosition);
+        CheckpointHeader header = new CheckpointHeader(
+                checkpoints.nextGeneration(), appliedPosition, forced, appliedEpoch, mustExist, state.references());
+        return new CheckpointTask(
+                storage,
+                header,
+                state,
+                flushes.dirtyBelow(appliedPosition),
+                checkpoints.obsolete(copies),
+                CheckpointReserve.of(storage, config));
+    }
+
+void end(CheckpointTask.Result result) {
+        if (!checkpointing) {
+            throw new IllegalStateException("no checkpoint is being written");
+        }
+        checkpointing = false;
+        if (result.logForceFailed()) {
+            return; // the log fails and reports it
+}
+if (result.failure().isPresent()) {
+            LOG.warn(
+                    "no checkpoint could be written: directory={}",
+                    storage.location(),
+                    result.failure().get());
+        } else {
+            checkpoints.onWritten(result.header(), result.deleted());
+            flushes.onForced(result.appliedPosition());
+            closeUnused();
+        }
+    }
+
+    private void closeUnused() {
+        try {
+            kept.closeAllBut(checkpoints.inUse());
+        } catch (IOException e) {
+            LOG.warn("an old checkpoint could not be closed: directory={}", storage.location(), e);
+        }
+    }
+
+}

@@ -1,0 +1,125 @@
+package io.corduroy.log;
+
+import java.util.List;
+import java.util.ArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
+import io.corduroy.log.storage.Storage;
+/** Decides which segments are deleted or recycled and when the next one is preallocated. */
+final class SegmentMaintenance {
+private static final Logger LOG = LoggerFactory.getLogger(SegmentMaintenance.class);
+
+private final Storage storage;
+private final LogConfig config;
+private final SegmentTable segments;
+private final SegmentSpace space;
+private final FlushQueue flushes;
+private final Checkpoints checkpoints;
+private final HeldCopies copies;
+private final SegmentReads reads;
+private final BatchCache cache;
+private @Nullable MaintenanceTask maintenance;
+
+SegmentMaintenance(Storage storage, LogConfig config, SegmentTable segments, SegmentSpace space, FlushQueue flushes, Checkpoints checkpoints, HeldCopies copies, SegmentReads reads, BatchCache cache) {
+this.storage = storage;
+this.config = config;
+this.segments = segments;
+this.space = space;
+this.flushes = flushes;
+this.checkpoints = checkpoints;
+this.copies = copies;
+this.reads = reads;
+this.cache = cache;
+}
+
+long deadBytesAwaitingCheckpoints(long appliedPosition) {
+        long bytes = 0;
+        for (Segment segment : segments.all()) {
+            if (segment.placed && segment.isDead(appliedPosition) && !checkpoints.coverDeletionOf(segment)) {
+                bytes += segment.sizeBytes;
+            }
+        }
+        return bytes;
+    }
+
+/** See {@link PartitionLog#takeMaintenance}. */
+@Nullable MaintenanceTask begin(long nowMs, long appliedPosition, long keptFrom) {
+        if (maintenance != null) {
+            return null;
+        }
+        List<MaintenanceTask.Condemned> condemned = condemn(appliedPosition, keptFrom);
+        MaintenanceTask.Spare toPrepare =
+                condemned.isEmpty() ? space.toPrepare(nowMs) : null; // recycling may make it unnecessary
+        if (condemned.isEmpty() && toPrepare == null) {
+            return null;
+        }
+        maintenance = new MaintenanceTask(storage, condemned, toPrepare, !config.isTransient());
+        return maintenance;
+    }
+
+    private List<MaintenanceTask.Condemned> condemn(long appliedPosition, long keptFrom) {
+        List<MaintenanceTask.Condemned> condemned = new ArrayList<>();
+        int spares = space.spareCount();
+        for (Segment segment : List.copyOf(segments.all())) {
+            if (!segment.isDead(appliedPosition)
+                    || !checkpoints.coverDeletionOf(segment)
+                    || segment.pendingReads > 0
+                    || flushes.isForcing(segment)
+                    || copies.need(segment.file.name())
+                    || segment.end > keptFrom) {
+                continue;
+            }
+            if (!segment.placed) {
+                if (segment.end <= flushes.writtenPosition()) {
+                    segments.remove(segment); // dead before it was ever written
+                }
+                continue;
+            }
+            boolean recycle = !config.isTransient()
+                    && spares < config.maxSpareSegments()
+                    && segment.sizeBytes == config.segmentBytes();
+            spares += recycle ? 1 : 0;
+            condemned.add(new MaintenanceTask.Condemned(segment, recycle ? space.nextSpareName() : ""));
+            segments.remove(segment); // from here on its positions are deleted, whenever the file goes
+            reads.onDeleted(segment);
+            cache.forget(segment.base, segment.end);
+        }
+        return condemned;
+    }
+
+    void end(MaintenanceTask.Result result) {
+        if (maintenance == null) {
+            throw new IllegalStateException("no maintenance is under way");
+        }
+        maintenance = null;
+        boolean wasFull = space.isDiskFull();
+        result.spares().forEach(space::add);
+        if (result.prepareFailed()) {
+            space.onDiskFull();
+        } else if (result.prepared()) {
+            space.onRoomFound();
+        }
+        report(result, wasFull);
+    }
+
+    private void report(MaintenanceTask.Result result, boolean wasFull) {
+        if (wasFull && !space.isDiskFull()) {
+            LOG.info("there is room on the disk again: directory={}", storage.location());
+        }
+        if (wasFull && result.prepareFailed()) {
+            return; // it is asked for room every second: that is said once
+        }
+        result.failure().ifPresent(cause -> {
+            if (result.diskFull()) {
+                LOG.warn(
+                        "the disk is full; when the prepared files are full as well, sends are refused until there is room: directory={} cause={}",
+                        storage.location(),
+                        cause.getMessage());
+            } else {
+                LOG.warn("maintenance could not finish: directory={}", storage.location(), cause);
+            }
+        });
+    }
+
+}

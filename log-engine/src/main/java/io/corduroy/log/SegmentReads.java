@@ -1,0 +1,48 @@
+package io.corduroy.log;
+
+/** Tracks the reads in progress: they keep their segments from deletion and their files open. */
+final class SegmentReads {
+private final SegmentTable segments;
+private final FlushQueue flushes;
+private final ReadHandles handles = new ReadHandles();
+private int truncations;
+
+SegmentReads(SegmentTable segments, FlushQueue flushes) {
+this.segments = segments;
+this.flushes = flushes;
+}
+
+    ReadTask begin(long batchPosition, int readAheadBytes) {
+        if (batchPosition < 0 || batchPosition >= flushes.writtenPosition()) {
+            throw new IllegalArgumentException(
+                    "position " + batchPosition + " is not below the written position " + flushes.writtenPosition());
+        }
+        Segment segment = segments.find(batchPosition);
+        if (segment == null) {
+            throw new DeletedPositionException(batchPosition);
+        }
+        segment.pendingReads++;
+        long end = Math.min(segment.end, flushes.writtenPosition());
+        return new ReadTask(segment, batchPosition, end, readAheadBytes, truncations);
+    }
+
+    void end(ReadTask task, boolean checkpointing) {
+        Segment segment = task.segment();
+        if (segment.pendingReads == 0) {
+            throw new IllegalStateException("no read of position " + task.position() + " is pending");
+        }
+        segment.pendingReads--;
+        handles.onRead(segment);
+        if (!checkpointing) { // a checkpoint may be forcing what a flush has forced meanwhile
+            handles.closeSurplus(flushes.writtenPosition());
+        }
+    }
+
+
+/** Whether the log was not truncated since the read began; otherwise its batches may be gone. */
+boolean isCurrent(ReadTask task) { return task.truncations() == truncations; }
+
+void onTruncated() { truncations++; }
+
+void onDeleted(Segment segment) { handles.forget(segment); }
+}
