@@ -52,7 +52,7 @@ public record Discovery(Way way, String place) {
     String protocol() throws IOException {
         return switch (way) {
             // Who is asked names everybody: a node that joins may know one address, and not that of the coordinator.
-            case NODES -> "<TCPPING initial_hosts=\"@others@\" port_range=\"0\" return_entire_cache=\"true\"/>";
+            case NODES -> "<" + ResolvingPing.class.getName() + " port_range=\"0\" return_entire_cache=\"true\"/>";
             case DNS -> "<dns.DNS_PING dns_query=\"" + escaped(place) + "\"/>";
             case JDBC ->
                 "<JDBC_PING2 connection_url=\"" + escaped(place) + "\" connection_driver=\"" + driver()

@@ -1,5 +1,7 @@
 package io.corduroy.membership;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +26,14 @@ final class Stack {
         try {
             JChannel channel = new JChannel(new ByteArrayInputStream(xml));
             channel.getProtocolStack().getTransport().setSocketFactory(sockets);
+            if (config.advertised().isPresent()) {
+                InetSocketAddress advertised = config.advertised().get();
+                channel.getProtocolStack().getTransport().setExternalAddr(InetAddress.getByName(advertised.getHostString())).setExternalPort(advertised.getPort());
+            }
+            ResolvingPing ping = channel.getProtocolStack().findProtocol(ResolvingPing.class);
+            if (ping != null) {
+                ping.lookFor(config.others());
+            }
             warnOfOpenPorts(config, channel);
             return channel;
         } catch (Exception e) { // JGroups declares no other

@@ -1,5 +1,6 @@
 package io.corduroy.membership;
 
+import java.net.InetSocketAddress;
 import io.corduroy.transport.LinkOptions;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param discovery where to look for nodes
  * @param stack a JGroups stack of the operator's own, instead of ours
  * @param links as between nodes: their TLS and their secret count here, too
+ * @param advertised where other nodes reach this one, if that is not where it listens
  */
 public record WatchConfig(
         String cluster,
@@ -25,7 +27,12 @@ public record WatchConfig(
         List<String> others,
         Discovery discovery,
         Optional<Path> stack,
-        LinkOptions links) {
+        LinkOptions links, Optional<InetSocketAddress> advertised) {
+
+    /** For a node that is reached at the address where it listens. */
+    public WatchConfig(String cluster, int node, String host, int port, List<String> others, Discovery discovery, Optional<Path> stack, LinkOptions links) {
+        this(cluster, node, host, port, others, discovery, stack, links, Optional.empty());
+    }
 
     /** Copies the list. */
     public WatchConfig {

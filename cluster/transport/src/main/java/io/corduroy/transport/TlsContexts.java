@@ -1,11 +1,18 @@
 package io.corduroy.transport;
 
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
 import io.corduroy.transport.TlsOptions.KeyStoreFile;
 import io.corduroy.transport.TlsOptions.Material;
 import io.corduroy.transport.TlsOptions.PemFiles;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +35,7 @@ final class TlsContexts {
                 .orElseThrow(() -> new IllegalArgumentException("to listen with TLS, an identity is needed"));
         SslContextBuilder builder = useKey(identity, null);
         if (options.trusted().isPresent()) {
-            trust(builder, options.trusted().get());
+            trust(builder, options);
         }
         return build(builder.clientAuth(
                 switch (options.clientAuth()) {
@@ -44,7 +51,7 @@ final class TlsContexts {
             useKey(options.identity().get(), builder);
         }
         if (options.trusted().isPresent()) {
-            trust(builder, options.trusted().get());
+            trust(builder, options);
         }
         return build(builder);
     }
@@ -73,8 +80,14 @@ final class TlsContexts {
         }
     }
 
-    private static void trust(SslContextBuilder builder, Material trusted) throws IOException {
+    private static void trust(SslContextBuilder builder, TlsOptions options) throws IOException {
+        Material trusted = options.trusted().orElseThrow();
         try {
+            // Peers that share one identity: its file may also hold the issuer, who certifies others too.
+            if (options.clientAuth() == TlsOptions.ClientAuth.NEED && options.trusted().equals(options.identity())) {
+                builder.trustManager(new PinnedCertificates(leaves(trusted)));
+                return;
+            }
             if (trusted instanceof PemFiles pem) {
                 builder.trustManager(readable(pem.certificates()));
                 return;
@@ -85,6 +98,23 @@ final class TlsContexts {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw unusable(trusted, e);
         }
+    }
+
+    private static List<Certificate> leaves(Material identity) throws IOException, GeneralSecurityException {
+        if (identity instanceof PemFiles pem) {
+            // The file may hold the private key before the certificates.
+            String text = Files.readString(readable(pem.certificates()).toPath(), StandardCharsets.ISO_8859_1);
+            byte[] first = text.substring(Math.max(0, text.indexOf("-----BEGIN CERTIFICATE"))).getBytes(StandardCharsets.ISO_8859_1);
+            return List.of(CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(first)));
+        }
+        KeyStore store = load((KeyStoreFile) identity);
+        List<Certificate> leaves = new ArrayList<>();
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
+                leaves.add(store.getCertificate(alias));
+            }
+        }
+        return leaves;
     }
 
     private static KeyStore load(KeyStoreFile file) throws IOException, GeneralSecurityException {
