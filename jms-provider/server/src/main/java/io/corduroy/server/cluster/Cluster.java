@@ -1,5 +1,7 @@
 package io.corduroy.server.cluster;
 
+import java.util.stream.IntStream;
+import io.corduroy.transport.Loop;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionMessageCodec;
@@ -59,6 +61,7 @@ public final class Cluster implements AutoCloseable {
     private final Neighbours neighbours;
     private final List<PartitionRunner> runners;
     private final Peers peers;
+private final ReplicaMonitor monitor;
     private final PartitionZero zero;
     private final ClusterDesk desk;
     private final DistantLogs distantLogs;
@@ -68,7 +71,7 @@ public final class Cluster implements AutoCloseable {
     private volatile String clientAddress = "";
     private volatile boolean leaving;
     /** Whether the cluster goes on without this node. */
-    private final AtomicBoolean leftBehind = new AtomicBoolean();
+    private final AtomicBoolean stoodDown = new AtomicBoolean();
 
     private volatile Consumer<MetadataImage> whenChanged = changed -> {};
 
@@ -114,22 +117,23 @@ public final class Cluster implements AutoCloseable {
                 release, 0, config.get(Settings.CLUSTER_NAME), node, runners.size(), incarnation, peerAddress, 0);
         peers = around.peers(hello, nodes, new Hearing());
         distantLogs = new DistantLogs(neighbours.ownLogs(), peers);
-        zero = new PartitionZero(
+        Loop loop = runners.get(0).loop();
+ScrubBudget budget = new ScrubBudget(config.get(Settings.CLUSTER_SCRUB_RATE), config.get(Settings.CLUSTER_SCRUB_INTERVAL), loop.nowNs());
+monitor = new ReplicaMonitor(node, peers, budget, loop, () -> image, this::metadataLeader);
+zero = new PartitionZero(
                 node,
                 replication,
                 numbers,
                 placement,
                 storage,
-                runners.get(0).loop(),
-                disks,
-                peers,
+                loop, disks, monitor,
                 around,
                 this::report,
                 this::onImage);
         ClusterImage found = zero.found();
         desk = new ClusterDesk(
                 () -> image,
-                zero::propose,
+                this::health, zero::propose,
                 task -> runners.get(0).loop().schedule(ClusterDesk.DECISION_TIMEOUT_S * 1_000L, task));
         replicas = new OwnReplicas(
                 node,
@@ -143,8 +147,7 @@ public final class Cluster implements AutoCloseable {
                         (of, others) -> opening.open(config, storage, of, others),
                         runner,
                         disks,
-                        files,
-                        peers,
+                        files, monitor,
                         around,
                         this::copying,
                         zero::reportSoon,
@@ -168,6 +171,7 @@ public final class Cluster implements AutoCloseable {
         peers.meetAll(found);
         watch = around.watch(node, addresses(nodes, found), zero::onView);
         zero.start();
+loop.execute(monitor::broadcast);
     }
 
     /** Where other nodes were last: those that the configuration names, and those that have joined since. */
@@ -203,25 +207,29 @@ public final class Cluster implements AutoCloseable {
                 distantLogs.onQuestion(from, text);
             } else if (subject == DistantLogs.ANSWER) {
                 distantLogs.onAnswer(text);
-            } else {
-                LOG.debug("node {} says something of subject {}, which this version does not know", from, subject);
+            } else if (!monitor.onNote(from, subject, text)) { LOG.debug("node {} says something of subject {}, which this version does not know", from, subject);
             }
         }
 
         @Override
         public void onLeftBehind(int by) {
-            if (leftBehind.compareAndSet(false, true)) {
-                standDown(by);
-            }
+            standDown("the cluster was recovered without this node (\"corduroy cluster recover\"), as node " + by
+                    + " reports; its data is obsolete. Start it with an empty directory to rejoin");
+        }
+
+        @Override
+        public void onDuplicateId(String refusal) {
+            standDown("another process is running with node.id " + node + " (" + refusal + ")");
         }
     }
 
-    /** Whoever was left behind may be a majority, and would serve clients of its own. */
-    private void standDown(int successor) {
-        IOException why = new IOException("node " + successor + " and the cluster go on without this node, as an"
-                + " operator has decided with \"corduroy cluster recover\": what this node has counts no more. It can be"
-                + " started with an empty directory, and joins");
-        LOG.error("THIS NODE STOPS: {}", why.getMessage());
+    /** Stops all partitions for good: this node would otherwise serve clients beside the real cluster or node. */
+    private void standDown(String reason) {
+        if (!stoodDown.compareAndSet(false, true)) {
+            return;
+        }
+        IOException why = new IOException(reason);
+        LOG.error("THIS NODE STOPS: {}", reason);
         zero.standDown(why);
         runners.forEach(runner -> runner.loop().execute(() -> runner.failed(why)));
     }
@@ -284,6 +292,15 @@ public final class Cluster implements AutoCloseable {
                             + " older releases ends there",
                     newer.possibleLevel());
         }
+    }
+
+    private int metadataLeader() {
+        return zero.leader();
+    }
+
+    /** Offline and under-replicated partitions and the lag of each replica. Does not block, and needs no quorum. */
+    public ClusterHealth health() {
+        return new ClusterHealth(IntStream.rangeClosed(PartitionZero.NUMBER, runners.size()).mapToObj(monitor::health).toList());
     }
 
     /** Where administrators ask. */

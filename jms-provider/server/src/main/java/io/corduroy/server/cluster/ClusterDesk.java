@@ -37,15 +37,17 @@ final class ClusterDesk implements ClusterDoor {
     static final int DECISION_TIMEOUT_S = 5;
 
     private final Supplier<ClusterImage> image;
-    private final Consumer<Fact> propose;
+    private final Supplier<ClusterHealth> health;
+private final Consumer<Fact> propose;
     private final Executor patience;
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
 
     private record Waiting(Predicate<ClusterImage> isSo, CompletableFuture<List<Map<String, String>>> answer) {}
 
     /** @param patience runs things when {@link #DECISION_TIMEOUT_S} have passed */
-    ClusterDesk(Supplier<ClusterImage> image, Consumer<Fact> propose, Executor patience) {
+    ClusterDesk(Supplier<ClusterImage> image, Supplier<ClusterHealth> health, Consumer<Fact> propose, Executor patience) {
         this.image = image;
+this.health = health;
         this.propose = propose;
         this.patience = patience;
     }
@@ -54,8 +56,8 @@ final class ClusterDesk implements ClusterDoor {
     public CompletableFuture<List<Map<String, String>>> administer(AdminRequest asked) throws InvalidArgumentException {
         ClusterImage known = image.get();
         return switch (asked.verb()) {
-            case CLUSTER_STATUS -> CompletableFuture.completedFuture(ClusterTables.nodes(known));
-            case CLUSTER_PARTITIONS -> CompletableFuture.completedFuture(ClusterTables.partitions(known));
+            case CLUSTER_STATUS -> CompletableFuture.completedFuture(ClusterTables.nodes(known, health.get()));
+            case CLUSTER_PARTITIONS -> CompletableFuture.completedFuture(ClusterTables.partitions(known, health.get()));
             case CLUSTER_MOVES -> CompletableFuture.completedFuture(ClusterTables.moves(known));
             case CLUSTER_DRAIN -> drain(node(asked, known), !asked.flag(AdminArgument.UNDO), known);
             case CLUSTER_MOVE -> move(asked, known);

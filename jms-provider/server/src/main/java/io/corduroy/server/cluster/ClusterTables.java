@@ -1,5 +1,8 @@
 package io.corduroy.server.cluster;
 
+import java.util.OptionalLong;
+import java.util.Locale;
+import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
@@ -15,7 +18,7 @@ import java.util.stream.Collectors;
 final class ClusterTables {
     private ClusterTables() {}
 
-    static List<Map<String, String>> nodes(ClusterImage known) {
+    static List<Map<String, String>> nodes(ClusterImage known, ClusterHealth health) {
         List<Map<String, String>> rows = new ArrayList<>();
         for (Node node : known.nodes().values()) {
             Map<String, String> row = new LinkedHashMap<>();
@@ -44,12 +47,16 @@ final class ClusterTables {
             row.put(
                     AdminColumn.NEWEST_LEVEL.key(),
                     release == null ? "" : Integer.toString(release.levels().newest()));
+row.put(AdminColumn.OFFLINE.key(), numbers(health.numbers(partition -> partition.isOffline()
+   && (partition.replicas().isEmpty() || partition.replicaOn(node.number()).isPresent()))));
+row.put(AdminColumn.UNDER_REPLICATED.key(), numbers(health.numbers(partition -> partition.isUnderReplicated()
+   && partition.replicaOn(node.number()).filter(replica -> !replica.isInSync()).isPresent())));
             rows.add(row);
         }
         return rows;
     }
 
-    static List<Map<String, String>> partitions(ClusterImage known) {
+    static List<Map<String, String>> partitions(ClusterImage known, ClusterHealth health) {
         List<Map<String, String>> rows = new ArrayList<>();
         for (Partition partition : known.partitions().values()) {
             Map<String, String> row = new LinkedHashMap<>();
@@ -59,9 +66,18 @@ final class ClusterTables {
             row.put(AdminColumn.REPLICAS.key(), numbers(partition.candidates()));
             row.put(AdminColumn.MOVE.key(), partition.isMoving() ? "to " + numbers(partition.replicas()) : "");
             row.put(AdminColumn.PROGRESS.key(), progress(partition));
+health.partitions().stream().filter(each -> each.partition() == partition.number()).forEach(each -> addHealth(each, row));
             rows.add(row);
         }
         return rows;
+    }
+
+    private static void addHealth(PartitionHealth health, Map<String, String> row) {
+        row.put(AdminColumn.HEALTH.key(), health.isOffline() ? "offline" : health.isUnderReplicated() ? "under-replicated" : "ok");
+        row.put(AdminColumn.OUT_OF_SYNC.key(), health.replicas().stream().filter(replica -> !replica.isInSync())
+            .map(replica -> replica.node() + ":" + replica.state().name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(" ")));
+        OptionalLong lagBytes = health.maxLagBytes();
+        row.put(AdminColumn.LAG_BYTES.key(), lagBytes.isPresent() ? Long.toString(lagBytes.getAsLong()) : "");
     }
 
     /** What an administrator has asked for and is not done: empty when it is. */

@@ -10,7 +10,11 @@ import java.util.Optional;
 
 /** Knows who belongs here of those that introduce themselves: nodes of this cluster, and whoever wants to be one and belongs to no other. Any thread. */
 final class Doorkeeper {
-    private final Hello own;
+    private static final String DUPLICATE_ID = "duplicate node.id: ";
+/** How releases of level 1 word that refusal. */
+private static final String DUPLICATE_ID_AT_LEVEL_1 = " is at work already, at ";
+
+private final Hello own;
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
     // Guarded by this.
@@ -169,7 +173,11 @@ final class Doorkeeper {
     private static Optional<String> twin(Hello other, Hello known) {
         return known.incarnation() == other.incarnation()
                 ? Optional.empty()
-                : Optional.of("node " + other.node() + " is at work already, at " + known.address()
-                        + ": give this one a node.id of its own");
+                : Optional.of(DUPLICATE_ID + "node " + other.node() + " is already running at " + known.address() + "; give each node its own node.id");
+    }
+
+    /** Whether another node's refusal says that this node's id is in use. */
+    static boolean isDuplicateId(String refusal) {
+        return refusal.startsWith(DUPLICATE_ID) || refusal.contains(DUPLICATE_ID_AT_LEVEL_1);
     }
 }

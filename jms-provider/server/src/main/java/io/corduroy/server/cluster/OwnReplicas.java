@@ -32,7 +32,10 @@ final class OwnReplicas {
     private final Making making;
     private final Map<Integer, ReplicatedPartition> open = new ConcurrentSkipListMap<>();
     private final Set<Integer> opening = ConcurrentHashMap.newKeySet();
-    private volatile ClusterImage image = ClusterImage.EMPTY;
+    /** Replicas on the disk that the metadata did not mention at the start, for example because it was damaged. */
+private final Set<Integer> unlisted = ConcurrentHashMap.newKeySet();
+
+private volatile ClusterImage image = ClusterImage.EMPTY;
 
     /** Makes a replica of a partition, which is not open yet. */
     interface Making {
@@ -55,9 +58,10 @@ final class OwnReplicas {
     void openFound(ClusterImage found) throws IOException {
         for (PartitionRunner runner : runners) {
             Partition known = found.partitions().get(runner.number());
-            if (known != null && new ReplicaFiles(storage, runner.number()).exist()) {
-                open(runner, known);
-            }
+            ReplicaFiles files = new ReplicaFiles(storage, runner.number());
+if (files.exist() || new Quarantine(files.promises()).holdsFiles()) {
+  if (known == null) { unlisted.add(runner.number()); } else { open(runner, known); }
+}
         }
     }
 
@@ -72,7 +76,7 @@ final class OwnReplicas {
         for (PartitionRunner runner : runners) {
             Partition known = image.partitions().get(runner.number());
             if (known != null
-                    && known.isNeededOn(node)
+                    && (unlisted.remove(runner.number()) || known.isNeededOn(node))
                     && !open.containsKey(runner.number())
                     && opening.add(runner.number())) {
                 openSoon(runner, known, 0);

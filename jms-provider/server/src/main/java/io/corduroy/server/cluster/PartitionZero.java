@@ -63,6 +63,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
     private final ReplicaDisk disk;
     private final DiskThreads disks;
     private final Peers peers;
+private final ReplicaRepair repair;
     private final Surroundings around;
     private final Loop loop;
     private final Supplier<Report> report;
@@ -70,7 +71,14 @@ final class PartitionZero implements MetadataReplica.Outbox {
 
     // Owned by the loop.
     private @Nullable MetadataReplica replica;
-    private int ticks;
+    /** The log that was opened last, also while there is no replica. */
+private @Nullable PartitionLog log;
+
+private List<Integer> view = List.of();
+/** Of the newest image that was passed on: a reopened replica replays older ones. */
+private long publishedPosition;
+
+private int ticks;
     private long complaintNs;
     private boolean reportAsked;
     private @Nullable Throwable failure;
@@ -92,7 +100,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
             Storage storage,
             Loop loop,
             DiskThreads disks,
-            Peers peers,
+            ReplicaMonitor monitor,
             Surroundings around,
             Supplier<Report> report,
             Consumer<ClusterImage> whenChanged)
@@ -101,7 +109,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
         this.config = config;
         this.placement = placement;
         this.disks = disks;
-        this.peers = peers;
+        this.peers = monitor.peers;
         this.around = around;
         this.loop = loop;
         this.report = report;
@@ -112,7 +120,22 @@ final class PartitionZero implements MetadataReplica.Outbox {
         complaintNs = loop.nowNs() + PATIENCE_NS;
         first = new Membership(
                 voters, nodes.stream().filter(each -> !voters.contains(each)).toList());
-        replica = openIfReadable();
+        repair = new ReplicaRepair(NUMBER, new RepairOwner(), config, monitor, disk, this.storage);
+        monitor.register(NUMBER, repair);
+        try {
+            attach(openIfReadable());
+        } catch (IOException e) {
+            repair.onUnreadable(Damage.of(e).filter(damage -> nodes.size() > 1).orElseThrow(() -> e));
+        }
+    }
+
+    private void attach(MetadataReplica opened) {
+        replica = opened;
+        log = opened.log();
+        if (repair.isRebuilding()) {
+            opened.forbidFounding();
+        }
+        repair.onOpened(opened.replica(), opened.log());
     }
 
     private MetadataReplica openIfReadable() throws IOException {
@@ -138,25 +161,26 @@ final class PartitionZero implements MetadataReplica.Outbox {
     }
 
     private MetadataReplica open() throws IOException {
-        return new MetadataReplica(
+        repair.beforeOpen();
+Promise promise = disk.promise();
+return new MetadataReplica(
                 node,
                 config,
-                PartitionLog.open(storage, around.logOfFacts()),
+                PartitionLog.openReplica(storage, around.logOfFacts()),
                 first,
-                placement,
-                disk.promise(),
+                placement, promise,
                 this,
                 loop.nowNs());
     }
 
     /** What is known for certain. Before {@link #start} only. */
     ClusterImage image() {
-        return Objects.requireNonNull(replica).image();
+        return replica == null ? ClusterImage.EMPTY : replica.image();
     }
 
     /** What was found on the disk, committed or not. Before {@link #start} only. */
     ClusterImage found() {
-        return Objects.requireNonNull(replica).foundImage();
+        return replica == null ? ClusterImage.EMPTY : replica.foundImage();
     }
 
     /** Begins to take part. */
@@ -174,9 +198,8 @@ final class PartitionZero implements MetadataReplica.Outbox {
             }
             complain(mine);
         });
-        if (failure == null) {
-            disk.later(TICK_MS, this::tick);
-        }
+        repair.onTick(failure != null);
+disk.later(TICK_MS, this::tick);
     }
 
     private void complain(MetadataReplica mine) {
@@ -245,12 +268,12 @@ final class PartitionZero implements MetadataReplica.Outbox {
 
     /** These nodes are there, the oldest first. Any thread. */
     void onView(List<Integer> nodes) {
-        disk.onLoop(() -> let(mine -> mine.onView(nodes, nowMs(), loop.nowNs())));
+        disk.onLoop(() -> { view = nodes; let(mine -> mine.onView(nodes, nowMs(), loop.nowNs())); });
     }
 
     /** Another replica says something. Any thread. */
     void onMessage(int from, PeerMessage message) {
-        disk.onLoop(() -> let(mine -> mine.onMessage(from, message, nowMs(), loop.nowNs())));
+        disk.onLoop(() -> { if (replica == null) { repair.onUnanswered(message); } let(mine -> mine.onMessage(from, message, nowMs(), loop.nowNs())); });
     }
 
     /** Lets another node lead. Any thread. */
@@ -325,8 +348,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
         if (asking != null) {
             disk.read(
                     asking.log(),
-                    task,
-                    outcome -> letSame(asking, mine -> {
+                    task, repair::onReadFailed, outcome -> letSame(asking, mine -> {
                         outcome.run();
                         mine.onRead(task, nowMs(), loop.nowNs());
                     }));
@@ -385,29 +407,65 @@ final class PartitionZero implements MetadataReplica.Outbox {
 
     @Override
     public void replace(ReceivedCopy copy) {
-        MetadataReplica old = replica;
-        replica = null;
-        leader = ClusterImage.NOBODY;
-        disks.whenDone(() -> {
-            try {
-                if (old != null) {
-                    old.log().close();
-                }
-                copy.install();
-                MetadataReplica opened = open();
-                disk.onLoop(() -> {
-                    replica = opened;
-                    whenChanged.accept(opened.image());
-                });
-            } catch (IOException | RuntimeException e) {
-                disk.onLoop(() -> fail(e));
-            }
-        });
+        detach();
+        openAgain(Optional.of(copy), false);
     }
 
     @Override
     public void onImage(ClusterImage image) {
         requireReadable(image, "the cluster writes");
-        whenChanged.accept(image);
+        if (image.position() > publishedPosition) {
+            publishedPosition = image.position();
+            whenChanged.accept(image);
+        }
+    }
+
+    // Reopening
+
+    private void detach() {
+        replica = null;
+        leader = ClusterImage.NOBODY;
+        repair.onClosed();
+    }
+
+    private void openAgain(Optional<ReceivedCopy> instead, boolean rebuild) {
+        PartitionLog old = log;
+        disks.whenDone(() -> {
+            try {
+                if (old != null) {
+                    old.close();
+                }
+                if (instead.isPresent()) {
+                    instead.get().install();
+                }
+                if (rebuild) {
+                    new Quarantine(storage).begin();
+                }
+                MetadataReplica opened = open();
+                disk.onLoop(() -> {
+                    attach(opened);
+                    let(mine -> {
+                        onImage(mine.image());
+                        mine.onView(view, nowMs(), loop.nowNs());
+                    });
+                });
+            } catch (IOException | RuntimeException e) {
+                disk.onLoop(() -> Damage.of(e).ifPresentOrElse(repair::onUnreadable, () -> fail(e)));
+            }
+        });
+    }
+
+    private final class RepairOwner implements ReplicaRepair.Owner {
+        @Override
+        public void checkpoint() { let(MetadataReplica::requestCheckpoint); }
+
+        @Override
+        public void close() { detach(); }
+
+        @Override
+        public void reopen(boolean rebuild) { disk.dropUnsaved(); openAgain(Optional.empty(), rebuild); }
+
+        @Override
+        public void fail(IOException cause) { PartitionZero.this.fail(cause); }
     }
 }

@@ -50,6 +50,8 @@ final class PeerLinks implements Peers {
     private static final int DISTRUST_RETRY_MS = 2_000; // mostly somebody has to change a setting first
     /** After so many attempts to reach a node that speaks to this one, it is no matter of who was started first. */
     private static final int MISSES = 10;
+/** So many refusals in a row outlast the links of a crashed predecessor, which end after {@link #SILENCE_MS}. */
+private static final int DUPLICATE_REFUSALS = 3;
 
     private final int self;
     private final Doorkeeper doorkeeper;
@@ -65,7 +67,12 @@ final class PeerLinks implements Peers {
     private volatile boolean closed;
     private volatile String lastObjection = "";
 
-    /** @param secured what both ends have to show, and nothing else that this class does not change */
+    /**
+     * Connects to nothing before {@link #listen}.
+     *
+     * @param nodes where to reach the other nodes, and the address that this node binds
+     * @param secured the TLS options and the secret
+     */
     PeerLinks(
             Hello hello,
             Map<Integer, ListenAddress> nodes,
@@ -173,6 +180,12 @@ final class PeerLinks implements Peers {
         outgoing.values().forEach(Outgoing::end);
     }
 
+    /** The established process keeps running if a duplicate has only reached a few nodes before it. */
+    private boolean isMostlyRejectedAsDuplicate() {
+        long accepting = outgoing.values().stream().filter(peer -> peer.open != null).count();
+        return outgoing.values().stream().filter(peer -> Doorkeeper.isDuplicateId(peer.refusal)).count() >= accepting;
+    }
+
     private void hearOfSuccessor(Hello other) {
         if (doorkeeper.isSuccessor(other)) {
             listener.onLeftBehind(other.node());
@@ -189,6 +202,9 @@ final class PeerLinks implements Peers {
         private volatile String refusal = "";
         /** Attempts to reach it that failed since it speaks to this node from elsewhere. Owned by the loop. */
         private int misses;
+
+private int duplicateRefusals;
+private boolean wasAccepted;
 
         Outgoing(int node, ListenAddress address, Loop loop) {
             this.node = node;
@@ -239,6 +255,12 @@ final class PeerLinks implements Peers {
             }
             refusal = why;
             open = null;
+            duplicateRefusals = Doorkeeper.isDuplicateId(why) && !wasAccepted ? duplicateRefusals + 1 : 0;
+            if (duplicateRefusals >= DUPLICATE_REFUSALS && isMostlyRejectedAsDuplicate()) {
+                closed = true;
+                outgoing.values().forEach(Outgoing::end);
+                listener.onDuplicateId(why);
+            }
         }
 
         /** It lets this node in, or has not objected for a while. */
@@ -249,7 +271,8 @@ final class PeerLinks implements Peers {
                 link.close(misfit.orElse("nobody is interested any more"));
                 return;
             }
-            refusal = "";
+            wasAccepted = true;
+refusal = "";
             if (open == null) {
                 open = link;
                 LOG.info(

@@ -19,6 +19,13 @@ final class PromiseFile {
     private final Storage storage;
     private final LongSupplier newIdentity;
 
+    /** The file has a wrong length or checksum. */
+    static final class DamagedException extends IOException {
+        DamagedException(String message) {
+            super(message);
+        }
+    }
+
     /** @param newIdentity names a disk that has none */
     PromiseFile(Storage storage, LongSupplier newIdentity) {
         this.storage = storage;
@@ -36,9 +43,7 @@ final class PromiseFile {
             ByteBuffer bytes = ByteBuffer.allocate(BYTES);
             int length = file.read(0, bytes);
             if (length < BYTES || file.size() != BYTES || bytes.getInt(BYTES - 4) != checksum(bytes)) {
-                throw new IOException("the file " + NAME + " in " + storage.location()
-                        + " is damaged: this node does not know whom it has elected, and must not elect again. Delete"
-                        + " the directory, and the node fetches everything from the others");
+                throw new DamagedException("the vote file \"" + NAME + "\" in " + storage.location() + " is damaged: this replica must not vote again until it is rebuilt from the others");
             }
             return new Promise(bytes.getLong(0), bytes.getLong(8), bytes.getLong(16));
         }

@@ -1,5 +1,9 @@
 package io.corduroy.server.cluster;
 
+import java.util.TreeMap;
+import java.util.Optional;
+import java.net.InetSocketAddress;
+import io.corduroy.server.config.ConfigException;
 import io.corduroy.membership.NodeWatch;
 import io.corduroy.membership.WatchConfig;
 import io.corduroy.replication.Release;
@@ -52,13 +56,26 @@ final class RealSurroundings implements Surroundings {
     @Override
     public Peers peers(Hello hello, Map<Integer, ListenAddress> nodes, Peers.Listener listener) throws IOException {
         LinkOptions secured = secured(hello.node(), nodes);
-        return new PeerLinks(hello, nodes, loops, secured, LONGEST_BATCH_BYTES + FRAME_OVERHEAD_BYTES, listener);
+        ListenAddress bind = bindAddress(hello.node(), nodes);
+        OwnHostName.await(Objects.requireNonNull(nodes.get(hello.node())).host());
+        OwnHostName.await(bind.host());
+        Map<Integer, ListenAddress> addresses = new TreeMap<>(nodes);
+        addresses.put(hello.node(), bind);
+        return new PeerLinks(hello, addresses, loops, secured, LONGEST_BATCH_BYTES + FRAME_OVERHEAD_BYTES, listener);
+    }
+
+    private ListenAddress bindAddress(int node, Map<Integer, ListenAddress> nodes) {
+        Optional<ListenAddress> bind = config.get(Settings.CLUSTER_BIND);
+        if (bind.isPresent() && (bind.get().port() == 0 || bind.get().port() == 65_535)) {
+            throw new ConfigException("cluster.bind is " + bind.get() + "; allowed: a port from 1 to 65534, since the next one is used too");
+        }
+        return bind.orElse(Objects.requireNonNull(nodes.get(node)));
     }
 
     private LinkOptions secured(int node, Map<Integer, ListenAddress> nodes) {
         LinkOptions known = secured;
         if (known == null) {
-            known = PeerSecurity.links(config, Objects.requireNonNull(nodes.get(node))); // and warns, once
+            known = PeerSecurity.links(config, bindAddress(node, nodes)); // and warns, once
             secured = known;
         }
         return known;
@@ -67,18 +84,18 @@ final class RealSurroundings implements Surroundings {
     @Override
     public Watch watch(int node, Map<Integer, ListenAddress> nodes, Consumer<List<Integer>> onView) throws IOException {
         ListenAddress own = Objects.requireNonNull(nodes.get(node));
-        List<String> others = nodes.values().stream()
+        ListenAddress bind = bindAddress(node, nodes);
+List<String> others = nodes.values().stream()
                 .map(address -> address.host() + "[" + (address.port() + 1) + "]")
                 .toList();
         WatchConfig watched = new WatchConfig(
                 config.get(Settings.CLUSTER_NAME),
                 node,
-                own.host(),
-                own.port() + 1,
+                bind.host(), bind.port() + 1,
                 others,
                 config.get(Settings.CLUSTER_DISCOVERY),
                 config.get(Settings.CLUSTER_STACK),
-                secured(node, nodes));
+                secured(node, nodes), bind.equals(own) ? Optional.empty() : Optional.of(InetSocketAddress.createUnresolved(own.host(), own.port() + 1)));
         return NodeWatch.join(watched, onView)::close;
     }
 }

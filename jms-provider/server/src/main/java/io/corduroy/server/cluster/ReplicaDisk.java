@@ -53,6 +53,11 @@ final class ReplicaDisk {
         disks.flush().submit(() -> trySave(promise, saved, failed));
     }
 
+    /** Drops a vote that still waits for disk space: it must not overwrite the identity of a rebuilt replica. */
+    void dropUnsaved() {
+        newest = null;
+    }
+
     private void trySave(Promise promise, Runnable saved, Consumer<IOException> failed) {
         if (!promise.equals(newest)) {
             return; // nothing may take the place of a newer one
@@ -76,7 +81,7 @@ final class ReplicaDisk {
     }
 
     /** Runs a read and tells the log, then whoever wanted it. */
-    void read(PartitionLog log, ReadTask task, Consumer<Runnable> then) {
+    void read(PartitionLog log, ReadTask task, Consumer<Damage> damaged, Consumer<Runnable> then) {
         disks.read().submit(() -> {
             try {
                 ReadTask.Result result = task.run();
@@ -86,9 +91,30 @@ final class ReplicaDisk {
                         "partition {}: what a follower lacks could not be read, perhaps it was taken back",
                         partition,
                         e);
-                onLoop(() -> then.accept(() -> log.onReadFailed(task)));
+                onLoop(() -> then.accept(() -> { log.onReadFailed(task); Damage.of(e).ifPresent(damaged); }));
             }
         });
+    }
+
+    /** Work that blocks on the disk. */
+    interface Work<T> {
+        T run() throws IOException;
+    }
+
+    /** Runs work on the thread that also deletes, recycles and reopens the log's files; reports on the loop. */
+    <T> void inBackground(Work<T> work, Consumer<T> done, Consumer<IOException> failed) {
+        disks.background().submit(() -> {
+            try {
+                T result = work.run();
+                onLoop(() -> done.accept(result));
+            } catch (IOException e) {
+                onLoop(() -> failed.accept(e));
+            }
+        });
+    }
+
+    long nowNs() {
+        return loop.nowNs();
     }
 
     /** Runs a task on the loop: at once if this is it, never if it has stopped. */

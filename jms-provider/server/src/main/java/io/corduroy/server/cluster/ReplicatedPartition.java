@@ -1,5 +1,6 @@
 package io.corduroy.server.cluster;
 
+import java.util.concurrent.TimeUnit;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.Replication;
 import io.corduroy.broker.record.ClusterLevel;
@@ -52,6 +53,8 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPartition.class);
     private static final int DELETE_AGAIN_MS = 1_000;
     private static final int TICK_MS = 25;
+/** After a failed read other replicas get the first chance to lead, for so long. */
+private static final long STAND_BACK_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final int number;
     private final int node;
@@ -61,7 +64,8 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     private final DiskThreads disks;
     private final ReplicaFiles files;
     private final ReplicaDisk disk;
-    private final Peers peers;
+    private final ReplicaMonitor monitor;
+private final ReplicaRepair repair;
     private final Surroundings around;
     private final IntSupplier copying;
     private final Runnable whenChanged;
@@ -72,7 +76,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     private @Nullable Replica replica;
     private @Nullable PartitionLog log;
     private LogHistory history;
-    private Partition known;
+    private volatile Partition known;
     /** Whether that is a fact, and not only what was found on the disk. */
     private boolean isCertain;
 
@@ -84,6 +88,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     private long nominatedEpoch;
     private int nominee = ClusterImage.NOBODY;
     private long outdatedEpoch;
+private long standBackUntilNs;
     private int better = ClusterImage.NOBODY;
     private boolean leading;
     private boolean leaving;
@@ -115,7 +120,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
             PartitionRunner runner,
             DiskThreads disks,
             ReplicaFiles files,
-            Peers peers,
+            ReplicaMonitor monitor,
             Surroundings around,
             IntSupplier copying,
             Runnable whenChanged,
@@ -130,19 +135,38 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         this.disks = disks;
         this.files = files;
         this.disk = new ReplicaDisk(number, files.promises(), around::newIdentity, disks, runner.loop());
-        this.peers = peers;
+        this.monitor = monitor;
         this.around = around;
         this.copying = copying;
         this.whenChanged = whenChanged;
         this.whenGivenUp = whenGivenUp;
         history = LogHistory.begin(first);
+standBackUntilNs = disk.nowNs();
+repair = new ReplicaRepair(number, new RepairOwner(), config, monitor, disk, files.promises());
         report = new OfReplica(number, 0, 0, 0, ClusterImage.NOBODY, Copies.UNKNOWN);
     }
 
     // Opening
 
-    /** Opens the log and begins to follow. Blocks on the disk. */
+    /** Opens the log and begins to follow, or to repair it if it is damaged. Blocks on the disk. */
     void open() throws IOException {
+        repair.beforeOpen();
+        try {
+            openLog();
+        } catch (IOException | RuntimeException e) {
+            Optional<Damage> damage = repairable(e);
+            if (damage.isEmpty()) {
+                throw e;
+            }
+            disk.onLoop(() -> repair.onUnreadable(damage.get()));
+        }
+    }
+
+    private Optional<Damage> repairable(Throwable failure) {
+        return known.candidates().equals(List.of(node)) ? Optional.empty() : Damage.of(failure);
+    }
+
+    private void openLog() throws IOException {
         Promise promise = disk.promise();
         Cluster.Opened opened = opening.open(runner, this);
         PartitionLog openedLog = opened.log().log();
@@ -168,13 +192,15 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
             history = found[0];
             wasAlone = !isKept[0];
             replica = new Replica(node, config, openedLog, found[0], promise, this, nowNs());
-            runner.follow(opened.engine(), openedLog, this);
+            repair.onOpened(replica, openedLog);
+runner.follow(opened.engine(), openedLog, this);
             takeTurn();
         });
     }
 
     /** Begins to take part in elections. */
     void start() {
+monitor.register(number, repair);
         disk.onLoop(this::tick);
     }
 
@@ -198,6 +224,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
             }
         });
         if (!givenUp) {
+repair.onTick(runner.failure().isPresent());
             disk.later(TICK_MS, this::tick);
         }
     }
@@ -235,9 +262,9 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
                 number,
                 known.copies().voters());
         givenUp = true;
-        replica = null;
+monitor.unregister(number);
         PartitionLog old = log;
-        runner.abdicate("other nodes have this partition now");
+        detach("the partition has moved to other nodes");
         disks.whenDone(() -> delete(old, true));
     }
 
@@ -273,7 +300,6 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
                 step.run(mine);
                 if (leading && mine == replica && !mine.isLeading()) {
                     resign(mine);
-                    tellReport(mine);
                 }
             });
         }
@@ -320,13 +346,26 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     private void takeTurn() {
         if (nominee >= 0 && !leaving) {
-            let(mine -> mine.onNominated(nominatedEpoch, nominee, nowNs()));
+            let(mine -> {
+                if (nominee != node || mayStand(mine)) {
+                    mine.onNominated(nominatedEpoch, nominee, nowNs());
+                }
+            });
         }
+    }
+
+    /** An empty replica asks only the initial voters, and must not start again a partition that other nodes hold. */
+    private boolean mayStand(Replica mine) {
+        boolean existsElsewhere = repair.isRebuilding() || !known.founders().containsAll(known.copies().voters());
+        return (mine.isInitialized() || !existsElsewhere) && nowNs() - standBackUntilNs >= 0;
     }
 
     /** Another replica says something. Any thread. */
     void onMessage(int from, PeerMessage message) {
-        disk.onLoop(() -> let(mine -> mine.onMessage(from, message, nowNs())));
+        disk.onLoop(() -> {
+ if (replica == null) { repair.onUnanswered(message); }
+ let(mine -> mine.onMessage(from, message, nowNs()));
+});
     }
 
     // What the engine and its log do
@@ -416,20 +455,59 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     /** This node leads no more: everything is opened again, after what the disk still does. */
     private void resign(Replica former) {
         LOG.info("partition {}: this node does not lead any more", number);
-        identity = Optional.empty();
-        leading = false;
-        copies = Copies.UNKNOWN;
-        replica = null;
         int next = former.leader(nowNs());
-        runner.abdicate(next < 0 ? "another node will lead" : "node " + next + " leads");
-        whenResigned.run();
+        detach(next < 0 ? "the leader has stepped down" : "node " + next + " is the leader");
         if (!leaving) {
-            openAgain(Optional.empty());
+            openAgain(Optional.empty(), false);
         }
     }
 
+    /** Drops the replica and the engine, and sends the clients to another node. */
+    private void detach(String why) {
+        Replica former = replica;
+        identity = Optional.empty();
+        leading = false;
+        isCopying = false;
+        copies = Copies.UNKNOWN;
+        replica = null;
+        repair.onClosed();
+        runner.abdicate(why);
+        whenResigned.run();
+        if (former != null) {
+            tellReport(former);
+        }
+    }
+
+    @Override
+    public boolean recoversFrom(Throwable failure) {
+        Optional<Damage> damage = repairable(failure);
+        if (damage.isEmpty() || replica == null || leaving) {
+            return false;
+        }
+        LOG.warn("read failed, reopening as a follower: partition={} damage={}", number, damage.get().description());
+        repair.onReadFailed(damage.get());
+        standBackUntilNs = nowNs() + STAND_BACK_NS;
+        detach("the replica on this node is being repaired");
+        openAgain(Optional.empty(), false);
+        return true;
+    }
+
+    private final class RepairOwner implements ReplicaRepair.Owner {
+        @Override
+        public void checkpoint() { runner.let(PartitionEngine::checkpoint); }
+
+        @Override
+        public void close() { detach("the replica on this node is being rebuilt"); }
+
+        @Override
+        public void reopen(boolean rebuild) { disk.dropUnsaved(); openAgain(Optional.empty(), rebuild); }
+
+        @Override
+        public void fail(IOException cause) { runner.failed(cause); }
+    }
+
     /** Opens what is on the disk, or has come from another node, when the disk has done all that was asked of it. */
-    private void openAgain(Optional<ReceivedCopy> instead) {
+    private void openAgain(Optional<ReceivedCopy> instead, boolean rebuild) {
         PartitionLog old = log;
         disks.whenDone(() -> {
             try {
@@ -437,9 +515,9 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
                     old.close();
                 }
                 if (instead.isPresent()) {
-                    instead.get().install();
-                }
-                open();
+                    instead.get().install(); }
+if (rebuild) { new Quarantine(files.promises()).begin(); }
+open();
             } catch (RejectedExecutionException e) {
                 LOG.debug("partition {}: this node has been stopped meanwhile", number, e);
             } catch (IOException | RuntimeException e) {
@@ -452,7 +530,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     @Override
     public void send(int to, PeerMessage message) {
-        peers.send(to, number, message);
+        monitor.peers.send(to, number, message);
     }
 
     @Override
@@ -471,7 +549,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     @Override
     public void read(ReadTask task) {
         Replica mine = replica;
-        disk.read(Objects.requireNonNull(log, "only a replica with a log asks"), task, outcome -> {
+        disk.read(Objects.requireNonNull(log, "only a replica with a log asks"), task, repair::onReadFailed, outcome -> {
             if (mine == replica) {
                 let(same -> {
                     outcome.run();
@@ -496,9 +574,8 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     @Override
     public void replace(ReceivedCopy copy) {
-        replica = null;
-        runner.abdicate("this node has been away, and opens what it has copied");
-        openAgain(Optional.of(copy));
+        detach("this node is installing a full copy of the log");
+openAgain(Optional.of(copy), false);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.corduroy.server.cluster;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -105,6 +106,31 @@ class PeerSecurityTest {
 
         assertIsHeard(one, 2, 1);
         assertIsHeard(two, 1, 2);
+    }
+
+    private static String[] chain(String name, String... more) {
+        return Stream.concat(Stream.of(TLS[0], "cluster.tls.certificates=" + KEY_STORES + name + ".pem",
+            "cluster.tls.private-key=" + KEY_STORES + name + ".key"), Stream.of(more)).toArray(String[]::new);
+    }
+
+    @Test
+    void trustsOnlyTheLeafOfItsOwnChain() throws Exception {
+        links(1, chain("chain-a"));
+        PeerLinks sameIssuer = links(3, chain("chain-b", "cluster.tls.trusted=" + KEY_STORES + "ca.pem"));
+        assertIsHeard(links(2, chain("chain-a")), 1, 2);
+
+        for (int attempt = 0; attempt < 5; attempt++) {
+            sameIssuer.send(1, 1, new TakeOver(1));
+            assertThat(heard.poll(100, TimeUnit.MILLISECONDS)).isNotEqualTo(3);
+        }
+    }
+
+    @Test
+    void trustsAnIssuerThatIsConfigured() throws Exception {
+        String issuer = "cluster.tls.trusted=" + KEY_STORES + "ca.pem";
+        links(1, chain("chain-a", issuer));
+
+        assertIsHeard(links(3, chain("chain-b", issuer)), 1, 3);
     }
 
     @Test

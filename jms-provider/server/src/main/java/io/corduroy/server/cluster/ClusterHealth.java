@@ -1,0 +1,99 @@
+package io.corduroy.server.cluster;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+/**
+ * The replication state of all partitions as one node sees it, at most two seconds old.
+ *
+ * @param partitions in ascending order, starting with the metadata partition 0
+ */
+public record ClusterHealth(List<PartitionHealth> partitions) {
+
+    /** Copies the list. */
+    public ClusterHealth {
+        partitions = List.copyOf(partitions);
+    }
+
+    /** The state of one replica. */
+    public enum ReplicaState {
+        /** It leads, or keeps up with the leader. */
+        IN_SYNC,
+        /** It responds but is far behind, makes no progress, has no vote yet, or has no leader to follow. */
+        LAGGING,
+        /** Its node is down, or it does not respond to the leader. */
+        UNREACHABLE,
+        /** It keeps up, but one of its files is damaged and not repaired yet. */
+        DAMAGED,
+        /** It is closed because of damage and waits for the other replicas. */
+        REPAIRING,
+        /** It has failed and stays closed until its node is restarted. */
+        STOPPED
+    }
+
+    /**
+     * One replica.
+     *
+     * @param lagBytes committed bytes that it has not acknowledged; empty if no leader reports them
+     */
+    public record ReplicaHealth(int node, ReplicaState state, OptionalLong lagBytes) {
+        /** Whether it is complete and intact. */
+        public boolean isInSync() {
+            return state == ReplicaState.IN_SYNC;
+        }
+    }
+
+    /**
+     * One partition.
+     *
+     * @param leader the node that serves it; empty if there is none
+     * @param replicas its voters; for partition 0, all nodes
+     */
+    public record PartitionHealth(int partition, OptionalInt leader, List<ReplicaHealth> replicas) {
+        /** Copies the list. */
+        public PartitionHealth {
+            replicas = List.copyOf(replicas);
+        }
+
+        /** Whether it has no working leader. */
+        public boolean isOffline() {
+            return leader.isEmpty();
+        }
+
+        /** Whether it has a leader and a replica that is not in sync. */
+        public boolean isUnderReplicated() {
+            return !isOffline() && !replicas.stream().allMatch(ReplicaHealth::isInSync);
+        }
+
+        /** The replica on a node, if there is one. */
+        public Optional<ReplicaHealth> replicaOn(int node) {
+            return replicas.stream().filter(replica -> replica.node() == node).findFirst();
+        }
+
+        /** The lag of the slowest replica; empty if it is unknown. */
+        public OptionalLong maxLagBytes() {
+            return replicas.stream().flatMapToLong(replica -> replica.lagBytes().stream()).max();
+        }
+    }
+
+    /** Numbers of the partitions that have no working leader. */
+    public List<Integer> offlinePartitions() {
+        return numbers(PartitionHealth::isOffline);
+    }
+
+    /** Numbers of the partitions that have a leader and a replica that is not in sync. */
+    public List<Integer> underReplicatedPartitions() {
+        return numbers(PartitionHealth::isUnderReplicated);
+    }
+
+    /** Whether no partition is offline or under-replicated. */
+    public boolean isHealthy() {
+        return offlinePartitions().isEmpty() && underReplicatedPartitions().isEmpty();
+    }
+
+    List<Integer> numbers(Predicate<PartitionHealth> condition) {
+        return partitions.stream().filter(condition).map(PartitionHealth::partition).toList();
+    }
+}

@@ -1,0 +1,28 @@
+package io.corduroy.server.cluster;
+
+import java.util.Optional;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.CorruptLogException;
+/** A place in a replica's files that does not hold what was written there. */
+record Damage(String file, long position, String description) {
+
+    /** The damage that caused a failure; empty if it had another cause. */
+    static Optional<Damage> of(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CorruptLogException corrupt) {
+                // Without the advice after the semicolon, which is for logs that are repaired by hand.
+                String finding = String.valueOf(corrupt.getMessage()).split(";", 2)[0];
+                return Optional.of(new Damage(corrupt.file(), corrupt.position(), finding));
+            }
+            if (cause instanceof PromiseFile.DamagedException) {
+                return Optional.of(new Damage(PromiseFile.NAME, 0, String.valueOf(cause.getMessage())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the place lies in a part of the log that is applied and still needed. */
+    boolean isIn(PartitionLog log) {
+        return log.extents().stream().anyMatch(extent -> extent.contains(file, position));
+    }
+}

@@ -1,0 +1,129 @@
+package io.corduroy.server.cluster;
+
+import java.util.List;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.TreeMap;
+import java.util.HashMap;
+import java.util.OptionalLong;
+import java.util.OptionalInt;
+import java.util.Comparator;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import io.corduroy.replication.FollowerProgress;
+import io.corduroy.metadata.ClusterImage;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
+import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
+import io.corduroy.metadata.ClusterImage.Partition;
+import io.corduroy.replication.Release;
+
+/**
+ * Derives the health of partitions from the statuses that nodes broadcast. They do not go through the metadata log,
+ * which cannot record anything when it has lost its own quorum. Any thread.
+ */
+final class HealthTracker {
+    private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(2);
+    /** A follower that lacks something and acknowledges nothing for so long is lagging, however small the lag. */
+    private static final long STALL_NS = TimeUnit.SECONDS.toNanos(3);
+    /** Releases that cannot read this level send no statuses. */
+    private static final int REPORTING_LEVEL = 2;
+
+    /** By partition, then by node. */
+    private final Map<Integer, Map<Integer, Received>> received = new TreeMap<>();
+
+    private final Map<ReplicaId, Waiting> waiting = new HashMap<>();
+
+    private record Received(ReplicaStatus status, long atNs) {}
+
+    private record ReplicaId(int partition, int node) {}
+
+    private record Waiting(long matchPosition, long sinceNs) {}
+
+    synchronized void onStatus(int node, ReplicaStatus status, long nowNs) {
+        received.computeIfAbsent(status.partition(), key -> new TreeMap<>()).put(node, new Received(status, nowNs));
+        for (FollowerProgress follower : status.followers()) {
+            ReplicaId id = new ReplicaId(status.partition(), follower.node());
+            Waiting before = waiting.get(id);
+            if (follower.lagBytes() == 0) {
+                waiting.remove(id);
+            } else if (before == null || before.matchPosition() != follower.matchPosition()) {
+                waiting.put(id, new Waiting(follower.matchPosition(), nowNs));
+            }
+        }
+    }
+
+    /** The current statuses of one node's replicas. */
+    synchronized List<ReplicaStatus> statusesOf(int node, long nowNs) {
+        return received.keySet().stream().flatMap(partition -> Stream.ofNullable(current(partition, nowNs).get(node))).toList();
+    }
+
+    /** Whether a serving leader does not replicate to a node. */
+    synchronized boolean isLedWithout(int partition, int node, long nowNs) {
+        return current(partition, nowNs).entrySet().stream()
+                .filter(entry -> entry.getKey() != node && entry.getValue().leadingEpoch() > 0)
+                .anyMatch(entry -> entry.getValue().followers().stream().noneMatch(follower -> follower.node() == node));
+    }
+
+    private Map<Integer, ReplicaStatus> current(int partition, long nowNs) {
+        Map<Integer, ReplicaStatus> current = new TreeMap<>();
+        received.getOrDefault(partition, Map.of()).forEach((node, last) -> {
+            if (nowNs - last.atNs() < MAX_AGE_NS) {
+                current.put(node, last.status());
+            }
+        });
+        return current;
+    }
+
+    /** The health of one partition; {@code metadataLeader} is the leader of partition 0 as this node knows it. */
+    synchronized PartitionHealth health(int number, ClusterImage image, int metadataLeader, long nowNs) {
+        Partition partition = image.partitions().get(number);
+        if (partition == null && number != PartitionZero.NUMBER) {
+            return new PartitionHealth(number, OptionalInt.empty(), List.of());
+        }
+        Map<Integer, ReplicaStatus> statuses = current(number, nowNs);
+        int recorded = partition == null ? metadataLeader : partition.leader();
+        boolean isRecordedTrusted = metadataLeader >= 0 && !statuses.containsKey(recorded) && sendsNoStatus(recorded, image);
+        int leader = statuses.entrySet().stream()
+                .filter(entry -> entry.getValue().leadingEpoch() > 0)
+                .max(Comparator.comparingLong(entry -> entry.getValue().leadingEpoch()))
+                .map(Map.Entry::getKey)
+                .orElse(isRecordedTrusted ? recorded : ClusterImage.NOBODY);
+        ReplicaStatus ofLeader = statuses.get(leader);
+        List<ReplicaHealth> replicas = new ArrayList<>();
+        for (int node : partition == null ? image.nodes().keySet() : partition.candidates()) {
+            ReplicaStatus own = statuses.get(node);
+            ReplicaHealth seen;
+            if (ofLeader != null) {
+                seen = node == leader ? new ReplicaHealth(node, ReplicaState.IN_SYNC, OptionalLong.of(0)) : seenBy(ofLeader, node, nowNs);
+            } else {
+                boolean behind = leader < 0 || (partition != null && partition.copies().isCatchingUp(node));
+                seen = new ReplicaHealth(node, state(own != null || sendsNoStatus(node, image), !behind), OptionalLong.empty());
+            }
+            boolean knowsBetter = own != null
+                    && (seen.isInSync() || own.state() == ReplicaState.REPAIRING || own.state() == ReplicaState.STOPPED);
+            replicas.add(own != null && knowsBetter ? new ReplicaHealth(node, own.state(), seen.lagBytes()) : seen);
+        }
+        return new PartitionHealth(number, leader < 0 ? OptionalInt.empty() : OptionalInt.of(leader), replicas);
+    }
+
+    private ReplicaHealth seenBy(ReplicaStatus leader, int node, long nowNs) {
+        Waiting last = waiting.get(new ReplicaId(leader.partition(), node));
+        boolean stalled = last != null && nowNs - last.sinceNs() > STALL_NS;
+        return leader.followers().stream()
+                .filter(follower -> follower.node() == node)
+                .map(follower -> new ReplicaHealth(node, state(follower.reachable(), follower.caughtUp() && !stalled), OptionalLong.of(follower.lagBytes())))
+                .findFirst()
+                .orElse(new ReplicaHealth(node, ReplicaState.LAGGING, OptionalLong.empty()));
+    }
+
+    private static ReplicaState state(boolean reachable, boolean caughtUp) {
+        return !reachable ? ReplicaState.UNREACHABLE : caughtUp ? ReplicaState.IN_SYNC : ReplicaState.LAGGING;
+    }
+
+    /** Whether a node is up and runs an older release, so that only the metadata says something about it. */
+    private static boolean sendsNoStatus(int node, ClusterImage image) {
+        Release release = image.releases().byNode().get(node);
+        return image.isPresent(node) && release != null && release.levels().newest() < REPORTING_LEVEL;
+    }
+}

@@ -1,0 +1,93 @@
+package io.corduroy.server.cluster;
+
+import java.util.Map;
+import java.nio.ByteBuffer;
+import java.nio.BufferUnderflowException;
+import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.corduroy.metadata.ClusterImage;
+import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
+import io.corduroy.transport.Loop;
+import java.util.function.IntSupplier;
+
+/** Connects the health reports and the repairs of this node's replicas to the other nodes. Any thread. */
+final class ReplicaMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaMonitor.class);
+    private static final int BROADCAST_MS = 500;
+
+    final int node;
+    final Peers peers;
+    final ScrubBudget budget;
+    private final Loop loop;
+    private final Supplier<ClusterImage> image;
+    private final IntSupplier metadataLeader;
+    private final HealthTracker tracker = new HealthTracker();
+    private final Map<Integer, ReplicaRepair> repairs = new ConcurrentHashMap<>();
+
+    ReplicaMonitor(int node, Peers peers, ScrubBudget budget, Loop loop, Supplier<ClusterImage> image, IntSupplier metadataLeader) {
+        this.node = node;
+        this.peers = peers;
+        this.budget = budget;
+        this.loop = loop;
+        this.image = image;
+        this.metadataLeader = metadataLeader;
+    }
+
+    void register(int partition, ReplicaRepair repair) {
+        repairs.put(partition, repair);
+    }
+
+    void unregister(int partition) {
+        repairs.remove(partition);
+    }
+
+    void publish(ReplicaStatus status) {
+        tracker.onStatus(node, status, loop.nowNs());
+    }
+
+    /** Sends this node's statuses to all others, now and periodically. */
+    void broadcast() {
+        peers.noteAll(ReplicaStatus.SUBJECT, ReplicaStatus.encode(tracker.statusesOf(node, loop.nowNs())));
+        try {
+            loop.schedule(BROADCAST_MS, this::broadcast);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the event loop has stopped", e);
+        }
+    }
+
+    PartitionHealth health(int partition) {
+        return tracker.health(partition, image.get(), metadataLeader.getAsInt(), loop.nowNs());
+    }
+
+    /** Whether the partition has a working leader, and neither it nor the metadata counts this node as a replica. */
+    boolean hasMovedAway(int partition) {
+        ClusterImage.Partition known = image.get().partitions().get(partition);
+        return known != null && !known.isNeededOn(node) && tracker.isLedWithout(partition, node, loop.nowNs());
+    }
+
+    /** Handles a note about health or repair; returns false if it has another subject. */
+    boolean onNote(int from, int subject, ByteBuffer note) {
+        if (subject == ReplicaStatus.SUBJECT) {
+            ReplicaStatus.decode(note).forEach(status -> tracker.onStatus(from, status, loop.nowNs()));
+            return true;
+        }
+        if (subject != BatchExchange.REQUEST && subject != BatchExchange.RESPONSE) {
+            return false;
+        }
+        try {
+            ByteBuffer in = note.duplicate();
+            ReplicaRepair repair = repairs.get(in.getInt());
+            if (repair != null && subject == BatchExchange.REQUEST) {
+                repair.onBatchRequest(from, in.getLong());
+            } else if (repair != null) {
+                repair.onChunk(from, BatchExchange.Chunk.decode(in));
+            }
+            return true;
+        } catch (BufferUnderflowException e) {
+            throw new IllegalArgumentException("truncated repair note", e);
+        }
+    }
+}

@@ -1,0 +1,335 @@
+package io.corduroy.server.cluster;
+
+import java.util.List;
+import java.util.Optional;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
+import io.corduroy.log.storage.Storage;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.LogRepair;
+import io.corduroy.replication.ReplicaConfig;
+import io.corduroy.replication.QuorumWitness;
+import io.corduroy.replication.PeerMessage;
+import io.corduroy.replication.Replica;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
+/**
+ * Finds and repairs damage in one replica, and reports its status. Owned by the partition's loop; the reasons are in
+ * {@code cluster/replication/decisions/0006-repair.md}.
+ *
+ * <pre>
+ * from        to          when
+ * OPENING     RUNNING     the log is open
+ * OPENING     UNREADABLE  the log or the vote file is too damaged to open
+ * RUNNING     OPENING     the owner reopens the log
+ * RUNNING     WITHDRAWN   damage cannot be repaired in place, and the other replicas look healthy
+ * UNREADABLE  OPENING     the damaged batch is restored
+ * WITHDRAWN   OPENING     the others show no quorum in time: the replica resumes with its log and its vote
+ * UNREADABLE,
+ * WITHDRAWN   OPENING     the others show a quorum: the files are quarantined and an empty replica starts
+ * </pre>
+ */
+final class ReplicaRepair {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);
+    private static final long PUBLISH_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long REQUEST_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** How long a repair in place is tried before the whole replica is replaced. */
+    private static final long IN_PLACE_NS = TimeUnit.SECONDS.toNanos(4);
+
+    private static final long WITHDRAWN_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The partition that owns the replica. */
+    interface Owner {
+        void checkpoint();
+
+        /** Drops the replica, so that it neither votes nor acknowledges. */
+        void close();
+
+        /** Opens the replica again after the disk has done all pending work; with empty files if {@code rebuild}. */
+        void reopen(boolean rebuild);
+
+        void fail(IOException cause);
+    }
+
+    private enum State { OPENING, RUNNING, UNREADABLE, WITHDRAWN }
+
+    private record Running(Replica replica, PartitionLog log) {}
+
+    private final int partition;
+    private final Owner owner;
+    private final ReplicaConfig config;
+    private final ReplicaMonitor monitor;
+    private final ReplicaDisk disk;
+    private final LogRepair files;
+    private final Quarantine quarantine;
+    private final Scrub scrub;
+    private final BatchExchange exchange = new BatchExchange();
+
+    private State state = State.OPENING;
+    private @Nullable Running running;
+    private @Nullable Damage damage;
+    /** A file to verify when the log is open. */
+    private @Nullable String suspect;
+
+    private QuorumWitness witness;
+    /** Whether a verification is in progress. */
+    private boolean busy;
+
+    private long publishNs;
+    private long requestNs;
+    private long escalateNs;
+    private long withdrawnNs;
+    private volatile boolean rebuilding;
+
+    ReplicaRepair(int partition, Owner owner, ReplicaConfig config, ReplicaMonitor monitor, ReplicaDisk disk, Storage directory) {
+        this.partition = partition;
+        this.owner = owner;
+        this.config = config;
+        this.monitor = monitor;
+        this.disk = disk;
+        files = new LogRepair(directory);
+        quarantine = new Quarantine(directory);
+        witness = new QuorumWitness(config);
+        publishNs = disk.nowNs();
+        escalateNs = publishNs;
+        scrub = new Scrub(monitor.budget, publishNs);
+    }
+
+    // Events from the owner
+
+    /** Prepares the directory for opening. Blocks on the disk. */
+    void beforeOpen() throws IOException {
+quarantine.resume();
+        rebuilding = quarantine.holdsFiles();
+    }
+
+    /** Whether this replica replaces a damaged one and is not complete yet. Any thread. */
+    boolean isRebuilding() {
+        return rebuilding;
+    }
+
+    void onOpened(Replica replica, PartitionLog log) {
+        enter(State.RUNNING);
+        running = new Running(replica, log);
+    }
+
+    void onClosed() {
+        enter(State.OPENING);
+    }
+
+    void onUnreadable(Damage found) {
+        enter(State.UNREADABLE);
+        onDamage(found);
+    }
+
+    /** A read has failed. That is only a hint, since it may have raced with a truncation. */
+    void onReadFailed(Damage hint) {
+        suspect = hint.file();
+    }
+
+    /** A message from another replica, while this one is closed. */
+    void onUnanswered(PeerMessage message) {
+        witness.onMessage(message);
+    }
+
+    private void enter(State next) {
+        state = next;
+        running = null;
+        witness = new QuorumWitness(config);
+        if (next == State.RUNNING && damage != null) {
+            suspect = damage.file();
+            damage = null;
+        }
+    }
+
+    /** Time passes; {@code stopped} says whether the partition has failed for good. */
+    void onTick(boolean stopped) {
+        long nowNs = disk.nowNs();
+        if (stopped) {
+            enter(State.OPENING);
+        }
+        if (nowNs - publishNs >= 0) {
+            publishNs = nowNs + PUBLISH_NS;
+            monitor.publish(status(stopped, nowNs));
+        }
+        if (busy || state == State.OPENING) {
+            return;
+        }
+        if (damage != null && nowNs - requestNs >= 0) {
+            requestNs = nowNs + REQUEST_NS;
+            repair(damage, nowNs);
+        } else if (damage == null && running != null) {
+            verifyNext(running, nowNs);
+        }
+        if (rebuilding && running != null && running.replica().isMember()) {
+            finishRebuild();
+        }
+    }
+
+    private ReplicaStatus status(boolean stopped, long nowNs) {
+        ReplicaState own = stopped ? ReplicaState.STOPPED
+                : damage == null ? ReplicaState.IN_SYNC : running == null ? ReplicaState.REPAIRING : ReplicaState.DAMAGED;
+        return running != null && running.replica().isServing(nowNs)
+                ? new ReplicaStatus(partition, own, running.replica().epoch(), running.replica().followers(nowNs))
+                : new ReplicaStatus(partition, own, 0, List.of());
+    }
+
+    // Finding damage
+
+    private void verifyNext(Running open, long nowNs) {
+        if (suspect != null) {
+            scrub.suspect(open.log(), suspect, 0);
+            suspect = null;
+        }
+        scrub.next(open.log(), nowNs).ifPresent(step -> {
+            busy = true;
+            disk.inBackground(
+                    () -> files.verify(step.extent(), step.maxBytes()),
+                    verified -> onVerified(step, verified),
+                    failure -> onVerifyFailed(open, step, failure));
+        });
+    }
+
+    private void onVerified(Scrub.Step step, LogRepair.Verified verified) {
+        busy = false;
+        scrub.onDone(step, verified, disk.nowNs());
+    }
+
+    private void onVerifyFailed(Running open, Scrub.Step step, IOException failure) {
+        onVerified(step, new LogRepair.Verified(step.extent().endPosition(), 0));
+        Optional<Damage> found = Damage.of(failure);
+        if (found.isEmpty()) {
+            LOG.warn("scrub skipped a file: partition={} file={}", partition, step.extent().file(), failure);
+        } else if (!open.equals(running)) {
+            onReadFailed(found.get());
+        } else if (found.get().isIn(open.log())) {
+            onDamage(found.get());
+            if (!LogRepair.isSegment(found.get().file())) {
+                owner.checkpoint(); // supersedes the damaged one, unless it refers to that
+            }
+        }
+    }
+
+    private void onDamage(Damage found) {
+        LOG.error("replica is damaged and will be repaired from the other replicas: partition={} damage={}", partition, found.description());
+        damage = found;
+        requestNs = disk.nowNs();
+        escalateNs = requestNs + Math.max(IN_PLACE_NS, escalateNs - requestNs);
+    }
+
+    // Repair in place
+
+    private void repair(Damage known, long nowNs) {
+        Running open = running;
+        if (open != null && !known.isIn(open.log())) {
+            LOG.info("damaged file is no longer needed: partition={} file={}", partition, known.file());
+            damage = null;
+            return;
+        }
+        if (LogRepair.isSegment(known.file())) {
+            monitor.peers.noteAll(BatchExchange.REQUEST, BatchExchange.request(partition, known.position()));
+        }
+        if (open != null) {
+            escalate(open.replica(), nowNs);
+        } else if (witness.hasSeenQuorum() || monitor.hasMovedAway(partition)) {
+            LOG.warn("rebuilding the replica from the leader; its files are kept as *.damaged until then: partition={}", partition);
+            reopen(true);
+        } else if (state == State.WITHDRAWN && nowNs - withdrawnNs > WITHDRAWN_NS) {
+            LOG.warn("rebuild postponed, the other replicas have no quorum: partition={}", partition);
+            reopen(false);
+        } else if (state == State.UNREADABLE && nowNs - escalateNs > RETRY_NS) {
+            escalateNs = nowNs;
+            LOG.error("damaged replica is waiting for a quorum of the other replicas; start their nodes: partition={}", partition);
+        }
+    }
+
+    /** Another replica asks for a batch. Any thread. */
+    void onBatchRequest(int from, long position) {
+        disk.onLoop(() -> {
+            boolean committed = running != null && position < Math.min(running.log().appliedPosition(), running.log().writtenPosition());
+            disk.inBackground(
+                    () -> files.read(position).map(batch -> BatchExchange.response(partition, batch, committed)).orElse(List.of()),
+                    notes -> notes.forEach(note -> monitor.peers.note(from, BatchExchange.RESPONSE, note)),
+                    failure -> LOG.warn("cannot read a batch for node {}: partition={} position={}", from, partition, position, failure));
+        });
+    }
+
+    /** Another replica sends a part of a batch. Any thread. */
+    void onChunk(int from, BatchExchange.Chunk chunk) {
+        disk.onLoop(() -> {
+            Damage known = damage;
+            if (known != null && state != State.OPENING && chunk.position() == known.position()) {
+                // Damage in an open log is always below the applied position.
+                boolean committed = chunk.committed() && state != State.UNREADABLE;
+                exchange.onChunk(from, chunk).ifPresent(batch -> disk.inBackground(
+                        () -> files.restore(known.file(), batch, committed),
+                        restored -> {
+                            if (restored) {
+                                onRestored(known, from);
+                            }
+                        },
+                        owner::fail));
+            }
+        });
+    }
+
+    private void onRestored(Damage known, int from) {
+        LOG.warn("damaged batch restored from node {}: partition={} file={} position={}", from, partition, known.file(), known.position());
+        exchange.clear();
+        if (!known.equals(damage) || state == State.OPENING) {
+            return;
+        }
+        if (running == null) {
+            reopen(false);
+        } else {
+            damage = null;
+            scrub.suspect(running.log(), known.file(), known.position());
+        }
+    }
+
+    // Rebuilding
+
+    private void escalate(Replica replica, long nowNs) {
+        if (nowNs - escalateNs < 0) {
+            return;
+        }
+        List<ReplicaHealth> others = monitor.health(partition).replicas().stream()
+                .filter(other -> other.node() != monitor.node && replica.membership().isVoter(other.node()))
+                .toList();
+        Optional<ReplicaHealth> intact = others.stream().filter(ReplicaHealth::isInSync).findFirst();
+        // Of several damaged replicas the one with the lowest node id goes first.
+        long available = others.stream()
+                .filter(other -> other.isInSync() || (other.state() == ReplicaState.DAMAGED && other.node() > monitor.node))
+                .count();
+        if (intact.isPresent() && available >= replica.membership().majority()) {
+            escalateNs = nowNs + RETRY_NS;
+            withdrawnNs = nowNs;
+            owner.close();
+            enter(State.WITHDRAWN);
+        } else if (intact.isPresent() && !replica.behind(nowNs).isEmpty()) {
+            // A follower cannot catch up from a damaged leader.
+            escalateNs = nowNs + IN_PLACE_NS;
+            replica.onNominated(replica.epoch() + 1, intact.get().node(), nowNs);
+        }
+    }
+
+    private void reopen(boolean rebuild) {
+        exchange.clear();
+        enter(State.OPENING);
+        owner.reopen(rebuild);
+    }
+
+    private void finishRebuild() {
+        if (monitor.health(partition).replicaOn(monitor.node).filter(ReplicaHealth::isInSync).isPresent()) {
+            rebuilding = false;
+            disk.inBackground(
+                    quarantine::clear,
+                    count -> LOG.info("replica rebuilt: partition={} damagedFilesDeleted={}", partition, count),
+                    failure -> LOG.warn("cannot delete the *.damaged files: partition={}", partition, failure));
+        }
+    }
+}

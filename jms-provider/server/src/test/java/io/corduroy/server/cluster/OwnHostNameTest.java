@@ -1,0 +1,24 @@
+package io.corduroy.server.cluster;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class OwnHostNameTest {
+    @Test
+    void waitsUntilTheNameResolves() throws IOException {
+        AtomicInteger attempts = new AtomicInteger();
+
+        OwnHostName.await("node-1", name -> attempts.incrementAndGet() == 5, Duration.ZERO);
+
+        assertThat(attempts).hasValue(5);
+    }
+
+    @Test
+    void namesTheHostThatNeverResolves() {
+        assertThatThrownBy(() -> OwnHostName.await("node-1", name -> false, Duration.ZERO)).hasMessageContaining("node-1 did not resolve");
+    }
+}
