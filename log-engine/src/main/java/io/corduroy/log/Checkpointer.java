@@ -1,38 +1,49 @@
 package io.corduroy.log;
 
-import java.util.List;
+import io.corduroy.log.storage.Storage;
 import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import io.corduroy.log.storage.Storage;
+
 /** Prepares checkpoints, one at a time, and records their outcome. */
 final class Checkpointer {
-private static final Logger LOG = LoggerFactory.getLogger(Checkpointer.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Checkpointer.class);
 
-private final Storage storage;
-private final LogConfig config;
-private final SegmentTable segments;
-private final FlushQueue flushes;
-private final Checkpoints checkpoints;
-private final HeldCopies copies;
-private final KeptEntries kept;
-private boolean checkpointing;
+    private final Storage storage;
+    private final LogConfig config;
+    private final SegmentTable segments;
+    private final FlushQueue flushes;
+    private final Checkpoints checkpoints;
+    private final HeldCopies copies;
+    private final KeptEntries kept;
+    private boolean checkpointing;
 
-Checkpointer(Storage storage, LogConfig config, SegmentTable segments, FlushQueue flushes, Checkpoints checkpoints, HeldCopies copies, KeptEntries kept) {
-this.storage = storage;
-this.config = config;
-this.segments = segments;
-this.flushes = flushes;
-this.checkpoints = checkpoints;
-this.copies = copies;
-this.kept = kept;
-}
+    Checkpointer(
+            Storage storage,
+            LogConfig config,
+            SegmentTable segments,
+            FlushQueue flushes,
+            Checkpoints checkpoints,
+            HeldCopies copies,
+            KeptEntries kept) {
+        this.storage = storage;
+        this.config = config;
+        this.segments = segments;
+        this.flushes = flushes;
+        this.checkpoints = checkpoints;
+        this.copies = copies;
+        this.kept = kept;
+    }
 
-boolean isWriting() { return checkpointing; }
+    boolean isWriting() {
+        return checkpointing;
+    }
 
-/** See {@link PartitionLog#checkpoint}. */
-@Nullable CheckpointTask begin(CheckpointState state, long appliedPosition, long appliedEpoch, boolean replicated) {
+    /** See {@link PartitionLog#checkpoint}. */
+    @Nullable
+    CheckpointTask begin(CheckpointState state, long appliedPosition, long appliedEpoch, boolean replicated) {
         if (config.isTransient()) {
             throw new IllegalStateException("a transient log has no checkpoints");
         }
@@ -62,15 +73,15 @@ boolean isWriting() { return checkpointing; }
                 CheckpointReserve.of(storage, config));
     }
 
-void end(CheckpointTask.Result result) {
+    void end(CheckpointTask.Result result) {
         if (!checkpointing) {
             throw new IllegalStateException("no checkpoint is being written");
         }
         checkpointing = false;
         if (result.logForceFailed()) {
             return; // the log fails and reports it
-}
-if (result.failure().isPresent()) {
+        }
+        if (result.failure().isPresent()) {
             LOG.warn(
                     "no checkpoint could be written: directory={}",
                     storage.location(),
@@ -89,5 +100,4 @@ if (result.failure().isPresent()) {
             LOG.warn("an old checkpoint could not be closed: directory={}", storage.location(), e);
         }
     }
-
 }

@@ -65,7 +65,8 @@ final class FlippedBit {
     /** A lost sector that should have held a single set bit is a torn write. */
     private static boolean isInUnwrittenSector(byte[] batch, int index, long fileOffset) {
         int start = index - (int) ((fileOffset + index) % SECTOR_BYTES);
-        return IntStream.range(Math.max(0, start), Math.min(batch.length, start + SECTOR_BYTES)).allMatch(i -> batch[i] == 0);
+        return IntStream.range(Math.max(0, start), Math.min(batch.length, start + SECTOR_BYTES))
+                .allMatch(i -> batch[i] == 0);
     }
 
     private static boolean isValid(byte[] batch, long position) {

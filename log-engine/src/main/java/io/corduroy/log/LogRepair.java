@@ -1,13 +1,14 @@
 package io.corduroy.log;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.Comparator;
+import io.corduroy.log.storage.LogFile;
+import io.corduroy.log.storage.Storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
-import io.corduroy.log.storage.Storage;
-import io.corduroy.log.storage.LogFile;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * Verifies the files of a log and restores damaged batches from another replica. It works on file names, so it also
  * serves a log that cannot be opened.
@@ -65,7 +66,8 @@ public final class LogRepair {
             throw damage(extent, position, "a file of " + file.size() + " bytes", sizeBytes + " bytes");
         }
         long limit = position + Math.min(maxBytes, extent.endPosition() - position);
-        SegmentScanner scanner = new SegmentScanner(file, base, extent.endPosition() - base, WINDOW_BYTES, limit - base);
+        SegmentScanner scanner =
+                new SegmentScanner(file, base, extent.endPosition() - base, WINDOW_BYTES, limit - base);
         try {
             while (position < limit) {
                 position = scanner.batchAt(position, 0).endPosition();
@@ -79,7 +81,8 @@ public final class LogRepair {
     }
 
     private CorruptLogException damage(LogExtent extent, long position, String found, String expected) {
-        return new CorruptLogException(extent.file(), position, found, expected, "check the disk of " + storage.location());
+        return new CorruptLogException(
+                extent.file(), position, found, expected, "check the disk of " + storage.location());
     }
 
     /** The batch that starts at a position; empty if it is deleted, damaged or was never written. */

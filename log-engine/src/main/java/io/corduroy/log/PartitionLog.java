@@ -34,19 +34,17 @@ public final class PartitionLog {
     private final BatchCache cache;
     private final Checkpoints checkpoints;
     private final SegmentReads reads;
-private final Checkpointer checkpointer;
-private final SegmentMaintenance maintenance;
+    private final Checkpointer checkpointer;
+    private final SegmentMaintenance maintenance;
     private final KeptEntries kept;
     private final LogTail tail;
     private final HeldCopies copies;
 
-    
     private @Nullable Throwable failure;
     private final long openedEnd;
     private boolean replicated;
     private long appliedPosition;
     private long appliedEpoch;
-    
 
     PartitionLog(Recovery.Recovered recovered, Storage storage, LogConfig config) {
         this.storage = storage;
@@ -60,9 +58,10 @@ private final SegmentMaintenance maintenance;
         checkpoints = recovered.checkpoints();
         tail = new LogTail(recovered, storage, config, flushes, cache);
         reads = new SegmentReads(segments, flushes);
-checkpointer = new Checkpointer(storage, config, segments, flushes, checkpoints, copies, kept);
-maintenance = new SegmentMaintenance(storage, config, segments, space, flushes, checkpoints, copies, reads, cache);
-openedEnd = recovered.endPosition();
+        checkpointer = new Checkpointer(storage, config, segments, flushes, checkpoints, copies, kept);
+        maintenance =
+                new SegmentMaintenance(storage, config, segments, space, flushes, checkpoints, copies, reads, cache);
+        openedEnd = recovered.endPosition();
         appliedPosition = recovered.appliedPosition();
         appliedEpoch = recovered.appliedEpoch();
     }
@@ -478,13 +477,15 @@ openedEnd = recovered.endPosition();
      */
     public @Nullable CheckpointTask checkpoint(CheckpointState state) {
         requireUsable();
-return checkpointer.begin(state, appliedPosition, appliedEpoch, replicated);
-}
+        return checkpointer.begin(state, appliedPosition, appliedEpoch, replicated);
+    }
 
     public void onCheckpointed(CheckpointTask.Result result) {
-checkpointer.end(result);
-if (result.logForceFailed()) { fail("the fsync before a checkpoint failed", result.failure().orElseThrow()); }
-}
+        checkpointer.end(result);
+        if (result.logForceFailed()) {
+            fail("the fsync before a checkpoint failed", result.failure().orElseThrow());
+        }
+    }
 
     /**
      * Reads what a checkpoint keeps for the owner. Blocks on the disk if the system has it not in memory; the owner refers to what its newest successful checkpoint
@@ -506,8 +507,8 @@ if (result.logForceFailed()) { fail("the fsync before a checkpoint failed", resu
      * Size of the segments in which nothing is live and that wait for checkpoints to say so: two more, and they are deleted.
      */
     public long deadBytesAwaitingCheckpoints() {
-return maintenance.deadBytesAwaitingCheckpoints(appliedPosition);
-}
+        return maintenance.deadBytesAwaitingCheckpoints(appliedPosition);
+    }
 
     /**
      * What the background thread should do now: delete what is dead, prepare the next segment. Null if there is nothing, or while a task is under way.
@@ -516,25 +517,27 @@ return maintenance.deadBytesAwaitingCheckpoints(appliedPosition);
      * @param nowMs the owner's clock, paces the attempts on a full disk
      */
     public @Nullable MaintenanceTask takeMaintenance(long nowMs) {
-return failure == null ? maintenance.begin(nowMs, appliedPosition, tail.keptFrom()) : null;
-}
-
-public void onMaintained(MaintenanceTask.Result result) { maintenance.end(result); }
-
-/** The checkpoints in use and the applied parts of all segments, for {@link LogRepair#verify}. */
-public List<LogExtent> extents() {
-    long end = Math.min(appliedPosition, flushes.writtenPosition());
-    List<LogExtent> extents = new ArrayList<>();
-    for (long generation : checkpoints.inUse()) {
-        extents.add(new LogExtent(FileNames.checkpoint(generation), 0, Long.MAX_VALUE));
+        return failure == null ? maintenance.begin(nowMs, appliedPosition, tail.keptFrom()) : null;
     }
-    for (Segment segment : segments.all()) {
-        if (segment.placed && segment.base < Math.min(segment.end, end)) {
-            extents.add(new LogExtent(segment.file.name(), segment.base, Math.min(segment.end, end)));
+
+    public void onMaintained(MaintenanceTask.Result result) {
+        maintenance.end(result);
+    }
+
+    /** The checkpoints in use and the applied parts of all segments, for {@link LogRepair#verify}. */
+    public List<LogExtent> extents() {
+        long end = Math.min(appliedPosition, flushes.writtenPosition());
+        List<LogExtent> extents = new ArrayList<>();
+        for (long generation : checkpoints.inUse()) {
+            extents.add(new LogExtent(FileNames.checkpoint(generation), 0, Long.MAX_VALUE));
         }
+        for (Segment segment : segments.all()) {
+            if (segment.placed && segment.base < Math.min(segment.end, end)) {
+                extents.add(new LogExtent(segment.file.name(), segment.base, Math.min(segment.end, end)));
+            }
+        }
+        return extents;
     }
-    return extents;
-}
 
     // Being copied
 

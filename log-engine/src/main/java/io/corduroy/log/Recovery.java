@@ -55,7 +55,7 @@ final class Recovery {
             long epoch) {}
 
     Recovery(Storage storage, LogConfig config, boolean ofReplica) {
- this.ofReplica = ofReplica;
+        this.ofReplica = ofReplica;
         this.storage = storage;
         this.config = config;
         this.checkpoints = new Checkpoints(!config.isTransient());
@@ -278,7 +278,11 @@ final class Recovery {
                             + " was forced, so this is damage and no interrupted write: " + RESTORE);
         }
         if (ofReplica && last != null && !isCleanEnd(reason) && FlippedBit.isAt(last, position)) {
-            throw new CorruptLogException(file, position, reason.found, reason.expected,
+            throw new CorruptLogException(
+                    file,
+                    position,
+                    reason.found,
+                    reason.expected,
                     "a single bit differs, so this is corruption and not a torn write: " + RESTORE);
         }
         repair(last, remainsEnd, later);

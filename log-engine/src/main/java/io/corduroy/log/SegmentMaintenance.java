@@ -1,39 +1,49 @@
 package io.corduroy.log;
 
-import java.util.List;
+import io.corduroy.log.storage.Storage;
 import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import io.corduroy.log.storage.Storage;
+
 /** Decides which segments are deleted or recycled and when the next one is preallocated. */
 final class SegmentMaintenance {
-private static final Logger LOG = LoggerFactory.getLogger(SegmentMaintenance.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentMaintenance.class);
 
-private final Storage storage;
-private final LogConfig config;
-private final SegmentTable segments;
-private final SegmentSpace space;
-private final FlushQueue flushes;
-private final Checkpoints checkpoints;
-private final HeldCopies copies;
-private final SegmentReads reads;
-private final BatchCache cache;
-private @Nullable MaintenanceTask maintenance;
+    private final Storage storage;
+    private final LogConfig config;
+    private final SegmentTable segments;
+    private final SegmentSpace space;
+    private final FlushQueue flushes;
+    private final Checkpoints checkpoints;
+    private final HeldCopies copies;
+    private final SegmentReads reads;
+    private final BatchCache cache;
+    private @Nullable MaintenanceTask maintenance;
 
-SegmentMaintenance(Storage storage, LogConfig config, SegmentTable segments, SegmentSpace space, FlushQueue flushes, Checkpoints checkpoints, HeldCopies copies, SegmentReads reads, BatchCache cache) {
-this.storage = storage;
-this.config = config;
-this.segments = segments;
-this.space = space;
-this.flushes = flushes;
-this.checkpoints = checkpoints;
-this.copies = copies;
-this.reads = reads;
-this.cache = cache;
-}
+    SegmentMaintenance(
+            Storage storage,
+            LogConfig config,
+            SegmentTable segments,
+            SegmentSpace space,
+            FlushQueue flushes,
+            Checkpoints checkpoints,
+            HeldCopies copies,
+            SegmentReads reads,
+            BatchCache cache) {
+        this.storage = storage;
+        this.config = config;
+        this.segments = segments;
+        this.space = space;
+        this.flushes = flushes;
+        this.checkpoints = checkpoints;
+        this.copies = copies;
+        this.reads = reads;
+        this.cache = cache;
+    }
 
-long deadBytesAwaitingCheckpoints(long appliedPosition) {
+    long deadBytesAwaitingCheckpoints(long appliedPosition) {
         long bytes = 0;
         for (Segment segment : segments.all()) {
             if (segment.placed && segment.isDead(appliedPosition) && !checkpoints.coverDeletionOf(segment)) {
@@ -43,8 +53,9 @@ long deadBytesAwaitingCheckpoints(long appliedPosition) {
         return bytes;
     }
 
-/** See {@link PartitionLog#takeMaintenance}. */
-@Nullable MaintenanceTask begin(long nowMs, long appliedPosition, long keptFrom) {
+    /** See {@link PartitionLog#takeMaintenance}. */
+    @Nullable
+    MaintenanceTask begin(long nowMs, long appliedPosition, long keptFrom) {
         if (maintenance != null) {
             return null;
         }
@@ -121,5 +132,4 @@ long deadBytesAwaitingCheckpoints(long appliedPosition) {
             }
         });
     }
-
 }

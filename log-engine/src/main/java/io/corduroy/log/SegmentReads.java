@@ -2,15 +2,15 @@ package io.corduroy.log;
 
 /** Tracks the reads in progress: they keep their segments from deletion and their files open. */
 final class SegmentReads {
-private final SegmentTable segments;
-private final FlushQueue flushes;
-private final ReadHandles handles = new ReadHandles();
-private int truncations;
+    private final SegmentTable segments;
+    private final FlushQueue flushes;
+    private final ReadHandles handles = new ReadHandles();
+    private int truncations;
 
-SegmentReads(SegmentTable segments, FlushQueue flushes) {
-this.segments = segments;
-this.flushes = flushes;
-}
+    SegmentReads(SegmentTable segments, FlushQueue flushes) {
+        this.segments = segments;
+        this.flushes = flushes;
+    }
 
     ReadTask begin(long batchPosition, int readAheadBytes) {
         if (batchPosition < 0 || batchPosition >= flushes.writtenPosition()) {
@@ -38,11 +38,16 @@ this.flushes = flushes;
         }
     }
 
+    /** Whether the log was not truncated since the read began; otherwise its batches may be gone. */
+    boolean isCurrent(ReadTask task) {
+        return task.truncations() == truncations;
+    }
 
-/** Whether the log was not truncated since the read began; otherwise its batches may be gone. */
-boolean isCurrent(ReadTask task) { return task.truncations() == truncations; }
+    void onTruncated() {
+        truncations++;
+    }
 
-void onTruncated() { truncations++; }
-
-void onDeleted(Segment segment) { handles.forget(segment); }
+    void onDeleted(Segment segment) {
+        handles.forget(segment);
+    }
 }

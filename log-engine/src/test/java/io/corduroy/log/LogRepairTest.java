@@ -1,16 +1,18 @@
 package io.corduroy.log;
 
-import java.util.List;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import io.corduroy.log.storage.LogFile;
-import org.junit.jupiter.api.Test;
-import io.corduroy.log.sim.SimulatedDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.log.sim.SimulatedDisk;
+import io.corduroy.log.storage.LogFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 class LogRepairTest {
-    private static final LogConfig CONFIG = LogConfig.durable().withMaxBatchBytes(1 << 10, 1 << 10).withSegmentBytes(16 << 10, 16 << 10);
+    private static final LogConfig CONFIG =
+            LogConfig.durable().withMaxBatchBytes(1 << 10, 1 << 10).withSegmentBytes(16 << 10, 16 << 10);
 
     private final SimulatedDisk intact = new SimulatedDisk(1);
 
@@ -36,11 +38,16 @@ class LogRepairTest {
             long position = bit / 8 < second ? 0 : second;
 
             assertThatThrownBy(() -> PartitionLog.openReplica(disk.storage(), CONFIG), "bit %d", bit)
-                .isInstanceOfSatisfying(CorruptLogException.class, e -> assertThat(e.position()).isEqualTo(position));
+                    .isInstanceOfSatisfying(
+                            CorruptLogException.class,
+                            e -> assertThat(e.position()).isEqualTo(position));
             assertThatThrownBy(() -> repair.verify(extent, Long.MAX_VALUE))
-                .isInstanceOfSatisfying(CorruptLogException.class, e -> assertThat(e.position()).isEqualTo(position));
+                    .isInstanceOfSatisfying(
+                            CorruptLogException.class,
+                            e -> assertThat(e.position()).isEqualTo(position));
             assertThat(repair.read(position)).isEmpty();
-            assertThat(repair.restore(extent.file(), source.read(position).orElseThrow(), false)).isTrue();
+            assertThat(repair.restore(extent.file(), source.read(position).orElseThrow(), false))
+                    .isTrue();
             disk.powerCut();
             assertThat(disk.bytes(path)).isEqualTo(intact.bytes(path));
         }
@@ -55,7 +62,8 @@ class LogRepairTest {
 
         RecordBatch theirs = new LogRepair(diverged.storage()).read(0).orElseThrow();
 
-        assertThat(new LogRepair(intact.storage()).restore(extent.file(), theirs, false)).isFalse();
+        assertThat(new LogRepair(intact.storage()).restore(extent.file(), theirs, false))
+                .isFalse();
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.corduroy.membership;
 
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Objects;
@@ -28,7 +28,10 @@ final class Stack {
             channel.getProtocolStack().getTransport().setSocketFactory(sockets);
             if (config.advertised().isPresent()) {
                 InetSocketAddress advertised = config.advertised().get();
-                channel.getProtocolStack().getTransport().setExternalAddr(InetAddress.getByName(advertised.getHostString())).setExternalPort(advertised.getPort());
+                channel.getProtocolStack()
+                        .getTransport()
+                        .setExternalAddr(InetAddress.getByName(advertised.getHostString()))
+                        .setExternalPort(advertised.getPort());
             }
             ResolvingPing ping = channel.getProtocolStack().findProtocol(ResolvingPing.class);
             if (ping != null) {

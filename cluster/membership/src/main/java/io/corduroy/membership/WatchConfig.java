@@ -1,7 +1,7 @@
 package io.corduroy.membership;
 
-import java.net.InetSocketAddress;
 import io.corduroy.transport.LinkOptions;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +27,19 @@ public record WatchConfig(
         List<String> others,
         Discovery discovery,
         Optional<Path> stack,
-        LinkOptions links, Optional<InetSocketAddress> advertised) {
+        LinkOptions links,
+        Optional<InetSocketAddress> advertised) {
 
     /** For a node that is reached at the address where it listens. */
-    public WatchConfig(String cluster, int node, String host, int port, List<String> others, Discovery discovery, Optional<Path> stack, LinkOptions links) {
+    public WatchConfig(
+            String cluster,
+            int node,
+            String host,
+            int port,
+            List<String> others,
+            Discovery discovery,
+            Optional<Path> stack,
+            LinkOptions links) {
         this(cluster, node, host, port, others, discovery, stack, links, Optional.empty());
     }
 

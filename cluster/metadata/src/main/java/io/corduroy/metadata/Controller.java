@@ -390,7 +390,7 @@ public final class Controller {
             if (partition.leader() != home
                     && !partition.isMoving()
                     && isFit(image, home)
-&& partition.copies().behind().isEmpty() // a new leader would restart their full copy
+                    && partition.copies().behind().isEmpty() // a new leader would restart their full copy
                     && partition.replicas().stream().allMatch(this::isHeard)
                     && nowNs - sinceNs >= SETTLED_NS
                     && !wasInVain(partition)) {

@@ -68,8 +68,8 @@ public final class MetadataReplica {
     private long outdatedEpoch;
     private boolean leaving;
     private boolean checkpointing;
-private boolean checkpointRequested;
-private boolean mayFound = true;
+    private boolean checkpointRequested;
+    private boolean mayFound = true;
 
     /** What it wants done; outcomes come back through the methods that are named. */
     public interface Outbox extends ReplicaOutbox {
@@ -208,7 +208,9 @@ private boolean mayFound = true;
     public void onTick(long nowMs, long nowNs) {
         if (leaving) {
             replica.resign(nowNs);
-        } else if (!replica.isLeading() && (mayFound || replica.isInitialized()) && succession.isDue(replica.leader(nowNs), replica.membership(), nowNs)) {
+        } else if (!replica.isLeading()
+                && (mayFound || replica.isInitialized())
+                && succession.isDue(replica.leader(nowNs), replica.membership(), nowNs)) {
             replica.onNominated(Math.max(replica.epoch(), outdatedEpoch) + 1, node, nowNs);
         }
         replica.onTick(nowNs);
@@ -390,7 +392,7 @@ private boolean mayFound = true;
             CheckpointTask task = checkpoint(log, history, image);
             if (task != null) {
                 checkpointing = true;
-checkpointRequested = false;
+                checkpointRequested = false;
                 outbox.checkpoint(task);
             }
         }

@@ -1,11 +1,11 @@
 package io.corduroy.replication;
 
-import java.util.ArrayList;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.replication.PeerMessage.AppendAnswer;
 import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.replication.PeerMessage.CopyRequest;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -163,7 +163,11 @@ final class Leadership {
         for (Peer peer : peers.values()) {
             long lagBytes = Math.max(0, lackedBytes(peer.node));
             boolean counts = !membership().isVoter(peer.node) || membership().isVoter(peer.node, peer.disk);
-            followers.add(new FollowerProgress(peer.node, peer.matchPosition, lagBytes, isHeard(peer.node, nowNs),
+            followers.add(new FollowerProgress(
+                    peer.node,
+                    peer.matchPosition,
+                    lagBytes,
+                    isHeard(peer.node, nowNs),
                     counts && lagBytes <= config.windowBytes()));
         }
         return followers;

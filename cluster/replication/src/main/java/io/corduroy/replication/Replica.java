@@ -26,21 +26,20 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replica {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-    
 
     private final int self;
     private final ReplicaConfig config;
     private final Rules rules;
     private final LocalCopy copy;
     private final ReplicaOutbox outbox;
-private final LeadershipTransfer transfer;
+    private final LeadershipTransfer transfer;
 
     private Promise promise;
     private Promise saved;
     private long commitPosition;
 
     private Role role = Role.FOLLOWER;
-private @Nullable Following following;
+    private @Nullable Following following;
     private @Nullable Candidacy candidacy;
     private @Nullable Leadership leadership;
     private @Nullable Fetching fetching;
@@ -49,7 +48,7 @@ private @Nullable Following following;
 
     /** The epoch that this node was nominated for last. */
     private long nominatedEpoch;
-    
+
     /** A leader of this epoch has stopped so that this replica can lead. */
     private long releasedEpoch;
 
@@ -90,7 +89,7 @@ private @Nullable Following following;
         this.rules = rules;
         this.copy = new LocalCopy(log, history, rules, config);
         this.outbox = outbox;
-transfer = new LeadershipTransfer(copy, config);
+        transfer = new LeadershipTransfer(copy, config);
         // A log that came from elsewhere may know of a later epoch than this replica: somebody led in it.
         this.saved = saved.epoch() < history.lastEpoch() ? saved.next(history.lastEpoch(), 0) : saved;
         promise = this.saved;
@@ -108,7 +107,10 @@ transfer = new LeadershipTransfer(copy, config);
 
     /** Whether this replica leads and a majority has heard from it lately: only then may its owner append, hand out and read. Ask at the moment of doing so. */
     public boolean isServing(long nowNs) {
-        return leadership != null && leadership.isEstablished() && !transfer.blocksAppends() && hasLease(leadership, nowNs);
+        return leadership != null
+                && leadership.isEstablished()
+                && !transfer.blocksAppends()
+                && hasLease(leadership, nowNs);
     }
 
     private boolean hasLease(Leadership leading, long nowNs) {
@@ -117,7 +119,8 @@ transfer = new LeadershipTransfer(copy, config);
 
     /** Whether this replica leads, or believes so. */
     public boolean isLeading() {
-        return role == Role.LEADER; }
+        return role == Role.LEADER;
+    }
 
     /** The highest epoch that this replica has promised to somebody. */
     public long epoch() {
@@ -174,7 +177,8 @@ transfer = new LeadershipTransfer(copy, config);
     /** Whether a committed membership names this replica: as a voter with its current disk identity, or as a learner. */
     public boolean isMember() {
         Membership now = copy.history().membership();
-        return now.isFounded() && membershipPosition() <= commitPosition()
+        return now.isFounded()
+                && membershipPosition() <= commitPosition()
                 && (now.isVoter(self, promise.disk()) || now.learners().contains(self));
     }
 
@@ -195,7 +199,8 @@ transfer = new LeadershipTransfer(copy, config);
             if (leadership != null && epoch > leadership.epoch()) {
                 transfer.begin(node, nowNs);
             }
-            if (candidacy != null && epoch > candidacy.epoch()) { withdraw("another node is nominated");
+            if (candidacy != null && epoch > candidacy.epoch()) {
+                withdraw("another node is nominated");
             }
             return;
         }
@@ -217,7 +222,7 @@ transfer = new LeadershipTransfer(copy, config);
             return;
         }
         become(Role.PRE_CANDIDATE, "nominated");
-candidacy = new Candidacy(self, promise.disk(), nominatedEpoch, copy, rules, outbox);
+        candidacy = new Candidacy(self, promise.disk(), nominatedEpoch, copy, rules, outbox);
         ask(candidacy, nowNs);
     }
 
@@ -227,8 +232,6 @@ candidacy = new Candidacy(self, promise.disk(), nominatedEpoch, copy, rules, out
             transfer.begin(leadership.closest(nowNs), nowNs);
         }
     }
-
-    
 
     /** The owner has appended, and the log has sealed batches: they go to the others while this node's disk takes them. */
     public void onAppended(long nowNs) {
@@ -391,7 +394,7 @@ candidacy = new Candidacy(self, promise.disk(), nominatedEpoch, copy, rules, out
             become(Role.FOLLOWER, "node " + leader + " leads in epoch " + epoch);
         }
         if (epoch > releasedEpoch) { // else it has stopped so that this replica can lead, and said this before
-withdraw("there is a leader");
+            withdraw("there is a leader");
         }
         if (epoch > promise.epoch()) {
             promise(promise.next(epoch, 0));
@@ -515,7 +518,10 @@ withdraw("there is a leader");
         if (rival != null && isFirstContest(request)) { // the first leader needs everybody, so all but one give way
             if (self < from || !rival.isPreVote()) {
                 answerVote(from, request.disk(), request.epoch(), true, false);
-                return; } withdraw("a rival with a lower id contests the first election"); }
+                return;
+            }
+            withdraw("a rival with a lower id contests the first election");
+        }
         boolean agrees = wouldElect(request.disk(), request.epoch(), request.released(), nowNs)
                 && rules.isAsGood(
                         request.lastEpoch(),
@@ -529,7 +535,8 @@ withdraw("there is a leader");
         if (leadership != null) {
             become(Role.FOLLOWER, "node " + from + " is elected for epoch " + request.epoch());
         }
-        if (candidacy != null && candidacy.epoch() <= request.epoch()) { withdraw("it votes for another node");
+        if (candidacy != null && candidacy.epoch() <= request.epoch()) {
+            withdraw("it votes for another node");
         }
         following = null;
         if (request.epoch() > promise.epoch()) {
@@ -578,7 +585,8 @@ withdraw("there is a leader");
             candidate.onGranted(from, answer.disk());
             lead(candidate, nowNs);
         } else if (answer.epoch() > candidate.epoch()) {
-            withdraw("a voter has a higher epoch"); outbox.onOutdated(answer.epoch());
+            withdraw("a voter has a higher epoch");
+            outbox.onOutdated(answer.epoch());
         } else if (!rules.isAsGood(
                 copy.history().lastEpoch(), copy.endPosition(), answer.lastEpoch(), answer.endPosition())) {
             outbox.onBetter(from); // others may still agree: that log may hold what was never committed
@@ -594,17 +602,18 @@ withdraw("there is a leader");
         }
         if (candidate.isPreVote()) {
             if (!rules.mayPromise(promise, candidate.epoch(), promise.disk())) {
-                withdraw("it has already voted in this epoch"); outbox.onOutdated(promise.epoch());
+                withdraw("it has already voted in this epoch");
+                outbox.onOutdated(promise.epoch());
                 return;
             }
             become(Role.CANDIDATE, "a quorum granted the pre-vote");
-candidate.beginVote();
+            candidate.beginVote();
             promise(promise.next(candidate.epoch(), promise.disk()));
             candidate.ask(releasedEpoch, nowNs);
             return;
         }
         become(Role.LEADER, "elected");
-releasedEpoch = 0;
+        releasedEpoch = 0;
         leadership = new Leadership(candidate, copy, rules, config, outbox, commitPosition, nowNs);
         LOG.info("leading: node={} {}", self, leadership);
     }

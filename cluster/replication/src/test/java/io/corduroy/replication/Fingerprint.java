@@ -34,7 +34,7 @@ record Fingerprint(long high, long low) {
             // What is in memory is on the disk too, or on its way there: it is only found sooner.
             "io.corduroy.log.PartitionLog.cache",
             "io.corduroy.log.LogTail.cache",
-"io.corduroy.log.SegmentMaintenance.cache",
+            "io.corduroy.log.SegmentMaintenance.cache",
             // Room for the next batch; LoneNode sees to it that none is open.
             "io.corduroy.log.LogTail.draft",
             // Files that are open.

@@ -1,8 +1,10 @@
 package io.corduroy.replication;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class QuorumWitnessTest {
     private final QuorumWitness witness = new QuorumWitness(ReplicaConfig.standard());
 

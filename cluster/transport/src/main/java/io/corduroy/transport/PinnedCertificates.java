@@ -1,9 +1,9 @@
 package io.corduroy.transport;
 
-import java.util.List;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.X509TrustManager;
 
 /** Trusts exactly the given leaf certificates, and not their issuers. */

@@ -1,11 +1,5 @@
 package io.corduroy.transport;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import io.corduroy.transport.TlsOptions.KeyStoreFile;
 import io.corduroy.transport.TlsOptions.Material;
 import io.corduroy.transport.TlsOptions.PemFiles;
@@ -15,10 +9,16 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +84,8 @@ final class TlsContexts {
         Material trusted = options.trusted().orElseThrow();
         try {
             // Peers that share one identity: its file may also hold the issuer, who certifies others too.
-            if (options.clientAuth() == TlsOptions.ClientAuth.NEED && options.trusted().equals(options.identity())) {
+            if (options.clientAuth() == TlsOptions.ClientAuth.NEED
+                    && options.trusted().equals(options.identity())) {
                 builder.trustManager(new PinnedCertificates(leaves(trusted)));
                 return;
             }
@@ -104,8 +105,10 @@ final class TlsContexts {
         if (identity instanceof PemFiles pem) {
             // The file may hold the private key before the certificates.
             String text = Files.readString(readable(pem.certificates()).toPath(), StandardCharsets.ISO_8859_1);
-            byte[] first = text.substring(Math.max(0, text.indexOf("-----BEGIN CERTIFICATE"))).getBytes(StandardCharsets.ISO_8859_1);
-            return List.of(CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(first)));
+            byte[] first = text.substring(Math.max(0, text.indexOf("-----BEGIN CERTIFICATE")))
+                    .getBytes(StandardCharsets.ISO_8859_1);
+            return List.of(
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(first)));
         }
         KeyStore store = load((KeyStoreFile) identity);
         List<Certificate> leaves = new ArrayList<>();

@@ -66,6 +66,9 @@ final class AdminCall implements Callable<Integer> {
             rows = limit == null ? rows : rows.subList(0, Math.min(rows.size(), Integer.parseInt(limit)));
         }
         output.print(verb.columns(), rows, spec);
+        if (spec.commandLine().getParseResult().matchedOptionValue(ClusterCheck.OPTION, false)) {
+            ClusterCheck.require(rows);
+        }
         return ExitCode.OK;
     }
 

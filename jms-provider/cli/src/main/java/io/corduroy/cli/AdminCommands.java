@@ -100,6 +100,9 @@ final class AdminCommands {
         call.spec = spec;
         spec.mixinStandardHelpOptions(true);
         spec.usageMessage().description(verb.description());
+        if (verb == AdminVerb.CLUSTER_STATUS) {
+            spec.addOption(ClusterCheck.option());
+        }
         List<AdminArgument> required = verb.required();
         for (int i = 0; i < required.size(); i++) {
             AdminArgument argument = required.get(i);

@@ -61,6 +61,7 @@ class ClusterSimulationTest {
                 "full disks",
                 "failed forces",
                 "lost disks",
+                "flipped bits",
                 "offers of whole logs",
                 "drained nodes",
                 "strange nominations",

@@ -1,13 +1,14 @@
 package io.corduroy.server.cluster;
 
+import io.corduroy.log.BadBatch;
+import io.corduroy.log.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.ArrayList;
-import java.util.TreeMap;
 import java.util.Optional;
-import java.nio.ByteBuffer;
-import io.corduroy.log.RecordBatch;
-import io.corduroy.log.BadBatch;
+import java.util.TreeMap;
+
 /**
  * The notes with which a replica fetches one batch from the others. Releases that do not know them ignore them.
  *
@@ -32,7 +33,12 @@ final class BatchExchange {
     record Chunk(long position, boolean committed, int batchBytes, int offset, ByteBuffer bytes) {
         /** Reads a response after its partition number. */
         static Chunk decode(ByteBuffer in) {
-            Chunk chunk = new Chunk(in.getLong(), in.get() != 0, in.getInt(), in.getInt(), ByteBuffer.allocate(in.remaining()).put(in).flip());
+            Chunk chunk = new Chunk(
+                    in.getLong(),
+                    in.get() != 0,
+                    in.getInt(),
+                    in.getInt(),
+                    ByteBuffer.allocate(in.remaining()).put(in).flip());
             if (chunk.batchBytes <= 0 || chunk.batchBytes > MAX_BATCH_BYTES) {
                 throw new IllegalArgumentException("invalid batch length " + chunk.batchBytes);
             }
@@ -41,7 +47,10 @@ final class BatchExchange {
     }
 
     static ByteBuffer request(int partition, long position) {
-        return ByteBuffer.allocate(REQUEST_BYTES).putInt(partition).putLong(position).flip();
+        return ByteBuffer.allocate(REQUEST_BYTES)
+                .putInt(partition)
+                .putLong(position)
+                .flip();
     }
 
     static List<ByteBuffer> response(int partition, RecordBatch batch, boolean committed) {
@@ -49,8 +58,13 @@ final class BatchExchange {
         for (int offset = 0; offset < batch.lengthBytes(); offset += CHUNK_BYTES) {
             int length = Math.min(CHUNK_BYTES, batch.lengthBytes() - offset);
             notes.add(ByteBuffer.allocate(RESPONSE_HEADER_BYTES + length)
-                    .putInt(partition).putLong(batch.position()).put((byte) (committed ? 1 : 0))
-                    .putInt(batch.lengthBytes()).putInt(offset).put(batch.array(), offset, length).flip());
+                    .putInt(partition)
+                    .putLong(batch.position())
+                    .put((byte) (committed ? 1 : 0))
+                    .putInt(batch.lengthBytes())
+                    .putInt(offset)
+                    .put(batch.array(), offset, length)
+                    .flip());
         }
         return notes;
     }
@@ -59,7 +73,9 @@ final class BatchExchange {
     Optional<RecordBatch> onChunk(int from, Chunk chunk) {
         ByteBuffer before = partial.remove(from);
         ByteBuffer bytes = chunk.offset() == 0 ? ByteBuffer.allocate(chunk.batchBytes()) : before;
-        if (bytes == null || bytes.position() != chunk.offset() || bytes.remaining() < chunk.bytes().remaining()) {
+        if (bytes == null
+                || bytes.position() != chunk.offset()
+                || bytes.remaining() < chunk.bytes().remaining()) {
             return Optional.empty(); // a chunk was lost; the request is repeated
         }
         if (bytes.put(chunk.bytes()).hasRemaining()) {

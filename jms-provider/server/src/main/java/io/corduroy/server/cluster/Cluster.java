@@ -1,7 +1,5 @@
 package io.corduroy.server.cluster;
 
-import java.util.stream.IntStream;
-import io.corduroy.transport.Loop;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionMessageCodec;
@@ -27,6 +25,7 @@ import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.LogHolder;
 import io.corduroy.server.partition.Neighbours;
 import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.transport.Loop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -42,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +61,7 @@ public final class Cluster implements AutoCloseable {
     private final Neighbours neighbours;
     private final List<PartitionRunner> runners;
     private final Peers peers;
-private final ReplicaMonitor monitor;
+    private final ReplicaMonitor monitor;
     private final PartitionZero zero;
     private final ClusterDesk desk;
     private final DistantLogs distantLogs;
@@ -118,22 +118,26 @@ private final ReplicaMonitor monitor;
         peers = around.peers(hello, nodes, new Hearing());
         distantLogs = new DistantLogs(neighbours.ownLogs(), peers);
         Loop loop = runners.get(0).loop();
-ScrubBudget budget = new ScrubBudget(config.get(Settings.CLUSTER_SCRUB_RATE), config.get(Settings.CLUSTER_SCRUB_INTERVAL), loop.nowNs());
-monitor = new ReplicaMonitor(node, peers, budget, loop, () -> image, this::metadataLeader);
-zero = new PartitionZero(
+        ScrubBudget budget = new ScrubBudget(
+                config.get(Settings.CLUSTER_SCRUB_RATE), config.get(Settings.CLUSTER_SCRUB_INTERVAL), loop.nowNs());
+        monitor = new ReplicaMonitor(node, peers, budget, loop, () -> image, this::metadataLeader);
+        zero = new PartitionZero(
                 node,
                 replication,
                 numbers,
                 placement,
                 storage,
-                loop, disks, monitor,
+                loop,
+                disks,
+                monitor,
                 around,
                 this::report,
                 this::onImage);
         ClusterImage found = zero.found();
         desk = new ClusterDesk(
                 () -> image,
-                this::health, zero::propose,
+                this::health,
+                zero::propose,
                 task -> runners.get(0).loop().schedule(ClusterDesk.DECISION_TIMEOUT_S * 1_000L, task));
         replicas = new OwnReplicas(
                 node,
@@ -147,7 +151,8 @@ zero = new PartitionZero(
                         (of, others) -> opening.open(config, storage, of, others),
                         runner,
                         disks,
-                        files, monitor,
+                        files,
+                        monitor,
                         around,
                         this::copying,
                         zero::reportSoon,
@@ -171,7 +176,7 @@ zero = new PartitionZero(
         peers.meetAll(found);
         watch = around.watch(node, addresses(nodes, found), zero::onView);
         zero.start();
-loop.execute(monitor::broadcast);
+        loop.execute(monitor::broadcast);
     }
 
     /** Where other nodes were last: those that the configuration names, and those that have joined since. */
@@ -207,7 +212,8 @@ loop.execute(monitor::broadcast);
                 distantLogs.onQuestion(from, text);
             } else if (subject == DistantLogs.ANSWER) {
                 distantLogs.onAnswer(text);
-            } else if (!monitor.onNote(from, subject, text)) { LOG.debug("node {} says something of subject {}, which this version does not know", from, subject);
+            } else if (!monitor.onNote(from, subject, text)) {
+                LOG.debug("node {} says something of subject {}, which this version does not know", from, subject);
             }
         }
 
@@ -300,7 +306,9 @@ loop.execute(monitor::broadcast);
 
     /** Offline and under-replicated partitions and the lag of each replica. Does not block, and needs no quorum. */
     public ClusterHealth health() {
-        return new ClusterHealth(IntStream.rangeClosed(PartitionZero.NUMBER, runners.size()).mapToObj(monitor::health).toList());
+        return new ClusterHealth(IntStream.rangeClosed(PartitionZero.NUMBER, runners.size())
+                .mapToObj(monitor::health)
+                .toList());
     }
 
     /** Where administrators ask. */

@@ -38,16 +38,17 @@ final class ClusterDesk implements ClusterDoor {
 
     private final Supplier<ClusterImage> image;
     private final Supplier<ClusterHealth> health;
-private final Consumer<Fact> propose;
+    private final Consumer<Fact> propose;
     private final Executor patience;
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
 
     private record Waiting(Predicate<ClusterImage> isSo, CompletableFuture<List<Map<String, String>>> answer) {}
 
     /** @param patience runs things when {@link #DECISION_TIMEOUT_S} have passed */
-    ClusterDesk(Supplier<ClusterImage> image, Supplier<ClusterHealth> health, Consumer<Fact> propose, Executor patience) {
+    ClusterDesk(
+            Supplier<ClusterImage> image, Supplier<ClusterHealth> health, Consumer<Fact> propose, Executor patience) {
         this.image = image;
-this.health = health;
+        this.health = health;
         this.propose = propose;
         this.patience = patience;
     }

@@ -2,9 +2,10 @@ package io.corduroy.server.cluster;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
+
 /**
  * The replication state of all partitions as one node sees it, at most two seconds old.
  *
@@ -74,7 +75,9 @@ public record ClusterHealth(List<PartitionHealth> partitions) {
 
         /** The lag of the slowest replica; empty if it is unknown. */
         public OptionalLong maxLagBytes() {
-            return replicas.stream().flatMapToLong(replica -> replica.lagBytes().stream()).max();
+            return replicas.stream()
+                    .flatMapToLong(replica -> replica.lagBytes().stream())
+                    .max();
         }
     }
 
@@ -94,6 +97,9 @@ public record ClusterHealth(List<PartitionHealth> partitions) {
     }
 
     List<Integer> numbers(Predicate<PartitionHealth> condition) {
-        return partitions.stream().filter(condition).map(PartitionHealth::partition).toList();
+        return partitions.stream()
+                .filter(condition)
+                .map(PartitionHealth::partition)
+                .toList();
     }
 }

@@ -1,17 +1,17 @@
 package io.corduroy.server.cluster;
 
-import java.util.OptionalLong;
-import java.util.Locale;
-import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.replication.Release;
+import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** The cluster's facts as administrators see them: rows by column. */
@@ -47,10 +47,18 @@ final class ClusterTables {
             row.put(
                     AdminColumn.NEWEST_LEVEL.key(),
                     release == null ? "" : Integer.toString(release.levels().newest()));
-row.put(AdminColumn.OFFLINE.key(), numbers(health.numbers(partition -> partition.isOffline()
-   && (partition.replicas().isEmpty() || partition.replicaOn(node.number()).isPresent()))));
-row.put(AdminColumn.UNDER_REPLICATED.key(), numbers(health.numbers(partition -> partition.isUnderReplicated()
-   && partition.replicaOn(node.number()).filter(replica -> !replica.isInSync()).isPresent())));
+            row.put(
+                    AdminColumn.OFFLINE.key(),
+                    numbers(health.numbers(partition -> partition.isOffline()
+                            && (partition.replicas().isEmpty()
+                                    || partition.replicaOn(node.number()).isPresent()))));
+            row.put(
+                    AdminColumn.UNDER_REPLICATED.key(),
+                    numbers(health.numbers(partition -> partition.isUnderReplicated()
+                            && partition
+                                    .replicaOn(node.number())
+                                    .filter(replica -> !replica.isInSync())
+                                    .isPresent())));
             rows.add(row);
         }
         return rows;
@@ -66,16 +74,25 @@ row.put(AdminColumn.UNDER_REPLICATED.key(), numbers(health.numbers(partition -> 
             row.put(AdminColumn.REPLICAS.key(), numbers(partition.candidates()));
             row.put(AdminColumn.MOVE.key(), partition.isMoving() ? "to " + numbers(partition.replicas()) : "");
             row.put(AdminColumn.PROGRESS.key(), progress(partition));
-health.partitions().stream().filter(each -> each.partition() == partition.number()).forEach(each -> addHealth(each, row));
+            health.partitions().stream()
+                    .filter(each -> each.partition() == partition.number())
+                    .forEach(each -> addHealth(each, row));
             rows.add(row);
         }
         return rows;
     }
 
     private static void addHealth(PartitionHealth health, Map<String, String> row) {
-        row.put(AdminColumn.HEALTH.key(), health.isOffline() ? "offline" : health.isUnderReplicated() ? "under-replicated" : "ok");
-        row.put(AdminColumn.OUT_OF_SYNC.key(), health.replicas().stream().filter(replica -> !replica.isInSync())
-            .map(replica -> replica.node() + ":" + replica.state().name().toLowerCase(Locale.ROOT)).collect(Collectors.joining(" ")));
+        row.put(
+                AdminColumn.HEALTH.key(),
+                health.isOffline() ? "offline" : health.isUnderReplicated() ? "under-replicated" : "ok");
+        row.put(
+                AdminColumn.OUT_OF_SYNC.key(),
+                health.replicas().stream()
+                        .filter(replica -> !replica.isInSync())
+                        .map(replica ->
+                                replica.node() + ":" + replica.state().name().toLowerCase(Locale.ROOT))
+                        .collect(Collectors.joining(" ")));
         OptionalLong lagBytes = health.maxLagBytes();
         row.put(AdminColumn.LAG_BYTES.key(), lagBytes.isPresent() ? Long.toString(lagBytes.getAsLong()) : "");
     }

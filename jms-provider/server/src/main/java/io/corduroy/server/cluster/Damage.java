@@ -1,8 +1,9 @@
 package io.corduroy.server.cluster;
 
-import java.util.Optional;
-import io.corduroy.log.PartitionLog;
 import io.corduroy.log.CorruptLogException;
+import io.corduroy.log.PartitionLog;
+import java.util.Optional;
+
 /** A place in a replica's files that does not hold what was written there. */
 record Damage(String file, long position, String description) {
 

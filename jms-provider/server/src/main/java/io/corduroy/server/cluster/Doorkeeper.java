@@ -11,10 +11,10 @@ import java.util.Optional;
 /** Knows who belongs here of those that introduce themselves: nodes of this cluster, and whoever wants to be one and belongs to no other. Any thread. */
 final class Doorkeeper {
     private static final String DUPLICATE_ID = "duplicate node.id: ";
-/** How releases of level 1 word that refusal. */
-private static final String DUPLICATE_ID_AT_LEVEL_1 = " is at work already, at ";
+    /** How releases of level 1 word that refusal. */
+    private static final String DUPLICATE_ID_AT_LEVEL_1 = " is at work already, at ";
 
-private final Hello own;
+    private final Hello own;
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
     // Guarded by this.
@@ -173,7 +173,8 @@ private final Hello own;
     private static Optional<String> twin(Hello other, Hello known) {
         return known.incarnation() == other.incarnation()
                 ? Optional.empty()
-                : Optional.of(DUPLICATE_ID + "node " + other.node() + " is already running at " + known.address() + "; give each node its own node.id");
+                : Optional.of(DUPLICATE_ID + "node " + other.node() + " is already running at " + known.address()
+                        + "; give each node its own node.id");
     }
 
     /** Whether another node's refusal says that this node's id is in use. */

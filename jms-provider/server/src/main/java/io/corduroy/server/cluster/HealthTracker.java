@@ -1,22 +1,22 @@
 package io.corduroy.server.cluster;
 
+import io.corduroy.metadata.ClusterImage;
+import io.corduroy.metadata.ClusterImage.Partition;
+import io.corduroy.replication.FollowerProgress;
+import io.corduroy.replication.Release;
+import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.ArrayList;
-import java.util.TreeMap;
-import java.util.HashMap;
-import java.util.OptionalLong;
 import java.util.OptionalInt;
-import java.util.Comparator;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import io.corduroy.replication.FollowerProgress;
-import io.corduroy.metadata.ClusterImage;
-import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
-import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
-import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
-import io.corduroy.metadata.ClusterImage.Partition;
-import io.corduroy.replication.Release;
 
 /**
  * Derives the health of partitions from the statuses that nodes broadcast. They do not go through the metadata log,
@@ -55,14 +55,18 @@ final class HealthTracker {
 
     /** The current statuses of one node's replicas. */
     synchronized List<ReplicaStatus> statusesOf(int node, long nowNs) {
-        return received.keySet().stream().flatMap(partition -> Stream.ofNullable(current(partition, nowNs).get(node))).toList();
+        return received.keySet().stream()
+                .flatMap(
+                        partition -> Stream.ofNullable(current(partition, nowNs).get(node)))
+                .toList();
     }
 
     /** Whether a serving leader does not replicate to a node. */
     synchronized boolean isLedWithout(int partition, int node, long nowNs) {
         return current(partition, nowNs).entrySet().stream()
                 .filter(entry -> entry.getKey() != node && entry.getValue().leadingEpoch() > 0)
-                .anyMatch(entry -> entry.getValue().followers().stream().noneMatch(follower -> follower.node() == node));
+                .anyMatch(
+                        entry -> entry.getValue().followers().stream().noneMatch(follower -> follower.node() == node));
     }
 
     private Map<Integer, ReplicaStatus> current(int partition, long nowNs) {
@@ -83,7 +87,8 @@ final class HealthTracker {
         }
         Map<Integer, ReplicaStatus> statuses = current(number, nowNs);
         int recorded = partition == null ? metadataLeader : partition.leader();
-        boolean isRecordedTrusted = metadataLeader >= 0 && !statuses.containsKey(recorded) && sendsNoStatus(recorded, image);
+        boolean isRecordedTrusted =
+                metadataLeader >= 0 && !statuses.containsKey(recorded) && sendsNoStatus(recorded, image);
         int leader = statuses.entrySet().stream()
                 .filter(entry -> entry.getValue().leadingEpoch() > 0)
                 .max(Comparator.comparingLong(entry -> entry.getValue().leadingEpoch()))
@@ -95,13 +100,19 @@ final class HealthTracker {
             ReplicaStatus own = statuses.get(node);
             ReplicaHealth seen;
             if (ofLeader != null) {
-                seen = node == leader ? new ReplicaHealth(node, ReplicaState.IN_SYNC, OptionalLong.of(0)) : seenBy(ofLeader, node, nowNs);
+                seen = node == leader
+                        ? new ReplicaHealth(node, ReplicaState.IN_SYNC, OptionalLong.of(0))
+                        : seenBy(ofLeader, node, nowNs);
             } else {
-                boolean behind = leader < 0 || (partition != null && partition.copies().isCatchingUp(node));
-                seen = new ReplicaHealth(node, state(own != null || sendsNoStatus(node, image), !behind), OptionalLong.empty());
+                boolean behind =
+                        leader < 0 || (partition != null && partition.copies().isCatchingUp(node));
+                seen = new ReplicaHealth(
+                        node, state(own != null || sendsNoStatus(node, image), !behind), OptionalLong.empty());
             }
             boolean knowsBetter = own != null
-                    && (seen.isInSync() || own.state() == ReplicaState.REPAIRING || own.state() == ReplicaState.STOPPED);
+                    && (seen.isInSync()
+                            || own.state() == ReplicaState.REPAIRING
+                            || own.state() == ReplicaState.STOPPED);
             replicas.add(own != null && knowsBetter ? new ReplicaHealth(node, own.state(), seen.lagBytes()) : seen);
         }
         return new PartitionHealth(number, leader < 0 ? OptionalInt.empty() : OptionalInt.of(leader), replicas);
@@ -112,7 +123,10 @@ final class HealthTracker {
         boolean stalled = last != null && nowNs - last.sinceNs() > STALL_NS;
         return leader.followers().stream()
                 .filter(follower -> follower.node() == node)
-                .map(follower -> new ReplicaHealth(node, state(follower.reachable(), follower.caughtUp() && !stalled), OptionalLong.of(follower.lagBytes())))
+                .map(follower -> new ReplicaHealth(
+                        node,
+                        state(follower.reachable(), follower.caughtUp() && !stalled),
+                        OptionalLong.of(follower.lagBytes())))
                 .findFirst()
                 .orElse(new ReplicaHealth(node, ReplicaState.LAGGING, OptionalLong.empty()));
     }

@@ -2,11 +2,11 @@ package io.corduroy.server.cluster;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.function.Predicate;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.time.Duration;
 
 /** Waits until this node's host name resolves: an orchestrator may publish it only after the process has started. */
 final class OwnHostName {
@@ -35,6 +35,7 @@ final class OwnHostName {
                 throw new InterruptedIOException("interrupted while waiting for " + host + " to resolve");
             }
         }
-        throw new IOException("this node's host name " + host + " did not resolve in " + ATTEMPTS + " attempts; check cluster.nodes, cluster.bind and DNS");
+        throw new IOException("this node's host name " + host + " did not resolve in " + ATTEMPTS
+                + " attempts; check cluster.nodes, cluster.bind and DNS");
     }
 }

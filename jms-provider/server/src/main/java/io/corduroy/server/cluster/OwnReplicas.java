@@ -33,9 +33,9 @@ final class OwnReplicas {
     private final Map<Integer, ReplicatedPartition> open = new ConcurrentSkipListMap<>();
     private final Set<Integer> opening = ConcurrentHashMap.newKeySet();
     /** Replicas on the disk that the metadata did not mention at the start, for example because it was damaged. */
-private final Set<Integer> unlisted = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> unlisted = ConcurrentHashMap.newKeySet();
 
-private volatile ClusterImage image = ClusterImage.EMPTY;
+    private volatile ClusterImage image = ClusterImage.EMPTY;
 
     /** Makes a replica of a partition, which is not open yet. */
     interface Making {
@@ -59,9 +59,13 @@ private volatile ClusterImage image = ClusterImage.EMPTY;
         for (PartitionRunner runner : runners) {
             Partition known = found.partitions().get(runner.number());
             ReplicaFiles files = new ReplicaFiles(storage, runner.number());
-if (files.exist() || new Quarantine(files.promises()).holdsFiles()) {
-  if (known == null) { unlisted.add(runner.number()); } else { open(runner, known); }
-}
+            if (files.exist() || new Quarantine(files.promises()).holdsFiles()) {
+                if (known == null) {
+                    unlisted.add(runner.number());
+                } else {
+                    open(runner, known);
+                }
+            }
         }
     }
 

@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -63,7 +62,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
     private final ReplicaDisk disk;
     private final DiskThreads disks;
     private final Peers peers;
-private final ReplicaRepair repair;
+    private final ReplicaRepair repair;
     private final Surroundings around;
     private final Loop loop;
     private final Supplier<Report> report;
@@ -72,13 +71,13 @@ private final ReplicaRepair repair;
     // Owned by the loop.
     private @Nullable MetadataReplica replica;
     /** The log that was opened last, also while there is no replica. */
-private @Nullable PartitionLog log;
+    private @Nullable PartitionLog log;
 
-private List<Integer> view = List.of();
-/** Of the newest image that was passed on: a reopened replica replays older ones. */
-private long publishedPosition;
+    private List<Integer> view = List.of();
+    /** Of the newest image that was passed on: a reopened replica replays older ones. */
+    private long publishedPosition;
 
-private int ticks;
+    private int ticks;
     private long complaintNs;
     private boolean reportAsked;
     private @Nullable Throwable failure;
@@ -162,13 +161,14 @@ private int ticks;
 
     private MetadataReplica open() throws IOException {
         repair.beforeOpen();
-Promise promise = disk.promise();
-return new MetadataReplica(
+        Promise promise = disk.promise();
+        return new MetadataReplica(
                 node,
                 config,
                 PartitionLog.openReplica(storage, around.logOfFacts()),
                 first,
-                placement, promise,
+                placement,
+                promise,
                 this,
                 loop.nowNs());
     }
@@ -199,7 +199,7 @@ return new MetadataReplica(
             complain(mine);
         });
         repair.onTick(failure != null);
-disk.later(TICK_MS, this::tick);
+        disk.later(TICK_MS, this::tick);
     }
 
     private void complain(MetadataReplica mine) {
@@ -268,12 +268,20 @@ disk.later(TICK_MS, this::tick);
 
     /** These nodes are there, the oldest first. Any thread. */
     void onView(List<Integer> nodes) {
-        disk.onLoop(() -> { view = nodes; let(mine -> mine.onView(nodes, nowMs(), loop.nowNs())); });
+        disk.onLoop(() -> {
+            view = nodes;
+            let(mine -> mine.onView(nodes, nowMs(), loop.nowNs()));
+        });
     }
 
     /** Another replica says something. Any thread. */
     void onMessage(int from, PeerMessage message) {
-        disk.onLoop(() -> { if (replica == null) { repair.onUnanswered(message); } let(mine -> mine.onMessage(from, message, nowMs(), loop.nowNs())); });
+        disk.onLoop(() -> {
+            if (replica == null) {
+                repair.onUnanswered(message);
+            }
+            let(mine -> mine.onMessage(from, message, nowMs(), loop.nowNs()));
+        });
     }
 
     /** Lets another node lead. Any thread. */
@@ -348,7 +356,9 @@ disk.later(TICK_MS, this::tick);
         if (asking != null) {
             disk.read(
                     asking.log(),
-                    task, repair::onReadFailed, outcome -> letSame(asking, mine -> {
+                    task,
+                    repair::onReadFailed,
+                    outcome -> letSame(asking, mine -> {
                         outcome.run();
                         mine.onRead(task, nowMs(), loop.nowNs());
                     }));
@@ -457,15 +467,24 @@ disk.later(TICK_MS, this::tick);
 
     private final class RepairOwner implements ReplicaRepair.Owner {
         @Override
-        public void checkpoint() { let(MetadataReplica::requestCheckpoint); }
+        public void checkpoint() {
+            let(MetadataReplica::requestCheckpoint);
+        }
 
         @Override
-        public void close() { detach(); }
+        public void close() {
+            detach();
+        }
 
         @Override
-        public void reopen(boolean rebuild) { disk.dropUnsaved(); openAgain(Optional.empty(), rebuild); }
+        public void reopen(boolean rebuild) {
+            disk.dropUnsaved();
+            openAgain(Optional.empty(), rebuild);
+        }
 
         @Override
-        public void fail(IOException cause) { PartitionZero.this.fail(cause); }
+        public void fail(IOException cause) {
+            PartitionZero.this.fail(cause);
+        }
     }
 }

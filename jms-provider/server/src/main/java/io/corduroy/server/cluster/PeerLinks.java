@@ -50,8 +50,8 @@ final class PeerLinks implements Peers {
     private static final int DISTRUST_RETRY_MS = 2_000; // mostly somebody has to change a setting first
     /** After so many attempts to reach a node that speaks to this one, it is no matter of who was started first. */
     private static final int MISSES = 10;
-/** So many refusals in a row outlast the links of a crashed predecessor, which end after {@link #SILENCE_MS}. */
-private static final int DUPLICATE_REFUSALS = 3;
+    /** So many refusals in a row outlast the links of a crashed predecessor, which end after {@link #SILENCE_MS}. */
+    private static final int DUPLICATE_REFUSALS = 3;
 
     private final int self;
     private final Doorkeeper doorkeeper;
@@ -182,8 +182,12 @@ private static final int DUPLICATE_REFUSALS = 3;
 
     /** The established process keeps running if a duplicate has only reached a few nodes before it. */
     private boolean isMostlyRejectedAsDuplicate() {
-        long accepting = outgoing.values().stream().filter(peer -> peer.open != null).count();
-        return outgoing.values().stream().filter(peer -> Doorkeeper.isDuplicateId(peer.refusal)).count() >= accepting;
+        long accepting =
+                outgoing.values().stream().filter(peer -> peer.open != null).count();
+        return outgoing.values().stream()
+                        .filter(peer -> Doorkeeper.isDuplicateId(peer.refusal))
+                        .count()
+                >= accepting;
     }
 
     private void hearOfSuccessor(Hello other) {
@@ -203,8 +207,8 @@ private static final int DUPLICATE_REFUSALS = 3;
         /** Attempts to reach it that failed since it speaks to this node from elsewhere. Owned by the loop. */
         private int misses;
 
-private int duplicateRefusals;
-private boolean wasAccepted;
+        private int duplicateRefusals;
+        private boolean wasAccepted;
 
         Outgoing(int node, ListenAddress address, Loop loop) {
             this.node = node;
@@ -272,7 +276,7 @@ private boolean wasAccepted;
                 return;
             }
             wasAccepted = true;
-refusal = "";
+            refusal = "";
             if (open == null) {
                 open = link;
                 LOG.info(

@@ -44,7 +44,7 @@ public interface Peers extends AutoCloseable {
         /** The cluster goes on without this node, as an operator has decided; another node says so. Said more than once. */
         default void onLeftBehind(int by) {}
 
-/** The other nodes keep rejecting this process because another one runs with its node id. It connects no more. */
-default void onDuplicateId(String refusal) {}
+        /** The other nodes keep rejecting this process because another one runs with its node id. It connects no more. */
+        default void onDuplicateId(String refusal) {}
     }
 }

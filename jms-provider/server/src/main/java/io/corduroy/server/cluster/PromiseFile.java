@@ -43,7 +43,8 @@ final class PromiseFile {
             ByteBuffer bytes = ByteBuffer.allocate(BYTES);
             int length = file.read(0, bytes);
             if (length < BYTES || file.size() != BYTES || bytes.getInt(BYTES - 4) != checksum(bytes)) {
-                throw new DamagedException("the vote file \"" + NAME + "\" in " + storage.location() + " is damaged: this replica must not vote again until it is rebuilt from the others");
+                throw new DamagedException("the vote file \"" + NAME + "\" in " + storage.location()
+                        + " is damaged: this replica must not vote again until it is rebuilt from the others");
             }
             return new Promise(bytes.getLong(0), bytes.getLong(8), bytes.getLong(16));
         }

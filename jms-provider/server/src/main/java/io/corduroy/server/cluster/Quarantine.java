@@ -1,8 +1,9 @@
 package io.corduroy.server.cluster;
 
-import java.util.List;
-import java.io.IOException;
 import io.corduroy.log.storage.Storage;
+import java.io.IOException;
+import java.util.List;
+
 /**
  * Sets the files of a damaged replica aside as {@code NAME.damaged} until its replacement is complete. The vote file goes
  * first, so that the old identity never comes back with a part of its log. Blocks on the disk.
@@ -57,7 +58,8 @@ final class Quarantine {
 
     /** Deletes the quarantined files and returns their number. */
     int clear() throws IOException {
-        List<String> names = directory.list().stream().filter(name -> name.endsWith(SUFFIX)).toList();
+        List<String> names =
+                directory.list().stream().filter(name -> name.endsWith(SUFFIX)).toList();
         directory.delete(VOTE); // first, so that the rest is never taken for a complete replica
         directory.forceDirectory();
         for (String name : names) {

@@ -1,23 +1,23 @@
 package io.corduroy.server.cluster;
 
-import java.util.TreeMap;
-import java.util.Optional;
-import java.net.InetSocketAddress;
-import io.corduroy.server.config.ConfigException;
 import io.corduroy.membership.NodeWatch;
 import io.corduroy.membership.WatchConfig;
 import io.corduroy.replication.Release;
 import io.corduroy.replication.wire.PeerFrame.Hello;
+import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loops;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +67,8 @@ final class RealSurroundings implements Surroundings {
     private ListenAddress bindAddress(int node, Map<Integer, ListenAddress> nodes) {
         Optional<ListenAddress> bind = config.get(Settings.CLUSTER_BIND);
         if (bind.isPresent() && (bind.get().port() == 0 || bind.get().port() == 65_535)) {
-            throw new ConfigException("cluster.bind is " + bind.get() + "; allowed: a port from 1 to 65534, since the next one is used too");
+            throw new ConfigException("cluster.bind is " + bind.get()
+                    + "; allowed: a port from 1 to 65534, since the next one is used too");
         }
         return bind.orElse(Objects.requireNonNull(nodes.get(node)));
     }
@@ -85,17 +86,21 @@ final class RealSurroundings implements Surroundings {
     public Watch watch(int node, Map<Integer, ListenAddress> nodes, Consumer<List<Integer>> onView) throws IOException {
         ListenAddress own = Objects.requireNonNull(nodes.get(node));
         ListenAddress bind = bindAddress(node, nodes);
-List<String> others = nodes.values().stream()
+        List<String> others = nodes.values().stream()
                 .map(address -> address.host() + "[" + (address.port() + 1) + "]")
                 .toList();
         WatchConfig watched = new WatchConfig(
                 config.get(Settings.CLUSTER_NAME),
                 node,
-                bind.host(), bind.port() + 1,
+                bind.host(),
+                bind.port() + 1,
                 others,
                 config.get(Settings.CLUSTER_DISCOVERY),
                 config.get(Settings.CLUSTER_STACK),
-                secured(node, nodes), bind.equals(own) ? Optional.empty() : Optional.of(InetSocketAddress.createUnresolved(own.host(), own.port() + 1)));
+                secured(node, nodes),
+                bind.equals(own)
+                        ? Optional.empty()
+                        : Optional.of(InetSocketAddress.createUnresolved(own.host(), own.port() + 1)));
         return NodeWatch.join(watched, onView)::close;
     }
 }

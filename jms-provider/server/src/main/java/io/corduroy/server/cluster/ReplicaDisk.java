@@ -91,7 +91,10 @@ final class ReplicaDisk {
                         "partition {}: what a follower lacks could not be read, perhaps it was taken back",
                         partition,
                         e);
-                onLoop(() -> then.accept(() -> { log.onReadFailed(task); Damage.of(e).ifPresent(damaged); }));
+                onLoop(() -> then.accept(() -> {
+                    log.onReadFailed(task);
+                    Damage.of(e).ifPresent(damaged);
+                }));
             }
         });
     }

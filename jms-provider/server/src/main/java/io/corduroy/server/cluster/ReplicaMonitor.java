@@ -1,17 +1,17 @@
 package io.corduroy.server.cluster;
 
-import java.util.Map;
-import java.nio.ByteBuffer;
-import java.nio.BufferUnderflowException;
-import java.util.function.Supplier;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.server.cluster.ClusterHealth.PartitionHealth;
 import io.corduroy.transport.Loop;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Connects the health reports and the repairs of this node's replicas to the other nodes. Any thread. */
 final class ReplicaMonitor {
@@ -27,7 +27,13 @@ final class ReplicaMonitor {
     private final HealthTracker tracker = new HealthTracker();
     private final Map<Integer, ReplicaRepair> repairs = new ConcurrentHashMap<>();
 
-    ReplicaMonitor(int node, Peers peers, ScrubBudget budget, Loop loop, Supplier<ClusterImage> image, IntSupplier metadataLeader) {
+    ReplicaMonitor(
+            int node,
+            Peers peers,
+            ScrubBudget budget,
+            Loop loop,
+            Supplier<ClusterImage> image,
+            IntSupplier metadataLeader) {
         this.node = node;
         this.peers = peers;
         this.budget = budget;

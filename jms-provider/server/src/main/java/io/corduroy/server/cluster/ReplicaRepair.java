@@ -1,21 +1,22 @@
 package io.corduroy.server.cluster;
 
+import io.corduroy.log.LogRepair;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.storage.Storage;
+import io.corduroy.replication.PeerMessage;
+import io.corduroy.replication.QuorumWitness;
+import io.corduroy.replication.Replica;
+import io.corduroy.replication.ReplicaConfig;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import io.corduroy.log.storage.Storage;
-import io.corduroy.log.PartitionLog;
-import io.corduroy.log.LogRepair;
-import io.corduroy.replication.ReplicaConfig;
-import io.corduroy.replication.QuorumWitness;
-import io.corduroy.replication.PeerMessage;
-import io.corduroy.replication.Replica;
-import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
-import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
+
 /**
  * Finds and repairs damage in one replica, and reports its status. Owned by the partition's loop; the reasons are in
  * {@code cluster/replication/decisions/0006-repair.md}.
@@ -55,7 +56,12 @@ final class ReplicaRepair {
         void fail(IOException cause);
     }
 
-    private enum State { OPENING, RUNNING, UNREADABLE, WITHDRAWN }
+    private enum State {
+        OPENING,
+        RUNNING,
+        UNREADABLE,
+        WITHDRAWN
+    }
 
     private record Running(Replica replica, PartitionLog log) {}
 
@@ -85,7 +91,13 @@ final class ReplicaRepair {
     private long withdrawnNs;
     private volatile boolean rebuilding;
 
-    ReplicaRepair(int partition, Owner owner, ReplicaConfig config, ReplicaMonitor monitor, ReplicaDisk disk, Storage directory) {
+    ReplicaRepair(
+            int partition,
+            Owner owner,
+            ReplicaConfig config,
+            ReplicaMonitor monitor,
+            ReplicaDisk disk,
+            Storage directory) {
         this.partition = partition;
         this.owner = owner;
         this.config = config;
@@ -103,7 +115,7 @@ final class ReplicaRepair {
 
     /** Prepares the directory for opening. Blocks on the disk. */
     void beforeOpen() throws IOException {
-quarantine.resume();
+        quarantine.resume();
         rebuilding = quarantine.holdsFiles();
     }
 
@@ -171,10 +183,17 @@ quarantine.resume();
     }
 
     private ReplicaStatus status(boolean stopped, long nowNs) {
-        ReplicaState own = stopped ? ReplicaState.STOPPED
-                : damage == null ? ReplicaState.IN_SYNC : running == null ? ReplicaState.REPAIRING : ReplicaState.DAMAGED;
+        ReplicaState own = stopped
+                ? ReplicaState.STOPPED
+                : damage == null
+                        ? ReplicaState.IN_SYNC
+                        : running == null ? ReplicaState.REPAIRING : ReplicaState.DAMAGED;
         return running != null && running.replica().isServing(nowNs)
-                ? new ReplicaStatus(partition, own, running.replica().epoch(), running.replica().followers(nowNs))
+                ? new ReplicaStatus(
+                        partition,
+                        own,
+                        running.replica().epoch(),
+                        running.replica().followers(nowNs))
                 : new ReplicaStatus(partition, own, 0, List.of());
     }
 
@@ -203,7 +222,11 @@ quarantine.resume();
         onVerified(step, new LogRepair.Verified(step.extent().endPosition(), 0));
         Optional<Damage> found = Damage.of(failure);
         if (found.isEmpty()) {
-            LOG.warn("scrub skipped a file: partition={} file={}", partition, step.extent().file(), failure);
+            LOG.warn(
+                    "scrub skipped a file: partition={} file={}",
+                    partition,
+                    step.extent().file(),
+                    failure);
         } else if (!open.equals(running)) {
             onReadFailed(found.get());
         } else if (found.get().isIn(open.log())) {
@@ -215,7 +238,10 @@ quarantine.resume();
     }
 
     private void onDamage(Damage found) {
-        LOG.error("replica is damaged and will be repaired from the other replicas: partition={} damage={}", partition, found.description());
+        LOG.error(
+                "replica is damaged and will be repaired from the other replicas: partition={} damage={}",
+                partition,
+                found.description());
         damage = found;
         requestNs = disk.nowNs();
         escalateNs = requestNs + Math.max(IN_PLACE_NS, escalateNs - requestNs);
@@ -236,25 +262,40 @@ quarantine.resume();
         if (open != null) {
             escalate(open.replica(), nowNs);
         } else if (witness.hasSeenQuorum() || monitor.hasMovedAway(partition)) {
-            LOG.warn("rebuilding the replica from the leader; its files are kept as *.damaged until then: partition={}", partition);
+            LOG.warn(
+                    "rebuilding the replica from the leader; its files are kept as *.damaged until then: partition={}",
+                    partition);
             reopen(true);
         } else if (state == State.WITHDRAWN && nowNs - withdrawnNs > WITHDRAWN_NS) {
             LOG.warn("rebuild postponed, the other replicas have no quorum: partition={}", partition);
             reopen(false);
         } else if (state == State.UNREADABLE && nowNs - escalateNs > RETRY_NS) {
             escalateNs = nowNs;
-            LOG.error("damaged replica is waiting for a quorum of the other replicas; start their nodes: partition={}", partition);
+            LOG.error(
+                    "damaged replica is waiting for a quorum of the other replicas; start their nodes: partition={}",
+                    partition);
         }
     }
 
     /** Another replica asks for a batch. Any thread. */
     void onBatchRequest(int from, long position) {
         disk.onLoop(() -> {
-            boolean committed = running != null && position < Math.min(running.log().appliedPosition(), running.log().writtenPosition());
+            boolean committed = running != null
+                    && position
+                            < Math.min(
+                                    running.log().appliedPosition(),
+                                    running.log().writtenPosition());
             disk.inBackground(
-                    () -> files.read(position).map(batch -> BatchExchange.response(partition, batch, committed)).orElse(List.of()),
+                    () -> files.read(position)
+                            .map(batch -> BatchExchange.response(partition, batch, committed))
+                            .orElse(List.of()),
                     notes -> notes.forEach(note -> monitor.peers.note(from, BatchExchange.RESPONSE, note)),
-                    failure -> LOG.warn("cannot read a batch for node {}: partition={} position={}", from, partition, position, failure));
+                    failure -> LOG.warn(
+                            "cannot read a batch for node {}: partition={} position={}",
+                            from,
+                            partition,
+                            position,
+                            failure));
         });
     }
 
@@ -265,20 +306,26 @@ quarantine.resume();
             if (known != null && state != State.OPENING && chunk.position() == known.position()) {
                 // Damage in an open log is always below the applied position.
                 boolean committed = chunk.committed() && state != State.UNREADABLE;
-                exchange.onChunk(from, chunk).ifPresent(batch -> disk.inBackground(
-                        () -> files.restore(known.file(), batch, committed),
-                        restored -> {
-                            if (restored) {
-                                onRestored(known, from);
-                            }
-                        },
-                        owner::fail));
+                exchange.onChunk(from, chunk)
+                        .ifPresent(batch -> disk.inBackground(
+                                () -> files.restore(known.file(), batch, committed),
+                                restored -> {
+                                    if (restored) {
+                                        onRestored(known, from);
+                                    }
+                                },
+                                owner::fail));
             }
         });
     }
 
     private void onRestored(Damage known, int from) {
-        LOG.warn("damaged batch restored from node {}: partition={} file={} position={}", from, partition, known.file(), known.position());
+        LOG.warn(
+                "damaged batch restored from node {}: partition={} file={} position={}",
+                from,
+                partition,
+                known.file(),
+                known.position());
         exchange.clear();
         if (!known.equals(damage) || state == State.OPENING) {
             return;
@@ -298,12 +345,15 @@ quarantine.resume();
             return;
         }
         List<ReplicaHealth> others = monitor.health(partition).replicas().stream()
-                .filter(other -> other.node() != monitor.node && replica.membership().isVoter(other.node()))
+                .filter(other ->
+                        other.node() != monitor.node && replica.membership().isVoter(other.node()))
                 .toList();
-        Optional<ReplicaHealth> intact = others.stream().filter(ReplicaHealth::isInSync).findFirst();
+        Optional<ReplicaHealth> intact =
+                others.stream().filter(ReplicaHealth::isInSync).findFirst();
         // Of several damaged replicas the one with the lowest node id goes first.
         long available = others.stream()
-                .filter(other -> other.isInSync() || (other.state() == ReplicaState.DAMAGED && other.node() > monitor.node))
+                .filter(other ->
+                        other.isInSync() || (other.state() == ReplicaState.DAMAGED && other.node() > monitor.node))
                 .count();
         if (intact.isPresent() && available >= replica.membership().majority()) {
             escalateNs = nowNs + RETRY_NS;
@@ -324,7 +374,10 @@ quarantine.resume();
     }
 
     private void finishRebuild() {
-        if (monitor.health(partition).replicaOn(monitor.node).filter(ReplicaHealth::isInSync).isPresent()) {
+        if (monitor.health(partition)
+                .replicaOn(monitor.node)
+                .filter(ReplicaHealth::isInSync)
+                .isPresent()) {
             rebuilding = false;
             disk.inBackground(
                     quarantine::clear,

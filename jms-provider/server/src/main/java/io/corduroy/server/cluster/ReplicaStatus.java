@@ -1,11 +1,12 @@
 package io.corduroy.server.cluster;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.nio.BufferUnderflowException;
 import io.corduroy.replication.FollowerProgress;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * What a node tells the others about one of its replicas. A note holds a count (4 bytes) and then for each replica:
  *
@@ -29,7 +30,9 @@ record ReplicaStatus(int partition, ReplicaState state, long leadingEpoch, List<
     private static final int FOLLOWER_BYTES = 21;
 
     static ByteBuffer encode(List<ReplicaStatus> statuses) {
-        int bytes = statuses.stream().mapToInt(status -> REPLICA_BYTES + FOLLOWER_BYTES * status.followers.size()).sum();
+        int bytes = statuses.stream()
+                .mapToInt(status -> REPLICA_BYTES + FOLLOWER_BYTES * status.followers.size())
+                .sum();
         ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + bytes).putInt(statuses.size());
         for (ReplicaStatus status : statuses) {
             out.putInt(status.partition).put((byte) STATES.indexOf(status.state));

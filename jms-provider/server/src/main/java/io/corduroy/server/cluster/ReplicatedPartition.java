@@ -1,6 +1,5 @@
 package io.corduroy.server.cluster;
 
-import java.util.concurrent.TimeUnit;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.Replication;
 import io.corduroy.broker.record.ClusterLevel;
@@ -29,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +53,8 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPartition.class);
     private static final int DELETE_AGAIN_MS = 1_000;
     private static final int TICK_MS = 25;
-/** After a failed read other replicas get the first chance to lead, for so long. */
-private static final long STAND_BACK_NS = TimeUnit.SECONDS.toNanos(2);
+    /** After a failed read other replicas get the first chance to lead, for so long. */
+    private static final long STAND_BACK_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final int number;
     private final int node;
@@ -65,7 +65,7 @@ private static final long STAND_BACK_NS = TimeUnit.SECONDS.toNanos(2);
     private final ReplicaFiles files;
     private final ReplicaDisk disk;
     private final ReplicaMonitor monitor;
-private final ReplicaRepair repair;
+    private final ReplicaRepair repair;
     private final Surroundings around;
     private final IntSupplier copying;
     private final Runnable whenChanged;
@@ -88,7 +88,7 @@ private final ReplicaRepair repair;
     private long nominatedEpoch;
     private int nominee = ClusterImage.NOBODY;
     private long outdatedEpoch;
-private long standBackUntilNs;
+    private long standBackUntilNs;
     private int better = ClusterImage.NOBODY;
     private boolean leading;
     private boolean leaving;
@@ -141,8 +141,8 @@ private long standBackUntilNs;
         this.whenChanged = whenChanged;
         this.whenGivenUp = whenGivenUp;
         history = LogHistory.begin(first);
-standBackUntilNs = disk.nowNs();
-repair = new ReplicaRepair(number, new RepairOwner(), config, monitor, disk, files.promises());
+        standBackUntilNs = disk.nowNs();
+        repair = new ReplicaRepair(number, new RepairOwner(), config, monitor, disk, files.promises());
         report = new OfReplica(number, 0, 0, 0, ClusterImage.NOBODY, Copies.UNKNOWN);
     }
 
@@ -193,14 +193,14 @@ repair = new ReplicaRepair(number, new RepairOwner(), config, monitor, disk, fil
             wasAlone = !isKept[0];
             replica = new Replica(node, config, openedLog, found[0], promise, this, nowNs());
             repair.onOpened(replica, openedLog);
-runner.follow(opened.engine(), openedLog, this);
+            runner.follow(opened.engine(), openedLog, this);
             takeTurn();
         });
     }
 
     /** Begins to take part in elections. */
     void start() {
-monitor.register(number, repair);
+        monitor.register(number, repair);
         disk.onLoop(this::tick);
     }
 
@@ -224,7 +224,7 @@ monitor.register(number, repair);
             }
         });
         if (!givenUp) {
-repair.onTick(runner.failure().isPresent());
+            repair.onTick(runner.failure().isPresent());
             disk.later(TICK_MS, this::tick);
         }
     }
@@ -262,7 +262,7 @@ repair.onTick(runner.failure().isPresent());
                 number,
                 known.copies().voters());
         givenUp = true;
-monitor.unregister(number);
+        monitor.unregister(number);
         PartitionLog old = log;
         detach("the partition has moved to other nodes");
         disks.whenDone(() -> delete(old, true));
@@ -356,16 +356,19 @@ monitor.unregister(number);
 
     /** An empty replica asks only the initial voters, and must not start again a partition that other nodes hold. */
     private boolean mayStand(Replica mine) {
-        boolean existsElsewhere = repair.isRebuilding() || !known.founders().containsAll(known.copies().voters());
+        boolean existsElsewhere = repair.isRebuilding()
+                || !known.founders().containsAll(known.copies().voters());
         return (mine.isInitialized() || !existsElsewhere) && nowNs() - standBackUntilNs >= 0;
     }
 
     /** Another replica says something. Any thread. */
     void onMessage(int from, PeerMessage message) {
         disk.onLoop(() -> {
- if (replica == null) { repair.onUnanswered(message); }
- let(mine -> mine.onMessage(from, message, nowNs()));
-});
+            if (replica == null) {
+                repair.onUnanswered(message);
+            }
+            let(mine -> mine.onMessage(from, message, nowNs()));
+        });
     }
 
     // What the engine and its log do
@@ -484,7 +487,10 @@ monitor.unregister(number);
         if (damage.isEmpty() || replica == null || leaving) {
             return false;
         }
-        LOG.warn("read failed, reopening as a follower: partition={} damage={}", number, damage.get().description());
+        LOG.warn(
+                "read failed, reopening as a follower: partition={} damage={}",
+                number,
+                damage.get().description());
         repair.onReadFailed(damage.get());
         standBackUntilNs = nowNs() + STAND_BACK_NS;
         detach("the replica on this node is being repaired");
@@ -494,16 +500,25 @@ monitor.unregister(number);
 
     private final class RepairOwner implements ReplicaRepair.Owner {
         @Override
-        public void checkpoint() { runner.let(PartitionEngine::checkpoint); }
+        public void checkpoint() {
+            runner.let(PartitionEngine::checkpoint);
+        }
 
         @Override
-        public void close() { detach("the replica on this node is being rebuilt"); }
+        public void close() {
+            detach("the replica on this node is being rebuilt");
+        }
 
         @Override
-        public void reopen(boolean rebuild) { disk.dropUnsaved(); openAgain(Optional.empty(), rebuild); }
+        public void reopen(boolean rebuild) {
+            disk.dropUnsaved();
+            openAgain(Optional.empty(), rebuild);
+        }
 
         @Override
-        public void fail(IOException cause) { runner.failed(cause); }
+        public void fail(IOException cause) {
+            runner.failed(cause);
+        }
     }
 
     /** Opens what is on the disk, or has come from another node, when the disk has done all that was asked of it. */
@@ -515,9 +530,12 @@ monitor.unregister(number);
                     old.close();
                 }
                 if (instead.isPresent()) {
-                    instead.get().install(); }
-if (rebuild) { new Quarantine(files.promises()).begin(); }
-open();
+                    instead.get().install();
+                }
+                if (rebuild) {
+                    new Quarantine(files.promises()).begin();
+                }
+                open();
             } catch (RejectedExecutionException e) {
                 LOG.debug("partition {}: this node has been stopped meanwhile", number, e);
             } catch (IOException | RuntimeException e) {
@@ -549,14 +567,15 @@ open();
     @Override
     public void read(ReadTask task) {
         Replica mine = replica;
-        disk.read(Objects.requireNonNull(log, "only a replica with a log asks"), task, repair::onReadFailed, outcome -> {
-            if (mine == replica) {
-                let(same -> {
-                    outcome.run();
-                    same.onRead(task, nowNs());
+        disk.read(
+                Objects.requireNonNull(log, "only a replica with a log asks"), task, repair::onReadFailed, outcome -> {
+                    if (mine == replica) {
+                        let(same -> {
+                            outcome.run();
+                            same.onRead(task, nowNs());
+                        });
+                    }
                 });
-            }
-        });
     }
 
     @Override
@@ -575,7 +594,7 @@ open();
     @Override
     public void replace(ReceivedCopy copy) {
         detach("this node is installing a full copy of the log");
-openAgain(Optional.of(copy), false);
+        openAgain(Optional.of(copy), false);
     }
 
     @Override

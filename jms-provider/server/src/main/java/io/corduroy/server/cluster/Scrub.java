@@ -1,11 +1,11 @@
 package io.corduroy.server.cluster;
 
-import java.util.Optional;
-import io.corduroy.log.PartitionLog;
 import io.corduroy.log.LogExtent;
 import io.corduroy.log.LogRepair;
+import io.corduroy.log.PartitionLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 /** Chooses what to verify next in one replica: suspect files at once, everything else in throttled passes. */
 final class Scrub {
@@ -29,7 +29,8 @@ final class Scrub {
         if (suspects.stream().noneMatch(extent -> extent.file().equals(file))) {
             log.extents().stream()
                     .filter(extent -> extent.file().equals(file) && fromPosition < extent.endPosition())
-                    .forEach(extent -> suspects.add(new LogExtent(file, Math.max(fromPosition, extent.startPosition()), extent.endPosition())));
+                    .forEach(extent -> suspects.add(
+                            new LogExtent(file, Math.max(fromPosition, extent.startPosition()), extent.endPosition())));
         }
     }
 
@@ -49,7 +50,8 @@ final class Scrub {
     void onDone(Step step, LogRepair.Verified verified, long nowNs) {
         LogExtent extent = step.extent();
         if (verified.nextPosition() < extent.endPosition()) {
-            (step.urgent() ? suspects : pass).addFirst(new LogExtent(extent.file(), verified.nextPosition(), extent.endPosition()));
+            (step.urgent() ? suspects : pass)
+                    .addFirst(new LogExtent(extent.file(), verified.nextPosition(), extent.endPosition()));
         }
         if (!step.urgent()) {
             dueNs = budget.spend(verified.readBytes(), nowNs) + (pass.isEmpty() ? budget.intervalNs() : 0);

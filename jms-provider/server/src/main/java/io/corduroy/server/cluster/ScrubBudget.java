@@ -1,6 +1,7 @@
 package io.corduroy.server.cluster;
 
 import java.util.concurrent.TimeUnit;
+
 /** The read rate that the scrubs of a node's replicas share. Any thread. */
 final class ScrubBudget {
     private static final int STEPS_PER_SECOND = 16;

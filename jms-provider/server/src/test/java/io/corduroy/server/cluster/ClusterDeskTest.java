@@ -31,7 +31,8 @@ class ClusterDeskTest {
     private final List<Fact> proposed = new ArrayList<>();
     private final List<Runnable> tooLate = new ArrayList<>();
     private ClusterImage image = image(3, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100));
-    private final ClusterDesk desk = new ClusterDesk(() -> image, () -> new ClusterHealth(List.of()), proposed::add, tooLate::add);
+    private final ClusterDesk desk =
+            new ClusterDesk(() -> image, () -> new ClusterHealth(List.of()), proposed::add, tooLate::add);
 
     /** So many nodes, and one partition. */
     private static ClusterImage image(int nodeCount, List<Integer> replicas, Copies copies) {

@@ -97,7 +97,7 @@ class DoorkeeperTest {
         assertThat(admit("a", node(2, 200))).isEmpty();
         assertThat(admit("b", node(2, 200))).as("the same, on another link").isEmpty();
 
-        assertThat(admit("c", node(2, 201)).orElseThrow()).contains("node 2 is at work already", "host2:9760");
+        assertThat(admit("c", node(2, 201)).orElseThrow()).contains("node 2 is already running", "host2:9760");
         assertThat(admit("d", node(1, 101))).as("the doorkeeper's own number").isPresent();
 
         doorkeeper.onGone("a");

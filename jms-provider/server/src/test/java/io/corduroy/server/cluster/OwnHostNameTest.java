@@ -1,11 +1,12 @@
 package io.corduroy.server.cluster;
 
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 
 class OwnHostNameTest {
     @Test
@@ -19,6 +20,7 @@ class OwnHostNameTest {
 
     @Test
     void namesTheHostThatNeverResolves() {
-        assertThatThrownBy(() -> OwnHostName.await("node-1", name -> false, Duration.ZERO)).hasMessageContaining("node-1 did not resolve");
+        assertThatThrownBy(() -> OwnHostName.await("node-1", name -> false, Duration.ZERO))
+                .hasMessageContaining("node-1 did not resolve");
     }
 }

@@ -1,6 +1,5 @@
 package io.corduroy.server.cluster;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,9 +21,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -109,8 +110,13 @@ class PeerSecurityTest {
     }
 
     private static String[] chain(String name, String... more) {
-        return Stream.concat(Stream.of(TLS[0], "cluster.tls.certificates=" + KEY_STORES + name + ".pem",
-            "cluster.tls.private-key=" + KEY_STORES + name + ".key"), Stream.of(more)).toArray(String[]::new);
+        return Stream.concat(
+                        Stream.of(
+                                TLS[0],
+                                "cluster.tls.certificates=" + KEY_STORES + name + ".pem",
+                                "cluster.tls.private-key=" + KEY_STORES + name + ".key"),
+                        Stream.of(more))
+                .toArray(String[]::new);
     }
 
     @Test
@@ -121,7 +127,8 @@ class PeerSecurityTest {
 
         for (int attempt = 0; attempt < 5; attempt++) {
             sameIssuer.send(1, 1, new TakeOver(1));
-            assertThat(heard.poll(100, TimeUnit.MILLISECONDS)).isNotEqualTo(3);
+            assertThat(Optional.ofNullable(heard.poll(100, TimeUnit.MILLISECONDS)))
+                    .isNotEqualTo(Optional.of(3));
         }
     }
 

@@ -46,6 +46,6 @@ class PromiseFileTest {
 
         assertThatThrownBy(() -> file().read())
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("Delete the directory");
+                .hasMessageContaining("until it is rebuilt from the others");
     }
 }

@@ -1,13 +1,15 @@
 package io.corduroy.server.cluster;
 
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.log.sim.SimulatedCrash;
+import io.corduroy.log.sim.SimulatedDisk;
+import io.corduroy.log.storage.Storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import io.corduroy.log.storage.Storage;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import io.corduroy.log.sim.SimulatedDisk;
-import io.corduroy.log.sim.SimulatedCrash;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class QuarantineTest {
     private static void create(Storage storage, String... names) throws IOException {
         for (String name : names) {

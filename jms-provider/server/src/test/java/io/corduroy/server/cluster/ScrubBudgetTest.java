@@ -1,7 +1,9 @@
 package io.corduroy.server.cluster;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
 class ScrubBudgetTest {
     private static final long SECOND_NS = 1_000_000_000L;
 

@@ -71,6 +71,10 @@ final class Machine {
 
     // Its disk
 
+    SimulatedDisk disk() {
+        return disk;
+    }
+
     Storage storage() {
         return cluster.mutant.storage(disk.storage());
     }

@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -44,6 +45,7 @@ public final class SimulatedCluster implements NodeView {
     final PeerNetwork peers;
     final Views views;
     final ClusterJudge judge;
+    Optional<BitRot> bitRot = Optional.empty();
     private final Ledger ledger;
     private final NodeConfig config;
     private final List<String> addresses;
@@ -89,6 +91,7 @@ public final class SimulatedCluster implements NodeView {
         this.mutant = mutant;
         Chance chance = world.chance("cluster settings");
         config = NodeConfig.defaults()
+                .with(Settings.CLUSTER_SCRUB_INTERVAL, 3_000L)
                 .with(Settings.CLUSTER_KEEP_FOR_ABSENT, chance.pick(List.of(0L, 4L << 10, 1L << 20)));
         int segmentBytes = chance.pick(List.of(32 << 10, 256 << 10));
         logOfFacts = LogConfig.durable()
@@ -291,9 +294,10 @@ public final class SimulatedCluster implements NodeView {
     public boolean isInAgreement() {
         ClusterImage facts = facts();
         return thrones.keySet().stream().allMatch(number -> {
-            Partition partition = facts.partitions().get(number);
-            return partition != null && isInAgreement(partition);
-        });
+                    Partition partition = facts.partitions().get(number);
+                    return partition != null && isInAgreement(partition);
+                })
+                && bitRot.map(BitRot::isRepaired).orElse(true);
     }
 
     private boolean isInAgreement(Partition partition) {
@@ -349,6 +353,9 @@ public final class SimulatedCluster implements NodeView {
             text.append(". ");
         });
         machines.forEach(machine -> text.append(machine.isUp() ? "" : "Node " + machine.number + " is not there. "));
+        bitRot.filter(rot -> !rot.isRepaired())
+                .ifPresent(rot -> text.append(
+                        "Partition " + rot.partition() + " on node " + rot.machine().number + " is not repaired. "));
         return text.append("Known: ").append(facts()).toString();
     }
 }

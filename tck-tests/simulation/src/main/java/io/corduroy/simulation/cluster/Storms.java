@@ -51,6 +51,8 @@ public final class Storms {
         }
         if (chance.oneIn(4)) {
             repeat(100, this::loseADisk);
+        } else if (chance.oneIn(2)) {
+            repeat(2_000, this::flipABit);
         }
     }
 
@@ -74,6 +76,15 @@ public final class Storms {
         if (!lostADisk && cluster.facts().left().isEmpty() && cluster.isInAgreement()) {
             lostADisk = true;
             any().loseDisk();
+        }
+    }
+
+    /** Once in a run, in a partition that has three replicas or more. */
+    private void flipABit() {
+        int partition = chance.oneIn(4) ? 0 : chance.between(1, cluster.settings.partitions());
+        Partition known = cluster.facts().partitions().get(Math.max(1, partition));
+        if (cluster.bitRot.isEmpty() && known != null && known.copies().voters().size() >= 3) {
+            cluster.bitRot = BitRot.strike(any(), partition, chance);
         }
     }
 

@@ -6,6 +6,7 @@ import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
 import io.corduroy.broker.Replication;
 import io.corduroy.log.CheckpointTask;
+import io.corduroy.log.CorruptLogException;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.OpenedLog;
@@ -96,7 +97,7 @@ final class WatchedPartition implements PartitionDoor {
         NodeSettings settings = cluster.settings;
         process.onLongWork("partition " + number + " is opened");
         try {
-            OpenedLog opened = PartitionLog.open(storage.directory("partition-" + number), settings.log());
+            OpenedLog opened = PartitionLog.openReplica(storage.directory("partition-" + number), settings.log());
             OpenedLog transients = PartitionLog.open(storage.directory("transient-" + number), settings.transientLog());
             transients.replay(batch -> {});
             PartitionEngine engine = new PartitionEngine(
@@ -109,7 +110,12 @@ final class WatchedPartition implements PartitionDoor {
             opening = new Opening(engine, opened.log(), replication);
             return new Cluster.Opened(opened, engine);
         } catch (IOException e) {
-            process.onFailed("partition " + number + " cannot be opened", e);
+            if (e instanceof CorruptLogException
+                    && cluster.bitRot.equals(Optional.of(new BitRot(process.machine, number)))) {
+                cluster.totals().count("logs too damaged to open");
+            } else {
+                process.onFailed("partition " + number + " cannot be opened", e);
+            }
             throw e;
         }
     }

@@ -1,0 +1,66 @@
+package io.corduroy.simulation.cluster;
+
+import io.corduroy.log.LogExtent;
+import io.corduroy.log.LogRepair;
+import io.corduroy.log.OpenedLog;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.storage.Storage;
+import io.corduroy.simulation.world.Chance;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** One flipped bit in a segment, a checkpoint or the vote file of one replica. */
+record BitRot(Machine machine, int partition) {
+
+    /** Flips a bit, and sometimes lets the next start find it; empty if the machine has no such replica. */
+    static Optional<BitRot> strike(Machine machine, int partition, Chance chance) {
+        BitRot rot = new BitRot(machine, partition);
+        String kind = chance.pick(List.of(".*\\.log", ".*\\.log", ".*/checkpoint-\\d+", ".*/promise"));
+        List<String> paths =
+                rot.files().stream().filter(path -> path.matches(kind)).toList();
+        if (paths.isEmpty()) {
+            return Optional.empty();
+        }
+        String path = chance.pick(paths);
+        byte[] bytes = machine.disk().bytes(path);
+        int used = bytes.length;
+        while (used > 1 && bytes[used - 1] == 0) {
+            used--;
+        }
+        long bit = chance.between(0, used * 8L - 1);
+        machine.disk().flipBit(path, bit);
+        machine.cluster.totals().count("flipped bits");
+        machine.world.note("flipped bit", "node " + machine.number + " " + path + " byte " + bit / 8, bit);
+        if (path.endsWith("/promise") || chance.oneIn(2)) {
+            machine.crash(chance.oneIn(2));
+        }
+        return Optional.of(rot);
+    }
+
+    private List<String> files() {
+        return machine.disk().files().stream()
+                .filter(path -> path.startsWith("/partition-" + partition + "/"))
+                .toList();
+    }
+
+    /** Whether the replica would open, every byte that it needs is valid, and nothing is left in quarantine. */
+    boolean isRepaired() {
+        if (machine.isSwitchedOff() || !machine.cluster.facts().nodes().containsKey(machine.number)) {
+            return true; // decommissioned: it is no replica any more
+        }
+        try {
+            Storage directory = machine.disk().copy(0).storage().directory("partition-" + partition);
+            OpenedLog opened = PartitionLog.openReplica(
+                    directory, partition == 0 ? machine.cluster.logOfFacts : machine.cluster.settings.log());
+            opened.restore(entry -> {});
+            opened.replay(batch -> {});
+            for (LogExtent extent : opened.log().extents()) {
+                new LogRepair(directory).verify(extent, Long.MAX_VALUE);
+            }
+            return files().stream().noneMatch(path -> path.endsWith(".damaged"));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}
