@@ -3,6 +3,7 @@ package io.corduroy.transport;
 import io.corduroy.transport.CloseReason.Kind;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.ChannelOutputShutdownException;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
@@ -235,8 +236,13 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
                 Kind.PEER, half.isEmpty() ? "the peer closed the link" : "the peer closed the link " + half));
     }
 
-    void onSocketFailed(Throwable cause) {
+    @Override
+    public void onSocketFailed(Throwable cause) {
         CloseReason reason = TcpErrors.reasonOf(cause);
+        if (cause instanceof ChannelOutputShutdownException && state == State.OPEN) {
+            readToEnd(reason);
+            return;
+        }
         if (reason.kind() == Kind.HANDLER_ERROR) {
             LOG.error("the transport failed, the link is closed: peer={}", peer, cause);
         }
@@ -333,6 +339,15 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         cancel(handshakeTimer);
         if (receiver != null) {
             receiver.limit(codec.maxFrameBytes());
+        }
+    }
+
+    /** The peer is gone, but its last frames, acknowledgments for example, may still be unread. Reading ends the link. */
+    private void readToEnd(CloseReason reason) {
+        ending = true;
+        sender.stop();
+        if (lingerTimer == null) {
+            lingerTimer = loop.schedule(options.lingerMs(), () -> end(reason));
         }
     }
 

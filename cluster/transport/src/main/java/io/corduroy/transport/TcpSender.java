@@ -32,6 +32,8 @@ final class TcpSender<F> {
         void onDrained();
 
         void onSendFailed(CloseReason reason);
+
+        void onSocketFailed(Throwable cause);
     }
 
     /** An action that is due when {@code writtenBytes} reaches {@code endBytes}. */
@@ -186,7 +188,7 @@ final class TcpSender<F> {
             return;
         }
         if (!done.isSuccess()) {
-            listener.onSendFailed(TcpErrors.reasonOf(done.cause()));
+            listener.onSocketFailed(done.cause());
             return;
         }
         writtenBytes += queuedBytes;

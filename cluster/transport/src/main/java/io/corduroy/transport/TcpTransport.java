@@ -54,6 +54,7 @@ public final class TcpTransport<F> {
                 .channel(Sockets.best().listening)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, options.tcpNoDelay())
+                .childOption(ChannelOption.AUTO_CLOSE, false) // a failed write leaves the input readable
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel socket) {
