@@ -22,6 +22,10 @@
         </dependency>
         <dependency>
             <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client-engine</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
             <artifactId>corduroy-transport</artifactId>
         </dependency>
         <dependency>

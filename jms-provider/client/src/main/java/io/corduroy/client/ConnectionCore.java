@@ -1,5 +1,6 @@
 package io.corduroy.client;
 
+import io.corduroy.client.engine.BrokerClock;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
@@ -11,6 +12,7 @@ import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
@@ -76,6 +78,7 @@ final class ConnectionCore implements EngineOutbox {
     private final ConcurrentMap<Integer, DeliveryTarget> targets = new ConcurrentHashMap<>();
     private final ConnectionStatus status = new ConnectionStatus();
     private volatile boolean ended;
+    private volatile BrokerClock brokerClock = BrokerClock.LOCAL;
     private final CountDownLatch linkEnded = new CountDownLatch(1);
     private volatile JmsxProperties.Sender sender = new JmsxProperties.Sender("", false);
     private volatile Limits limits = new Limits(1 << 20, Long.MAX_VALUE, 1 << 20, 1 << 20);
@@ -96,8 +99,13 @@ final class ConnectionCore implements EngineOutbox {
 
     // For application threads
 
-    /** The time for timestamps, delivery delays and expiry. */
+    /** The time for timestamps, delivery delays and expiry: the broker's, if the local clock differs from it. */
     long wallClockMs() {
+        return brokerClock.nowMs(localClockMs(), nowMs());
+    }
+
+    /** The application's clock. */
+    long localClockMs() {
         return dialer.wallClockMs();
     }
 
@@ -280,6 +288,7 @@ final class ConnectionCore implements EngineOutbox {
     private final class EngineLink implements LinkHandler<Frame> {
         private final int number;
         private @Nullable Link<Frame> link;
+        private long openedMs;
 
         EngineLink(int number) {
             this.number = number;
@@ -292,6 +301,7 @@ final class ConnectionCore implements EngineOutbox {
         @Override
         public void onOpen(Link<Frame> opened) {
             if (links.get(number) == this) {
+                openedMs = nowMs();
                 engine.onLinkOpened(number);
                 askForTurnEnd();
             }
@@ -300,6 +310,11 @@ final class ConnectionCore implements EngineOutbox {
         @Override
         public void onFrame(Link<Frame> from, Frame frame) {
             if (frame instanceof ServerFrame said && links.get(number) == this) {
+                if (said instanceof ServerFrame.Welcome welcome && welcome.timeMs() != 0) {
+                    brokerClock = brokerClock.withSample(welcome.timeMs(), nowMs() - openedMs, localClockMs(), nowMs());
+                } else if (said instanceof ServerFrame.Clock clock) {
+                    brokerClock = brokerClock.withSample(clock.timeMs(), 0, localClockMs(), nowMs());
+                }
                 engine.onFrame(number, said, nowMs());
                 askForTurnEnd();
             }
@@ -383,7 +398,7 @@ final class ConnectionCore implements EngineOutbox {
         timer.ifPresent(Cancellable::cancel);
         timer = timeMs == Long.MAX_VALUE
                 ? Optional.empty()
-                : Optional.of(loop.schedule(Math.max(0, timeMs - nowMs()), () -> engine.onTimer(nowMs())));
+                : Optional.of(loop.schedule(Times.until(nowMs(), timeMs), () -> engine.onTimer(nowMs())));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.admin.AdminClient;
 import io.corduroy.client.message.ObjectAllowList;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -439,21 +440,7 @@ class CorduroyConnection implements AdminConnection, QueueConnection, TopicConne
     @Override
     public List<Map<String, String>> administer(AdminVerb verb, Map<String, String> arguments) throws JMSException {
         use();
-        Optional<String> destination =
-                verb.destinationArgument().map(argument -> arguments.getOrDefault(argument.key(), ""));
-        if (verb.isOfCluster()) {
-            return core.askInterruptibly((engine, completion) -> engine.admin(0, verb.key(), arguments, completion));
-        }
-        if (destination.isPresent() && verb.isOfOneQueue()) {
-            return new QueueAdministration(core).execute(verb, arguments);
-        }
-        List<Map<String, String>> rows = new ArrayList<>();
-        for (int partition : core.<List<Integer>>ask((engine, completion) -> completion.onDone(
-                destination.map(engine::partitionOfName).map(List::of).orElseGet(engine::partitions)))) {
-            rows.addAll(core.<List<Map<String, String>>>ask(
-                    (engine, completion) -> engine.admin(partition, verb.key(), arguments, completion)));
-        }
-        return verb == AdminVerb.QUEUE_LIST ? SpreadRows.mergeByName(rows) : rows;
+        return core.askInterruptibly((engine, completion) -> AdminClient.execute(engine, verb, arguments, completion));
     }
 
     @Override

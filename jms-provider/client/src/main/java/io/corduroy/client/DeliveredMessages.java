@@ -28,7 +28,10 @@ final class DeliveredMessages {
 
     CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination) throws JMSException {
         ProviderHeaders headers = new ProviderHeaders(
-                new MessageIdentity(delivery.logId(), delivery.producer(), delivery.producerSequence()),
+                delivery.origin()
+                        .identity()
+                        .orElseGet(() -> new MessageIdentity(
+                                delivery.logId(), delivery.producer(), delivery.producerSequence())),
                 destination,
                 delivery.persistent(),
                 delivery.priority(),

@@ -1,6 +1,7 @@
 package io.corduroy.client;
 
 import io.corduroy.client.message.CorduroyMessage;
+import io.corduroy.protocol.Times;
 import jakarta.jms.JMSException;
 import java.util.List;
 
@@ -44,9 +45,15 @@ final class ScheduleProperties {
             wanted = Math.max(wanted, number(message, DELAY_MS));
         }
         if (message.propertyExists(DELIVERY_TIME_MS)) {
-            wanted = Math.max(wanted, number(message, DELIVERY_TIME_MS) - nowMs);
+            wanted = Math.max(wanted, Times.until(nowMs, number(message, DELIVERY_TIME_MS)));
         }
         return wanted;
+    }
+
+    /** The time to live from the send. With {@code AMQ_SCHEDULED_DELAY} it starts after the delay, as in ActiveMQ Classic. */
+    static long timeToLiveMs(CorduroyMessage message, long timeToLiveMs) throws JMSException {
+        boolean scheduled = timeToLiveMs > 0 && message.hasPropertiesSetHere() && message.propertyExists(DELAY_MS);
+        return scheduled ? Times.plus(timeToLiveMs, Math.max(0, number(message, DELAY_MS))) : timeToLiveMs;
     }
 
     private static long number(CorduroyMessage message, String name) throws JMSException {

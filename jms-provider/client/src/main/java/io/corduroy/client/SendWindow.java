@@ -1,6 +1,7 @@
 package io.corduroy.client;
 
 import jakarta.jms.JMSException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * How much a session may have under way without confirmation, in messages and bytes: beyond that a send waits. One message
@@ -43,7 +44,7 @@ final class SendWindow {
 
     /** Waits until everything is confirmed or failed; true if that was so within the time. */
     synchronized boolean awaitEmpty(long timeoutMs) {
-        long deadlineNs = System.nanoTime() + timeoutMs * 1_000_000;
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         boolean interrupted = false;
         while (count > 0) {
             long leftMs = (deadlineNs - System.nanoTime()) / 1_000_000;

@@ -16,6 +16,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.Times;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.message.DuplicateDetection;
 import jakarta.jms.CompletionListener;
@@ -48,8 +49,17 @@ final class SessionSends {
 
     /** What a send is told beside the message. */
     record Terms(boolean persistent, int priority, long timeToLiveMs, long deliveryDelayMs) {
-        Terms delayedBy(long delayMs) {
-            return delayMs == deliveryDelayMs ? this : new Terms(persistent, priority, timeToLiveMs, delayMs);
+        /** Keeps expiration and delivery time within the range of {@code long}; older servers do not. */
+        Terms limited(long nowMs) {
+            long mostMs = Times.until(nowMs, Long.MAX_VALUE);
+            return new Terms(persistent, priority, Math.min(timeToLiveMs, mostMs), Math.min(deliveryDelayMs, mostMs));
+        }
+
+        /** Applies the scheduling properties of a message. */
+        Terms scheduled(CorduroyMessage message, long localMs) throws JMSException {
+            long delayMs = ScheduleProperties.delayMs(message, deliveryDelayMs, localMs);
+            long lifeMs = ScheduleProperties.timeToLiveMs(message, timeToLiveMs);
+            return new Terms(persistent, priority, lifeMs, delayMs);
         }
     }
 
@@ -150,7 +160,7 @@ final class SessionSends {
             throws JMSException {
         core.status().awaitBeforeSend(options.reconnectSendTimeoutMs());
         long nowMs = core.wallClockMs();
-        Terms terms = asked.delayedBy(ScheduleProperties.delayMs(ours, asked.deliveryDelayMs(), nowMs));
+        Terms terms = asked.scheduled(ours, core.localClockMs()).limited(nowMs);
         ByteBuffer whole = ours.encode(session.senderValues(), compression);
         requireFits(ours.plainBytes());
         ConnectionCore.Limits limits = core.limits();
@@ -324,7 +334,7 @@ final class SessionSends {
                 terms.persistent(),
                 terms.priority(),
                 nowMs,
-                terms.timeToLiveMs() == 0 ? 0 : nowMs + terms.timeToLiveMs(),
+                Times.expirationMs(nowMs, terms.timeToLiveMs()),
                 nowMs + terms.deliveryDelayMs(),
                 0,
                 Origin.HERE));

@@ -3,6 +3,7 @@ package io.corduroy.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -102,8 +103,8 @@ class DirectionsTest {
             .that()
             .resideInAPackage("io.corduroy.server..")
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage("io.corduroy.client..", "io.corduroy.cli..");
+            .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("io.corduroy.client..", "io.corduroy.cli..")
+                    .and(JavaClass.Predicates.resideOutsideOfPackage("io.corduroy.client.engine..")));
 
     @ArchTest
     static final ArchRule jakartaJmsIsTheClients = noClasses()

@@ -521,4 +521,9 @@ public final class ClientEngine {
     public List<Integer> partitions() {
         return registry.partitions();
     }
+
+    /** The protocol version of the node that answers requests to partition 0; 0 while there is no connection. */
+    public int protocolVersion() {
+        return uplink.isReady() ? uplink.version(0) : 0;
+    }
 }

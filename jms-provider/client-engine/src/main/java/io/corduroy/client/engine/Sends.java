@@ -68,6 +68,10 @@ final class Sends {
         DestinationState destination = found.get();
         Optional<TransactionState> tx = request.transacted() ? Optional.of(session.transaction()) : Optional.empty();
         tx.ifPresent(open -> open.part(request.partition()).sends++);
+        if (request.origin().identity().isPresent()) {
+            // The target commits before the source lets go, so the next forwarded batch cannot overtake this one.
+            tx.ifPresent(open -> open.decideAt(request.partition()));
+        }
         ProducerState producer = session.producer(request.partition());
         producer.add(new PendingSend(request, destination, tx, completion));
         openings.open(destination);

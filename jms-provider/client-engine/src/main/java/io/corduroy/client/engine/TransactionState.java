@@ -2,6 +2,7 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -45,6 +46,7 @@ final class TransactionState {
     private final NavigableMap<Integer, Part> parts = new TreeMap<>();
     private final List<Acknowledged> acknowledged = new ArrayList<>();
     private State state = State.OPEN;
+    private int decider;
     private Optional<Failure> doom = Optional.empty();
 
     TransactionState(long number) {
@@ -59,8 +61,18 @@ final class TransactionState {
         return parts.containsKey(partition);
     }
 
+    /** Makes a partition the one that commits first; by default it is the lowest. */
+    void decideAt(int partition) {
+        decider = partition;
+    }
+
+    /** The deciding part comes first. */
     List<Part> parts() {
-        return List.copyOf(parts.values());
+        return decider == 0
+                ? List.copyOf(parts.values())
+                : parts.values().stream()
+                        .sorted(Comparator.comparing(part -> part.partition != decider))
+                        .toList();
     }
 
     void onAcknowledged(ConsumerState consumer, List<LaneRange> ranges) {

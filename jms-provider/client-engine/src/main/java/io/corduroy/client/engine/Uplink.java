@@ -2,6 +2,7 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.Times;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame.Bye;
 import io.corduroy.protocol.frame.ClientFrame.Command;
@@ -304,7 +305,7 @@ final class Uplink {
 
     private void wake() {
         long timeIsOverMs = everReady && config.reconnectTimeoutMs() >= 0 && seekingSinceMs != Long.MAX_VALUE
-                ? seekingSinceMs + config.reconnectTimeoutMs()
+                ? Times.plus(seekingSinceMs, config.reconnectTimeoutMs())
                 : Long.MAX_VALUE;
         links.wakeAt(Math.min(timeIsOverMs, state == State.WAITING ? retryAtMs : passOverAtMs));
     }

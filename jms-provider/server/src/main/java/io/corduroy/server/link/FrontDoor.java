@@ -3,8 +3,11 @@ package io.corduroy.server.link;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /** Makes the handlers of all links of a node, whatever they come over, and knows who is connected. Any thread. */
 public final class FrontDoor {
@@ -12,6 +15,9 @@ public final class FrontDoor {
     private final LinkContext context;
     private final ClientRegistry registry;
     private final LinkCounters counters = new LinkCounters();
+    private final ClientRegistry internalRegistry = new ClientRegistry(Integer.MAX_VALUE);
+    private volatile AdminEndpoint admin;
+    private volatile LongSupplier clockMs = () -> 0;
 
     /**
      * Opens the door.
@@ -21,21 +27,69 @@ public final class FrontDoor {
     public FrontDoor(LinkContext context, int maxLinks) {
         this.context = context;
         this.registry = new ClientRegistry(maxLinks);
+        this.admin = AdminEndpoint.ofCluster(context.cluster());
+    }
+
+    /** Gives later links the node's administration service and its wall clock. */
+    public void serve(AdminEndpoint newAdmin, LongSupplier newClockMs) {
+        admin = newAdmin;
+        clockMs = newClockMs;
+    }
+
+    /**
+     * The handler of a client that a node of this cluster runs itself. It is not authenticated, authorized, limited or counted, and
+     * addresses nodes by their numbers.
+     */
+    public LinkHandler<Frame> acceptInternal() {
+        LinkContext internal = new LinkContext(
+                context.node(),
+                context.codec(),
+                () -> byNodeNumber(context.image().get()),
+                context.elsewhere(),
+                context.cluster(),
+                context.partitions(),
+                Authenticator.ANYBODY,
+                false,
+                context.maxMessageBytes(),
+                context.wholeBytes(),
+                context.pieceBytes(),
+                0);
+        return new ServerLink(
+                internal,
+                internalRegistry,
+                new LinkCounters(),
+                ServerLink.Kind.INTERNAL,
+                AdminEndpoint.ofCluster(context.cluster()),
+                clockMs);
+    }
+
+    private static MetadataImage byNodeNumber(MetadataImage image) {
+        return new MetadataImage(
+                image.version(),
+                image.partitions().stream()
+                        .map(each -> new MetadataImage.PartitionInfo(
+                                each.partition(),
+                                each.leaderNode(),
+                                String.valueOf(each.leaderNode()),
+                                each.epoch(),
+                                each.logId()))
+                        .toList());
     }
 
     /** The handler of a link over the network: payloads live in its buffers. */
     public LinkHandler<Frame> acceptTcp(Link<Frame> link) {
-        return new ServerLink(context, registry, counters, false);
+        return new ServerLink(context, registry, counters, ServerLink.Kind.TCP, admin, clockMs);
     }
 
     /** The handler of a link within this process: payloads are the client's own and never change. */
     public LinkHandler<Frame> acceptInVm(Link<Frame> link) {
-        return new ServerLink(context, registry, counters, true);
+        return new ServerLink(context, registry, counters, ServerLink.Kind.IN_VM, admin, clockMs);
     }
 
     /** Tells everybody inside who leads what now. */
     public void tell(MetadataImage image) {
         registry.links().forEach(link -> link.tell(image));
+        internalRegistry.links().forEach(link -> link.tell(byNodeNumber(image)));
     }
 
     /** Links that are open now, strangers included. */
@@ -50,6 +104,7 @@ public final class FrontDoor {
 
     /** Lets nobody in any more and tells those inside to go; they may come back to the next process. */
     public void close() {
-        registry.close().forEach(link -> link.refuse(ErrorCode.SHUTTING_DOWN, "the server is shutting down"));
+        Stream.concat(registry.close().stream(), internalRegistry.close().stream())
+                .forEach(link -> link.refuse(ErrorCode.SHUTTING_DOWN, "the server is shutting down"));
     }
 }

@@ -1,8 +1,6 @@
 package io.corduroy.server.link;
 
-import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -26,6 +24,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +47,16 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerLink.class);
 
+    private static final long CLOCK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** What a link comes over. */
+    enum Kind {
+        TCP,
+        IN_VM,
+        /** A client that this node or another node of the cluster runs itself. */
+        INTERNAL
+    }
+
     private enum State {
         STRANGER,
         ADMITTING,
@@ -58,7 +68,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private final LinkContext context;
     private final ClientRegistry registry;
     private final LinkCounters counters;
-    private final boolean inVm;
+    private final Kind kind;
+    private final AdminEndpoint admin;
+    private final LongSupplier clockMs;
     /** By partition. */
     private final @Nullable AttachedPort[] attached;
     /** Partitions that have sent the client away: what it said before it heard of that is for nobody. */
@@ -73,12 +85,21 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private @Nullable Handover handover;
     private State state = State.STRANGER;
     private int farewellsMissing;
+    private long clockSentNs;
 
-    ServerLink(LinkContext context, ClientRegistry registry, LinkCounters counters, boolean inVm) {
+    ServerLink(
+            LinkContext context,
+            ClientRegistry registry,
+            LinkCounters counters,
+            Kind kind,
+            AdminEndpoint admin,
+            LongSupplier clockMs) {
         this.context = context;
         this.registry = registry;
         this.counters = counters;
-        this.inVm = inVm;
+        this.kind = kind;
+        this.admin = admin;
+        this.clockMs = clockMs;
         this.attached = new @Nullable AttachedPort[context.partitions().size() + 1];
     }
 
@@ -108,6 +129,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     @Override
     public void onTurnEnd(Link<Frame> from) {
+        sendClockIfDue();
         if (handover != null) {
             handover.flush();
         }
@@ -125,6 +147,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     @Override
     public void onIdle(Link<Frame> from) {
+        sendClockIfDue();
         if (state == State.OPEN || state == State.LEAVING) {
             from.send(Heartbeat.INSTANCE);
         }
@@ -148,7 +171,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         whenGone.clear();
         if (wasClient) {
             counters.lost.increment();
-            LOG.info("connection lost: client={} peer={} reason={}", describe(), from.peer(), reason);
+            logConnection("connection lost: client={} peer={} reason={}", describe(), from.peer(), reason);
         } else {
             LOG.debug("connection closed: client={} peer={} reason={}", describe(), from.peer(), reason);
         }
@@ -171,6 +194,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                             + (hello.maxVersion() < ProtocolVersion.OLDEST
                                     ? ": use a newer client"
                                     : ": upgrade the servers before their clients"));
+            return;
+        }
+        if (hello.instance().isInternal() != (kind == Kind.INTERNAL)) {
+            refuseNow(ErrorCode.NOT_AUTHORIZED, "this client instance ID is reserved for servers");
             return;
         }
         Optional<String> elsewhere = context.elsewhere().get();
@@ -253,8 +280,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                 context.pieceBytes(),
                 context.heartbeatMs(),
                 client.vouchedUser(),
-                client.userIdRequired()));
-        LOG.info(
+                client.userIdRequired(),
+                timeFor(client)));
+        clockSentNs = open.loop().nowNs();
+        logConnection(
                 "client connected: client={} peer={} product={}",
                 describe(),
                 open.peer(),
@@ -275,8 +304,8 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             return;
         }
         int number = command.partition();
-        if (number == 0 && command instanceof ClientFrame.Admin asked) {
-            administer(asked);
+        if (command instanceof ClientFrame.Admin asked
+                && new AdminFrames(admin, context.codec(), Objects.requireNonNull(login), link()).handle(asked)) {
             return;
         }
         if (number < 1 || number > context.partitions().size()) {
@@ -299,7 +328,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         if (door.loop().inLoop()) {
             door.execute(Objects.requireNonNull(login).instance(), command);
         } else {
-            ClientFrame.Command kept = inVm ? command : KeptCommand.copyOf(command);
+            ClientFrame.Command kept = kind != Kind.TCP ? command : KeptCommand.copyOf(command);
             handover().add(door, kept, context.codec().sizeOf(kept));
         }
     }
@@ -317,21 +346,27 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         onLoopOf(port.door, () -> port.door.connect(client, port));
     }
 
-    private void administer(ClientFrame.Admin asked) {
-        try {
-            context.cluster()
-                    .administer(AdminVerb.named(asked.verb()).parse(asked.arguments()))
-                    .whenComplete((rows, failure) -> link().send(
-                                    failure == null
-                                            ? new ServerFrame.Rows(0, asked.requestId(), rows)
-                                            : new ServerFrame.Failed(
-                                                    0,
-                                                    asked.requestId(),
-                                                    ErrorCode.RESOURCE_EXHAUSTED,
-                                                    String.valueOf(failure.getMessage()))));
-        } catch (InvalidArgumentException e) {
-            link().send(new ServerFrame.Failed(
-                    0, asked.requestId(), ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage())));
+    /** 0 if the client shares our clock or cannot read the time. */
+    private long timeFor(ClientLogin client) {
+        return kind == Kind.TCP && client.protocolVersion() >= ProtocolVersion.V2 ? clockMs.getAsLong() : 0;
+    }
+
+    private void sendClockIfDue() {
+        long nowNs = link().loop().nowNs();
+        if (state == State.OPEN && nowNs - clockSentNs >= CLOCK_INTERVAL_NS) {
+            clockSentNs = nowNs;
+            long timeMs = timeFor(Objects.requireNonNull(login));
+            if (timeMs != 0) {
+                link().send(new ServerFrame.Clock(timeMs));
+            }
+        }
+    }
+
+    private void logConnection(String format, Object... arguments) {
+        if (kind == Kind.INTERNAL) {
+            LOG.debug(format, arguments);
+        } else {
+            LOG.info(format, arguments);
         }
     }
 
@@ -344,7 +379,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         state = State.LEAVING;
         pauses().add(ReadingPauses.FAREWELL);
         farewellsMissing = ports().size();
-        LOG.info("client disconnected: client={} peer={}", describe(), link().peer());
+        logConnection("client disconnected: client={} peer={}", describe(), link().peer());
         disconnect(true);
         closeWhenAllSaidFarewell();
     }

@@ -26,6 +26,7 @@ final class JmxPublisher implements AutoCloseable {
     private final Supplier<Optional<NodeSnapshot>> latest;
     private final Map<String, ObjectName> registered = new HashMap<>();
     private final Set<String> refused = new HashSet<>();
+    private final Map<String, Object> otherBeans = new HashMap<>();
 
     JmxPublisher(String place, Supplier<Optional<NodeSnapshot>> latest) {
         this.place = ObjectName.quote(place);
@@ -37,8 +38,13 @@ final class JmxPublisher implements AutoCloseable {
         return ManagementFactory.getPlatformMBeanServer();
     }
 
+    void add(String type, Object bean) {
+        otherBeans.put(type, bean);
+    }
+
     void publish(NodeSnapshot snapshot) {
         Set<String> wanted = new HashSet<>();
+        otherBeans.forEach((type, bean) -> keep(wanted, "type=" + type, bean));
         keep(wanted, "type=Node", new FiguresBean<>("A node.", Figures.OF_NODE, latest));
         for (PartitionSnapshot partition : snapshot.partitions()) {
             int number = partition.partition();
@@ -75,7 +81,7 @@ final class JmxPublisher implements AutoCloseable {
                 .findFirst();
     }
 
-    private void keep(Set<String> wanted, String keys, FiguresBean<?> bean) {
+    private void keep(Set<String> wanted, String keys, Object bean) {
         wanted.add(keys);
         if (registered.containsKey(keys) || refused.contains(keys)) {
             return;

@@ -150,4 +150,9 @@ public final class NodeMetrics implements AutoCloseable {
             jmx.ifPresent(JmxPublisher::close);
         }
     }
+
+    /** Registers another MBean of the node with the next snapshot, if JMX is enabled. */
+    public synchronized void publishBean(String type, Object bean) {
+        jmx.ifPresent(publisher -> publisher.add(type, bean));
+    }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.server.partition;
 
+import io.corduroy.broker.Forwarder;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
@@ -9,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
@@ -19,6 +21,10 @@ public final class Neighbours {
     private final AtomicReferenceArray<PartitionRunner> byNumber;
     private final Optional<Backups> backups;
     private final LogHolder ownLogs;
+
+    /** Partitions start before the node can forward; their requests wait for this. */
+    final CompletableFuture<Forwarder> forwarder = new CompletableFuture<>();
+
     private volatile Elsewhere elsewhere = (partition, message) -> false;
 
     /** Reaches partitions that other nodes lead. */
@@ -92,5 +98,10 @@ public final class Neighbours {
     /** The logs that this node leads, for backups that other nodes write. */
     public LogHolder ownLogs() {
         return ownLogs;
+    }
+
+    /** Sets what carries messages between partitions. */
+    public void forwardWith(Forwarder started) {
+        forwarder.complete(started);
     }
 }

@@ -1,6 +1,7 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.ClientInfo;
+import io.corduroy.broker.Forwarder;
 import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
@@ -400,6 +401,18 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
                 port.resumeReading(number);
             }
         }
+    }
+
+    @Override
+    public Optional<Forwarder> forwarder() {
+        PartitionEngine asking = engine;
+        return Optional.of(new PartitionForwarder(
+                neighbours.forwarder,
+                callback -> tell(running -> {
+                    if (running == asking) {
+                        callback.run();
+                    }
+                })));
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.corduroy.client;
+package io.corduroy.client.engine.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.corduroy.client;
+package io.corduroy.client.engine.admin;
 
 import io.corduroy.protocol.AdminColumn;
 import java.util.ArrayList;

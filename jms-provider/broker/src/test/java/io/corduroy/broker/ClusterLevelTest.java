@@ -1,0 +1,78 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.broker.record.ClusterLevel;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+
+class ClusterLevelTest {
+    // The header of a new partition's state (item, version, log ID, six counters, from version 2 the level), then the
+    // end.
+    private static final String STATE_VERSION_1 = "01010000000000c0ffee0101010101010b";
+    private static final String STATE_VERSION_2 = "01020000000000c0ffee010101010101020b";
+
+    private final TestPartition partition = TestPartition.atLevel(ClusterLevel.L1);
+
+    /** The length and checksum of the bytes, as the state hash has them. */
+    private static long hashOf(String hex) {
+        byte[] bytes = HexFormat.of().parseHex(hex);
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        return (long) bytes.length << 32 | crc.getValue();
+    }
+
+    @Test
+    void theStateVersionFollowsTheLevel() {
+        assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_1));
+        partition.assertRebuilt();
+
+        partition.level = ClusterLevel.L2;
+        partition.settle();
+
+        assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_2));
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void aLeaderThatHasNotHeardOfTheUpgradeKeepsTheRecordedLevel() {
+        partition.level = ClusterLevel.L2;
+        partition.settle();
+
+        partition.level = ClusterLevel.L1;
+        partition.crash();
+
+        assertThat(partition.engine.state().level()).isEqualTo(ClusterLevel.L2);
+    }
+
+    @Test
+    void newerRecordsAndSettingsCannotBeWrittenAtLevel1() {
+        Journal journal = new Journal(
+                partition.log, partition.log, partition.engine.state(), partition.config, new Replication() {
+                    @Override
+                    public long commitPosition() {
+                        return 0;
+                    }
+
+                    @Override
+                    public boolean mayHandOut() {
+                        return true;
+                    }
+
+                    @Override
+                    public Optional<ByteBuffer> history(long appliedPosition, long firstPosition) {
+                        return Optional.empty();
+                    }
+                });
+
+        assertThatThrownBy(() -> journal.append(journal.write.destinationReplaced(1, TestClient.ORDERS, Map.of())))
+                .hasMessageContaining("requires cluster level 2");
+        assertThatThrownBy(() -> journal.write.destinationAltered(1, Map.of("a-later-setting", "1")))
+                .hasMessageContaining("requires cluster level 2");
+    }
+}

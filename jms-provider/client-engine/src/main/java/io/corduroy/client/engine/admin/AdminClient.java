@@ -1,0 +1,89 @@
+package io.corduroy.client.engine.admin;
+
+import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.ProtocolVersion;
+import java.util.List;
+import java.util.Map;
+
+/** Sends an administrative request to the server's administration service, or to the partitions if there is no such service. */
+public final class AdminClient {
+    private AdminClient() {}
+
+    /** Carries out a request. It is not repeated if the connection is lost. */
+    public static void execute(
+            ClientEngine engine,
+            AdminVerb verb,
+            Map<String, String> arguments,
+            Completion<List<Map<String, String>>> completion) {
+        if (verb.isOfCluster()) {
+            engine.admin(0, verb.key(), arguments, completion);
+            return;
+        }
+        try {
+            whenConnected(engine, verb.parse(arguments), completion);
+        } catch (InvalidArgumentException e) {
+            completion.onFailed(
+                    new Failure(Failure.Kind.REFUSED, ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static void whenConnected(
+            ClientEngine engine, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        int version = engine.protocolVersion();
+        if (version >= ProtocolVersion.V2) {
+            askService(engine, request, completion);
+        } else if (version > 0) {
+            new AdminOperation(engine, false, completion).execute(request);
+        } else {
+            // Only requests to a partition wait for a reconnect.
+            int partition = request.verb()
+                    .destinationArgument()
+                    .map(request::required)
+                    .map(engine::partitionOfName)
+                    .orElse(1);
+            engine.admin(
+                    partition,
+                    AdminVerb.NODE_STAT.key(),
+                    Map.of(),
+                    Completion.of(rows -> whenConnected(engine, request, completion), completion::onFailed));
+        }
+    }
+
+    private static void askService(
+            ClientEngine engine, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        engine.admin(
+                0,
+                request.verb().key(),
+                request.arguments(),
+                Completion.of(
+                        rows -> {
+                            if (request.verb() == AdminVerb.QUEUE_CREATE
+                                    || request.settings().containsKey(DestinationSetting.PARTITIONS.key())) {
+                                engine.invalidateDestination(new DestinationName(
+                                        DestinationName.Kind.QUEUE, request.required(AdminArgument.NAME)));
+                            }
+                            completion.onDone(rows);
+                        },
+                        failure -> {
+                            switch (failure.code()) {
+                                // The cluster is at level 1, or a list does not fit into one frame; nothing has
+                                // changed.
+                                case UNSUPPORTED_VERSION, MESSAGE_TOO_LARGE ->
+                                    new AdminOperation(engine, false, completion).execute(request);
+                                case NOT_LEADER ->
+                                    completion.onFailed(new Failure(
+                                            Failure.Kind.OUTCOME_UNKNOWN, ErrorCode.INTERNAL, failure.text()));
+                                default -> completion.onFailed(failure);
+                            }
+                        }));
+    }
+}

@@ -1,0 +1,233 @@
+package io.corduroy.client.engine.admin;
+
+import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.ConsumerSpec;
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.LaneRangeSet;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.Route;
+import io.corduroy.client.engine.SendCompletion;
+import io.corduroy.client.engine.SendRequest;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.Spread;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.Times;
+import io.corduroy.protocol.frame.ClientFrame;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Moves messages from an outbox to a queue on other partitions. Each batch is consumed and sent in one transaction and keeps
+ * its JMSMessageIDs. The engine must be open, used for nothing else, and closed when the transfer ends.
+ */
+public final class Transfer {
+    private static final int SESSION = 1;
+    private static final int CONSUMER = 1;
+    private static final int BATCH_MESSAGES = 128;
+    private static final int BATCH_BYTES = 4 << 20;
+
+    /** A transfer ends after this many batches, so that a busy outbox does not starve the others. */
+    private static final int MAX_BATCHES = 64;
+
+    private final ClientEngine engine;
+    private final DestinationName outbox;
+    private final DestinationName target;
+    private final Completion<Nothing> completion;
+    private final List<Delivery> received = new ArrayList<>();
+    private final Map<Integer, Long> lastSequences = new HashMap<>();
+    private int batches;
+    private boolean ended;
+
+    /** A transfer that has not started. It fails if the outbox yields no message at all. */
+    public Transfer(
+            ClientEngine engine, DestinationName outbox, DestinationName target, Completion<Nothing> completion) {
+        this.engine = engine;
+        this.outbox = outbox;
+        this.target = target;
+        this.completion = completion;
+    }
+
+    /** Resolves the target, creating it if necessary, and begins to consume. */
+    public void start() {
+        engine.openSession(SESSION);
+        engine.start();
+        // Exclusive: the consumer of an earlier transfer may still hold older messages.
+        ConsumerSpec spec = new ConsumerSpec(
+                CONSUMER,
+                SESSION,
+                outbox,
+                SubscriptionSpec.OF_QUEUE,
+                "",
+                ClientFrame.OpenConsumer.Mode.EXCLUSIVE,
+                BATCH_MESSAGES,
+                BATCH_BYTES);
+        engine.route(
+                SESSION,
+                target,
+                true,
+                then(route -> engine.openConsumer(spec, then(open -> nextBatch(route.spread())))));
+    }
+
+    /** The engine delivers a message. */
+    public void onDelivery(Delivery delivery) {
+        received.add(delivery);
+    }
+
+    /** Ends the transfer; closing the engine rolls back the open batch. */
+    public void fail(Failure failure) {
+        if (!ended) {
+            ended = true;
+            completion.onFailed(failure);
+        }
+    }
+
+    private void finish() {
+        ended = true;
+        completion.onDone(Nothing.NOTHING);
+    }
+
+    private <T> Completion<T> then(Consumer<T> next) {
+        return Completion.of(
+                value -> {
+                    if (!ended) {
+                        next.accept(value);
+                    }
+                },
+                this::fail);
+    }
+
+    private void nextBatch(Spread spread) {
+        engine.drain(CONSUMER, then(drained -> moveBatch(spread)));
+    }
+
+    private void moveBatch(Spread spread) {
+        int count = received.size();
+        if (count == 0) {
+            if (batches == 0) {
+                fail(new Failure(Failure.Kind.REFUSED, ErrorCode.IN_USE, "another consumer holds the messages"));
+            } else {
+                finish();
+            }
+            return;
+        }
+        Map<Integer, List<Delivery>> byPartition = new TreeMap<>();
+        received.forEach(each -> byPartition
+                .computeIfAbsent(partitionFor(each, spread), any -> new ArrayList<>())
+                .add(each));
+        received.clear();
+        batches++;
+        commitEach(byPartition.entrySet().iterator(), () -> {
+            if (batches == MAX_BATCHES) {
+                finish();
+            } else {
+                engine.taken(CONSUMER, count);
+                nextBatch(spread);
+            }
+        });
+    }
+
+    /** The same for every transfer, which keeps the outbox's order. */
+    private static int partitionFor(Delivery delivery, Spread spread) {
+        int own = spread.partitions().contains(delivery.partition())
+                ? delivery.partition()
+                : spread.partitionOfTurn(delivery.partition());
+        return new Route(spread, own).partitionFor(delivery.groupId().orElse(""));
+    }
+
+    /** One transaction per target partition, which decides it. */
+    private void commitEach(Iterator<Map.Entry<Integer, List<Delivery>>> parts, Runnable done) {
+        if (!parts.hasNext()) {
+            done.run();
+            return;
+        }
+        Map.Entry<Integer, List<Delivery>> part = parts.next();
+        sendEach(part.getKey(), part.getValue().iterator(), () -> {
+            LaneRangeSet sent = new LaneRangeSet();
+            part.getValue().forEach(each -> sent.add(each.lane(), each.sequence()));
+            engine.acknowledge(CONSUMER, true, sent.toList(), then(acknowledged -> {}));
+            engine.commit(SESSION, then(committed -> commitEach(parts, done)));
+        });
+    }
+
+    private void sendEach(int partition, Iterator<Delivery> deliveries, Runnable done) {
+        while (deliveries.hasNext()) {
+            Delivery next = deliveries.next();
+            long sequence = lastSequences.merge(partition, 1L, Long::sum);
+            if (next.pieces() > 0) {
+                copyPieces(partition, sequence, next, 0, () -> {
+                    send(partition, sequence, next);
+                    sendEach(partition, deliveries, done);
+                });
+                return;
+            }
+            send(partition, sequence, next);
+        }
+        if (!ended) {
+            done.run();
+        }
+    }
+
+    private void copyPieces(int partition, long sequence, Delivery delivery, int piece, Runnable done) {
+        if (piece == delivery.pieces()) {
+            done.run();
+            return;
+        }
+        Completion<Nothing> stored = then(nothing -> copyPieces(partition, sequence, delivery, piece + 1, done));
+        engine.fetchPiece(
+                CONSUMER,
+                delivery.lane(),
+                delivery.sequence(),
+                piece,
+                then(bytes ->
+                        engine.sendPiece(SESSION, partition, sequence, piece, delivery.persistent(), bytes, stored)));
+    }
+
+    private void send(int partition, long sequence, Delivery delivery) {
+        long sentMs = delivery.timestampMs();
+        Origin origin = new Origin(
+                delivery.origin().destination(),
+                delivery.origin().reason(),
+                Optional.of(delivery.origin()
+                        .identity()
+                        .orElseGet(() -> new MessageIdentity(
+                                delivery.logId(), delivery.producer(), delivery.producerSequence()))));
+        SendRequest request = new SendRequest(
+                SESSION,
+                target,
+                partition,
+                sequence,
+                true,
+                delivery.persistent(),
+                delivery.priority(),
+                sentMs,
+                Times.until(sentMs, delivery.expirationMs()),
+                Times.until(sentMs, delivery.deliveryTimeMs()),
+                delivery.groupId().orElse(""),
+                delivery.pieces(),
+                origin,
+                delivery.message());
+        engine.send(request, new SendCompletion() {
+            @Override
+            public void onConfirmed(ProducerIdentity identity) {
+                // the commit decides
+            }
+
+            @Override
+            public void onFailed(Failure failure) {
+                fail(failure);
+            }
+        });
+    }
+}

@@ -1,0 +1,5 @@
+/** Internal: administrative work that spans partitions, driven through a client engine. Servers run it; a client runs it only against a cluster below level 2. */
+@NullMarked
+package io.corduroy.client.engine.admin;
+
+import org.jspecify.annotations.NullMarked;

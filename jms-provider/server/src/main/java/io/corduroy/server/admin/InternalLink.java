@@ -1,0 +1,125 @@
+package io.corduroy.server.admin;
+
+import io.corduroy.protocol.frame.Frame;
+import io.corduroy.server.link.FrontDoor;
+import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.Loop;
+import java.util.ArrayDeque;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The server's end of an internal client's connection. The client's credit bounds what is queued. */
+final class InternalLink implements Link<Frame> {
+    private static final Logger LOG = LoggerFactory.getLogger(InternalLink.class);
+    private final Loop loop;
+    private final Channel client;
+    private final LinkHandler<Frame> handler;
+    private final ArrayDeque<Frame> unread = new ArrayDeque<>();
+    private volatile boolean open = true;
+    private boolean paused;
+
+    private InternalLink(Loop loop, FrontDoor door, Channel client) {
+        this.loop = loop;
+        this.client = client;
+        this.handler = door.acceptInternal();
+    }
+
+    /** Connects a client on the loop; returns its channel to the server. */
+    static Channel connect(Loop loop, FrontDoor door, Channel client) {
+        InternalLink link = new InternalLink(loop, door, client);
+        link.handler.onOpen(link);
+        return new Channel() {
+            @Override
+            public void send(Frame frame) {
+                link.later(() -> {
+                    link.unread.add(frame);
+                    link.read();
+                });
+            }
+
+            @Override
+            public void close(String reason) {
+                link.close(reason);
+            }
+        };
+    }
+
+    private void read() {
+        while (open && !paused && !unread.isEmpty()) {
+            handler.onFrame(this, unread.remove());
+        }
+        handler.onTurnEnd(this);
+    }
+
+    private void later(Runnable task) {
+        try {
+            loop.execute(() -> {
+                if (open) {
+                    task.run();
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the node has stopped", e);
+        }
+    }
+
+    @Override
+    public Loop loop() {
+        return loop;
+    }
+
+    @Override
+    public String peer() {
+        return "internal";
+    }
+
+    @Override
+    public boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public void send(Frame frame) {
+        later(() -> client.send(frame));
+    }
+
+    @Override
+    public boolean isWritable() {
+        return open;
+    }
+
+    @Override
+    public void pauseReading() {
+        paused = true;
+    }
+
+    @Override
+    public void resumeReading() {
+        paused = false;
+        later(this::read);
+    }
+
+    @Override
+    public void raiseFrameLimit() {}
+
+    @Override
+    public void setReadIdle(int silenceMs) {}
+
+    @Override
+    public void close(String reason) {
+        later(() -> {
+            open = false;
+            handler.onClosed(this, new CloseReason(CloseReason.Kind.LOCAL, reason));
+            client.close(reason);
+        });
+    }
+
+    @Override
+    public void closeAfter(Frame lastFrame, String reason) {
+        send(lastFrame);
+        close(reason);
+    }
+}

@@ -1,0 +1,61 @@
+package io.corduroy.server.link;
+
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.server.partition.ClientLogin;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** Where links hand in administrative requests. Any thread. */
+public interface AdminEndpoint {
+    /** Whether a client may send a request straight to a partition, as clients of protocol version 1 do. */
+    boolean permits(ClientLogin client, AdminRequest request);
+
+    /** Authorizes a request and carries it out. */
+    void execute(ClientLogin client, AdminRequest request, Completion<List<Map<String, String>>> completion);
+
+    /** Permits everything and answers requests about the cluster; clients send the others to the partitions. */
+    static AdminEndpoint ofCluster(LinkContext.ClusterDoor cluster) {
+        return new AdminEndpoint() {
+            @Override
+            public boolean permits(ClientLogin client, AdminRequest request) {
+                return true;
+            }
+
+            @Override
+            public void execute(
+                    ClientLogin client, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+                askCluster(cluster, request, completion);
+            }
+        };
+    }
+
+    /** Carries out a request about the cluster; any other fails with {@link ErrorCode#UNSUPPORTED_VERSION}. */
+    static void askCluster(
+            LinkContext.ClusterDoor cluster, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        BiConsumer<ErrorCode, String> refuse =
+                (code, text) -> completion.onFailed(new Failure(Failure.Kind.REFUSED, code, text));
+        if (!request.verb().isOfCluster()) {
+            refuse.accept(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    ClusterLevel.required("the administration service", ClusterLevel.L2));
+            return;
+        }
+        try {
+            cluster.administer(request).whenComplete((rows, failure) -> {
+                if (failure == null) {
+                    completion.onDone(rows);
+                } else {
+                    refuse.accept(ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(failure.getMessage()));
+                }
+            });
+        } catch (InvalidArgumentException e) {
+            refuse.accept(ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.corduroy.server.link;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.partition.ClientLogin;
+import io.corduroy.transport.FrameCodec;
+import io.corduroy.transport.Link;
+import java.util.List;
+import java.util.Map;
+
+/** Translates between a link's administrative frames and the {@link AdminEndpoint}. */
+record AdminFrames(AdminEndpoint endpoint, FrameCodec<Frame> codec, ClientLogin client, Link<Frame> link) {
+    /** Answers a request, unless it is permitted and addressed to a partition; returns whether it is taken care of. */
+    boolean handle(ClientFrame.Admin asked) {
+        try {
+            AdminRequest request = AdminVerb.named(asked.verb()).parse(asked.arguments());
+            if (asked.partition() == 0) {
+                // NOT_LEADER tells the client that the outcome is unknown.
+                endpoint.execute(
+                        client,
+                        request,
+                        Completion.of(
+                                rows -> answer(asked, rows),
+                                failure -> refuse(
+                                        asked,
+                                        failure.kind() == Failure.Kind.REFUSED ? failure.code() : ErrorCode.NOT_LEADER,
+                                        failure.text())));
+            } else if (endpoint.permits(client, request)) {
+                return false;
+            } else {
+                refuse(asked, ErrorCode.NOT_AUTHORIZED, "not authorized to run " + asked.verb());
+            }
+        } catch (InvalidArgumentException e) {
+            refuse(asked, ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
+        return true;
+    }
+
+    private void answer(ClientFrame.Admin asked, List<Map<String, String>> rows) {
+        ServerFrame.Rows answer = new ServerFrame.Rows(0, asked.requestId(), rows);
+        if (3L * codec.sizeOf(answer) > codec.maxFrameBytes() && asked.verb().endsWith(".list")) { // 3 bytes per char
+            refuse(asked, ErrorCode.MESSAGE_TOO_LARGE, "the list does not fit into one frame; request it by partition");
+        } else {
+            link.send(answer);
+        }
+    }
+
+    private void refuse(ClientFrame.Admin asked, ErrorCode code, String text) {
+        link.send(new ServerFrame.Failed(asked.partition(), asked.requestId(), code, text));
+    }
+}

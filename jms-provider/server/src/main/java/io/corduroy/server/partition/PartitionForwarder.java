@@ -1,0 +1,22 @@
+package io.corduroy.server.partition;
+
+import io.corduroy.broker.Forwarder;
+import io.corduroy.protocol.DestinationName;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** Brings the callbacks of the node's forwarder back to a partition's loop. */
+record PartitionForwarder(CompletionStage<Forwarder> node, Consumer<Runnable> onPartition) implements Forwarder {
+    @Override
+    public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
+        node.thenAccept(started ->
+                started.forward(outbox, target, failure -> onPartition.accept(() -> whenEnded.accept(failure))));
+    }
+
+    @Override
+    public void checkShare(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded) {
+        node.thenAccept(started ->
+                started.checkShare(queue, partition, failure -> onPartition.accept(() -> whenEnded.accept(failure))));
+    }
+}
