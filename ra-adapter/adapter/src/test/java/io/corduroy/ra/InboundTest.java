@@ -1,5 +1,7 @@
 package io.corduroy.ra;
 
+import java.util.concurrent.atomic.AtomicInteger;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -112,6 +114,18 @@ class InboundTest {
     }
 
     @Test
+void aMessageWhoseTransactionTimedOutWaitsForTheNextOne() throws Exception {
+AtomicInteger transactions = new AtomicInteger();
+TestServer.Bean bean = new TestServer.Bean(true, message -> seen.add(text(message))).timingOut(() -> transactions.incrementAndGet() == 1);
+adapter.endpointActivation(bean, of(Queue.class, "orders"));
+
+application.createProducer().send(orders, "a");
+
+assertThat(next()).isEqualTo("a");
+assertThat(transactions).hasValue(2);
+}
+
+@Test
     void aMessageIsConsumedIfTheBeansTransactionIsCommitted() throws Exception {
         application.createProducer().send(orders, "1");
         TestServer.Bean bean = failingOnce(true);

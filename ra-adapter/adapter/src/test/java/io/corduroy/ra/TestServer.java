@@ -1,5 +1,9 @@
 package io.corduroy.ra;
 
+import java.util.function.BooleanSupplier;
+
+import java.util.concurrent.CompletableFuture;
+
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.resource.spi.BootstrapContext;
@@ -213,16 +217,18 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
      * @param transacted whether it wants that
      * @param onFailure what becomes of the transaction if it throws
      * @param released has a permit for each of its endpoints that was released
+     * @param timesOut asked for each transaction: whether it times out before the bean is called
      */
-    record Bean(boolean transacted, Consumer<Message> body, OnFailure onFailure, Semaphore released)
+    record Bean(boolean transacted, Consumer<Message> body, OnFailure onFailure, Semaphore released, BooleanSupplier timesOut)
             implements MessageEndpointFactory {
         Bean(boolean transacted, Consumer<Message> body) {
-            this(transacted, body, OnFailure.ROLLS_BACK, new Semaphore(0));
+            this(transacted, body, OnFailure.ROLLS_BACK, new Semaphore(0), () -> false);
         }
 
         Bean on(OnFailure server) {
-            return new Bean(transacted, body, server, released);
-        }
+            return new Bean(transacted, body, server, released, timesOut); }
+
+Bean timingOut(BooleanSupplier when) { return new Bean(transacted, body, onFailure, released, when); }
 
         @Override
         public MessageEndpoint createEndpoint(@Nullable XAResource resource) {
@@ -269,14 +275,21 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
                 try {
                     resource.setTransactionTimeout(300);
                     resource.start(xid, XAResource.TMNOFLAGS);
+if (bean.timesOut.getAsBoolean()) { timeOut(resource, xid); xid = null; }
                 } catch (XAException e) {
                     throw new jakarta.resource.ResourceException(e);
                 }
             }
         }
 
-        @Override
-        public void onMessage(Message message) {
+        private static void timeOut(XAResource resource, Xid xid) {
+CompletableFuture.runAsync(() -> {
+try { resource.end(xid, XAResource.TMFAIL); resource.rollback(xid); } catch (XAException e) { throw new AssertionError(e); }
+}, task -> new Thread(task, "reaper").start()).join();
+}
+
+@Override
+public void onMessage(Message message) {
             try {
                 bean.body.accept(message);
             } catch (RuntimeException e) {
