@@ -1,7 +1,5 @@
 package io.corduroy.ra;
 
-import java.util.concurrent.atomic.AtomicInteger;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,6 +26,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,18 +113,19 @@ class InboundTest {
     }
 
     @Test
-void aMessageWhoseTransactionTimedOutWaitsForTheNextOne() throws Exception {
-AtomicInteger transactions = new AtomicInteger();
-TestServer.Bean bean = new TestServer.Bean(true, message -> seen.add(text(message))).timingOut(() -> transactions.incrementAndGet() == 1);
-adapter.endpointActivation(bean, of(Queue.class, "orders"));
+    void aMessageWhoseTransactionTimedOutWaitsForTheNextOne() throws Exception {
+        AtomicInteger transactions = new AtomicInteger();
+        TestServer.Bean bean = new TestServer.Bean(true, message -> seen.add(text(message)))
+                .timingOut(() -> transactions.incrementAndGet() == 1);
+        adapter.endpointActivation(bean, of(Queue.class, "orders"));
 
-application.createProducer().send(orders, "a");
+        application.createProducer().send(orders, "a");
 
-assertThat(next()).isEqualTo("a");
-assertThat(transactions).hasValue(2);
-}
+        assertThat(next()).isEqualTo("a");
+        assertThat(transactions).hasValue(2);
+    }
 
-@Test
+    @Test
     void aMessageIsConsumedIfTheBeansTransactionIsCommitted() throws Exception {
         application.createProducer().send(orders, "1");
         TestServer.Bean bean = failingOnce(true);

@@ -1,9 +1,5 @@
 package io.corduroy.ra;
 
-import java.util.function.BooleanSupplier;
-
-import java.util.concurrent.CompletableFuture;
-
 import jakarta.jms.Message;
 import jakarta.jms.MessageListener;
 import jakarta.resource.spi.BootstrapContext;
@@ -32,12 +28,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.Timer;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -219,16 +217,24 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
      * @param released has a permit for each of its endpoints that was released
      * @param timesOut asked for each transaction: whether it times out before the bean is called
      */
-    record Bean(boolean transacted, Consumer<Message> body, OnFailure onFailure, Semaphore released, BooleanSupplier timesOut)
+    record Bean(
+            boolean transacted,
+            Consumer<Message> body,
+            OnFailure onFailure,
+            Semaphore released,
+            BooleanSupplier timesOut)
             implements MessageEndpointFactory {
         Bean(boolean transacted, Consumer<Message> body) {
             this(transacted, body, OnFailure.ROLLS_BACK, new Semaphore(0), () -> false);
         }
 
         Bean on(OnFailure server) {
-            return new Bean(transacted, body, server, released, timesOut); }
+            return new Bean(transacted, body, server, released, timesOut);
+        }
 
-Bean timingOut(BooleanSupplier when) { return new Bean(transacted, body, onFailure, released, when); }
+        Bean timingOut(BooleanSupplier when) {
+            return new Bean(transacted, body, onFailure, released, when);
+        }
 
         @Override
         public MessageEndpoint createEndpoint(@Nullable XAResource resource) {
@@ -275,7 +281,10 @@ Bean timingOut(BooleanSupplier when) { return new Bean(transacted, body, onFailu
                 try {
                     resource.setTransactionTimeout(300);
                     resource.start(xid, XAResource.TMNOFLAGS);
-if (bean.timesOut.getAsBoolean()) { timeOut(resource, xid); xid = null; }
+                    if (bean.timesOut.getAsBoolean()) {
+                        timeOut(resource, xid);
+                        xid = null;
+                    }
                 } catch (XAException e) {
                     throw new jakarta.resource.ResourceException(e);
                 }
@@ -283,13 +292,21 @@ if (bean.timesOut.getAsBoolean()) { timeOut(resource, xid); xid = null; }
         }
 
         private static void timeOut(XAResource resource, Xid xid) {
-CompletableFuture.runAsync(() -> {
-try { resource.end(xid, XAResource.TMFAIL); resource.rollback(xid); } catch (XAException e) { throw new AssertionError(e); }
-}, task -> new Thread(task, "reaper").start()).join();
-}
+            CompletableFuture.runAsync(
+                            () -> {
+                                try {
+                                    resource.end(xid, XAResource.TMFAIL);
+                                    resource.rollback(xid);
+                                } catch (XAException e) {
+                                    throw new AssertionError(e);
+                                }
+                            },
+                            task -> new Thread(task, "reaper").start())
+                    .join();
+        }
 
-@Override
-public void onMessage(Message message) {
+        @Override
+        public void onMessage(Message message) {
             try {
                 bean.body.accept(message);
             } catch (RuntimeException e) {

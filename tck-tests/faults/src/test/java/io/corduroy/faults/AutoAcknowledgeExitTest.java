@@ -1,72 +1,99 @@
 package io.corduroy.faults;
 
-import io.corduroy.client.AdminConnection;
-import io.corduroy.protocol.AdminVerb;
-import java.util.concurrent.atomic.AtomicInteger;
-import jakarta.jms.Connection;
-import io.corduroy.client.CorduroyConnectionFactory;
-import jakarta.jms.JMSException;
-import java.util.Map;
-import jakarta.jms.MessageConsumer;
-import jakarta.jms.MessageProducer;
-import io.corduroy.server.Node;
-import java.nio.file.Path;
-import jakarta.jms.Session;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In AUTO_ACKNOWLEDGE a process that dies repeats at most its last message (Jakarta Messaging 3.1, 6.2.11). */
 @Timeout(90)
 class AutoAcknowledgeExitTest {
-private static final int COUNT = 25;
-private static final int CONSUMED_ALL = 42;
+    private static final int COUNT = 25;
+    private static final int CONSUMED_ALL = 42;
 
-/** Consumes all messages and halts. */
-static final class Application {
-private Application() {}
+    /** Consumes all messages and halts. */
+    static final class Application {
+        private Application() {}
 
-public static void main(String[] arguments) throws Exception {
-Connection connection = new CorduroyConnectionFactory(arguments[0]).createConnection();
-Session session = connection.createSession();
-MessageConsumer consumer = session.createConsumer(session.createQueue("orders"));
-AtomicInteger count = new AtomicInteger();
-Runnable consumed = () -> { if (count.incrementAndGet() == COUNT) { Runtime.getRuntime().halt(CONSUMED_ALL); } };
-connection.start();
-session.createProducer(session.createQueue("other")); // a round trip, during which the prefetch fills
-if (arguments[1].equals("listener")) {
-consumer.setMessageListener(message -> consumed.run());
-Thread.sleep(60_000);
-} else {
-while (consumer.receive(60_000) != null) { consumed.run(); }
-}
-}
-}
+        public static void main(String[] arguments) throws Exception {
+            Connection connection = new CorduroyConnectionFactory(arguments[0]).createConnection();
+            Session session = connection.createSession();
+            MessageConsumer consumer = session.createConsumer(session.createQueue("orders"));
+            AtomicInteger count = new AtomicInteger();
+            Runnable consumed = () -> {
+                if (count.incrementAndGet() == COUNT) {
+                    Runtime.getRuntime().halt(CONSUMED_ALL);
+                }
+            };
+            connection.start();
+            session.createProducer(session.createQueue("other")); // a round trip, during which the prefetch fills
+            if (arguments[1].equals("listener")) {
+                consumer.setMessageListener(message -> consumed.run());
+                Thread.sleep(60_000);
+            } else {
+                while (consumer.receive(60_000) != null) {
+                    consumed.run();
+                }
+            }
+        }
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"receive", "listener"})
-void atMostTheLastMessageIsLeft(String style) throws Exception {
-try (Node node = Node.start(NodeConfig.defaults().with("node.id", "7104", "test").with("listen.address", "127.0.0.1:0", "test"))) {
-String url = node.listen();
-try (AdminConnection admin = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
-Session session = admin.createSession();
-MessageProducer producer = session.createProducer(session.createQueue("orders"));
-for (int i = 0; i < COUNT; i++) { producer.send(session.createMessage()); }
+    @ParameterizedTest
+    @ValueSource(strings = {"receive", "listener"})
+    void atMostTheLastMessageIsLeft(String style) throws Exception {
+        try (Node node = Node.start(
+                NodeConfig.defaults().with("node.id", "7104", "test").with("listen.address", "127.0.0.1:0", "test"))) {
+            String url = node.listen();
+            try (AdminConnection admin = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
+                Session session = admin.createSession();
+                MessageProducer producer = session.createProducer(session.createQueue("orders"));
+                for (int i = 0; i < COUNT; i++) {
+                    producer.send(session.createMessage());
+                }
 
-Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", System.getProperty("java.class.path"), Application.class.getName(), url, style)
-.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-try { assertThat(process.waitFor()).isEqualTo(CONSUMED_ALL); } finally { process.destroyForcibly(); }
+                Process process = new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java")
+                                        .toString(),
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Application.class.getName(),
+                                url,
+                                style)
+                        .redirectErrorStream(true)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .start();
+                try {
+                    assertThat(process.waitFor()).isEqualTo(CONSUMED_ALL);
+                } finally {
+                    process.destroyForcibly();
+                }
 
-for (int polls = 0; polls < 500 && unacknowledged(admin) > 1; polls++) { Thread.sleep(10); }
-assertThat(unacknowledged(admin)).isLessThanOrEqualTo(1);
-}
-}
-}
+                for (int polls = 0; polls < 500 && unacknowledged(admin) > 1; polls++) {
+                    Thread.sleep(10);
+                }
+                assertThat(unacknowledged(admin)).isLessThanOrEqualTo(1);
+            }
+        }
+    }
 
-private static int unacknowledged(AdminConnection admin) throws JMSException {
-return COUNT - Integer.parseInt(admin.administer(AdminVerb.QUEUE_STAT, Map.of("name", "orders")).get(0).get("acknowledged"));
-}
+    private static int unacknowledged(AdminConnection admin) throws JMSException {
+        return COUNT
+                - Integer.parseInt(admin.administer(AdminVerb.QUEUE_STAT, Map.of("name", "orders"))
+                        .get(0)
+                        .get("acknowledged"));
+    }
 }
