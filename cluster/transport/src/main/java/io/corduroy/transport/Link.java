@@ -1,5 +1,8 @@
 package io.corduroy.transport;
 
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+
 /**
  * One connection between two processes, or between two parts of one, that carries frames both ways.
  *
@@ -15,6 +18,11 @@ public interface Link<F> {
 
     /** Who is at the other end, for logs: {@code 10.0.0.7:51234}, {@code in-vm:orders}. */
     String peer();
+
+    /** The peer's certificate, if the TLS handshake verified one. Call on the loop of an open link. */
+    default Optional<X509Certificate> peerCertificate() {
+        return Optional.empty();
+    }
 
     /** Whether frames sent now may still arrive: after {@code onOpen}, before anybody closed it. */
     boolean isOpen();

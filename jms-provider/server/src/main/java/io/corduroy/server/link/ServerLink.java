@@ -8,7 +8,9 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.KeptCommand;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.login.Identity;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.ClientPort;
 import io.corduroy.server.partition.PartitionDoor;
@@ -208,37 +210,41 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         state = State.ADMITTING;
         pauses().add(ReadingPauses.ADMISSION);
         Link<Frame> open = link();
-        String vouchedUser = context.authenticator().vouches() ? hello.user() : "";
-        ClientLogin client = new ClientLogin(
-                hello.instance(),
-                hello.clientId(),
-                hello.user(),
-                vouchedUser,
-                context.userIdRequired() && !vouchedUser.isEmpty(),
-                hello.resumable(),
-                hello.product(),
-                open.peer(),
-                version.getAsInt());
         context.authenticator()
-                .authenticate(new Authenticator.Login(hello.user(), hello.password(), open.peer()))
-                .whenComplete((verdict, failure) -> onLoop(() -> onVerdict(
-                        client, version.getAsInt(), Optional.ofNullable(verdict), Optional.ofNullable(failure))));
+                .identify(new Authenticator.Login(hello.user(), hello.password(), open.peer(), open.peerCertificate()))
+                .exceptionally(failure -> {
+                    LOG.error("the authenticator failed: peer={}", open.peer(), failure);
+                    return Authentication.REJECTED;
+                })
+                .thenAccept(result -> onLoop(() -> onAuthenticated(hello, version.getAsInt(), result)));
     }
 
-    private void onVerdict(
-            ClientLogin client, int version, Optional<Authenticator.Verdict> verdict, Optional<Throwable> failure) {
-        failure.ifPresent(cause -> LOG.error("the authenticator failed: peer={}", client.peer(), cause));
+    private void onAuthenticated(ClientFrame.Hello hello, int version, Authentication result) {
         if (state != State.ADMITTING) {
             return; // it did not wait
         }
-        if (verdict.filter(Authenticator.Verdict.BUSY::equals).isPresent()) {
-            refuseNow(ErrorCode.RESOURCE_EXHAUSTED, "too many pending authentication requests; try again later");
+        if (result.verdict() == Authenticator.Verdict.BUSY) {
+            refuseNow(
+                    ErrorCode.RESOURCE_EXHAUSTED,
+                    "too many pending authentication requests, or the user directory is unavailable; try again later");
             return;
         }
-        if (verdict.filter(Authenticator.Verdict.ACCEPTED::equals).isEmpty()) {
+        if (!result.isAccepted()) {
             refuseNow(ErrorCode.AUTHENTICATION_FAILED, "wrong user name or password, or anonymous access is disabled");
             return;
         }
+        Identity identity = result.identity();
+        ClientLogin client = new ClientLogin(
+                hello.instance(),
+                hello.clientId(),
+                identity.isAnonymous() ? hello.user() : identity.user(),
+                identity.user(),
+                context.userIdRequired() && !identity.isAnonymous(),
+                hello.resumable(),
+                hello.product(),
+                link().peer(),
+                version,
+                identity.groups());
         enter(client, version);
     }
 

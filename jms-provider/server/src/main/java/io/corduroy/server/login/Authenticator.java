@@ -1,5 +1,7 @@
 package io.corduroy.server.login;
 
+import java.security.cert.X509Certificate;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -27,10 +29,16 @@ public interface Authenticator {
      * What the client said about itself.
      *
      * @param peer its address, such as {@code 192.0.2.7:50312}
+     * @param certificate its certificate, if the TLS handshake verified one
      */
-    record Login(String user, String password, String peer) {
+    record Login(String user, String password, String peer, Optional<X509Certificate> certificate) {
 
         private static final int LONGEST_SHOWN = 64;
+
+        /** Without a certificate. */
+        public Login(String user, String password, String peer) {
+            this(user, password, peer, Optional.empty());
+        }
 
         /** The peer's machine, whichever of its ports it comes from. */
         public String host() {
@@ -52,7 +60,7 @@ public interface Authenticator {
         ACCEPTED,
         /** User or password wrong, or anonymous access not allowed. */
         REJECTED,
-        /** Too many are being judged: nothing is said about this one. */
+        /** The credentials cannot be checked now: too many requests wait, or the directory is unreachable. */
         BUSY
     }
 
@@ -63,6 +71,17 @@ public interface Authenticator {
      * @return completed soon; a failure counts as a rejection and is logged
      */
     CompletionStage<Verdict> authenticate(Login login);
+
+    /**
+     * Authenticates a client and determines its identity. Listeners call this method. By default the identity is the user
+     * name that {@link #authenticate} accepted, without groups.
+     */
+    default CompletionStage<Authentication> identify(Login login) {
+        return authenticate(login)
+                .thenApply(verdict -> new Authentication(
+                        verdict,
+                        verdict == Verdict.ACCEPTED && vouches() ? Identity.of(login.user()) : Identity.ANONYMOUS));
+    }
 
     /** Whether a user that was let in is who it says: messages may name it as their sender then (JMSXUserID). */
     default boolean vouches() {

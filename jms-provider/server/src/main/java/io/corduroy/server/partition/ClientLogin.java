@@ -2,6 +2,8 @@ package io.corduroy.server.partition;
 
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.server.login.Identity;
+import java.util.Set;
 
 /**
  * A client that was let in.
@@ -15,6 +17,7 @@ import io.corduroy.protocol.ProtocolVersion;
  * @param product its name and version, for logs
  * @param peer its address, for logs
  * @param protocolVersion negotiated for its link
+ * @param groups of the authenticated user
  */
 public record ClientLogin(
         ClientInstanceId instance,
@@ -25,7 +28,37 @@ public record ClientLogin(
         boolean resumable,
         String product,
         String peer,
-        int protocolVersion) {
+        int protocolVersion,
+        Set<String> groups) {
+    /** The verified user name and groups. */
+    public Identity identity() {
+        return new Identity(vouchedUser, groups);
+    }
+
+    /** Of a client without groups. */
+    public ClientLogin(
+            ClientInstanceId instance,
+            String clientId,
+            String user,
+            String vouchedUser,
+            boolean userIdRequired,
+            boolean resumable,
+            String product,
+            String peer,
+            int protocolVersion) {
+        this(
+                instance,
+                clientId,
+                user,
+                vouchedUser,
+                userIdRequired,
+                resumable,
+                product,
+                peer,
+                protocolVersion,
+                Set.of());
+    }
+
     /** Of a client that speaks the newest protocol version. */
     public ClientLogin(
             ClientInstanceId instance,
