@@ -65,6 +65,7 @@
         <japicmp.version>0.27.0</japicmp.version>
         <narayana.version>7.3.4.Final</narayana.version>
         <jboss-logging.version>3.6.1.Final</jboss-logging.version>
+        <unboundid.version>7.0.6</unboundid.version>
         <h2.version>2.3.232</h2.version>
         <tck-common.version>11.1.0</tck-common.version>
 
@@ -407,6 +408,16 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-dependency-plugin</artifactId>
                     <version>3.8.1</version>
+                </plugin>
+                <plugin>
+                    <groupId>org.apache.maven.plugins</groupId>
+                    <artifactId>maven-assembly-plugin</artifactId>
+                    <version>3.7.1</version>
+                </plugin>
+                <plugin>
+                    <groupId>org.cyclonedx</groupId>
+                    <artifactId>cyclonedx-maven-plugin</artifactId>
+                    <version>2.9.3</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
