@@ -4,6 +4,7 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,12 +39,16 @@ final class SharedNode {
         Thread starter = Thread.currentThread();
         ClassLoader application = starter.getContextClassLoader();
         starter.setContextClassLoader(SharedNode.class.getClassLoader());
+        boolean interrupted = Thread.interrupted(); // a pending interrupt would close the first file channel
         try {
             return Node.startWithClock(config, this::wallClockMs);
         } catch (ConfigException e) {
             throw new IOException(e.getMessage(), e); // it does not fit the directory
         } finally {
             starter.setContextClassLoader(application);
+            if (interrupted) {
+                starter.interrupt();
+            }
         }
     }
 
@@ -71,13 +76,19 @@ final class SharedNode {
 
     synchronized void restart() throws IOException {
         requireRunning();
-        node.close();
+        closeNode();
         node = start();
     }
 
     synchronized void stop() {
         stopped = true;
-        node.close();
+        closeNode();
+    }
+
+    /** On a thread of its own: applications often close on an interrupted thread, which would skip the final flush. */
+    private void closeNode() {
+        CompletableFuture.runAsync(node::close, task -> new Thread(task, "corduroy-embedded-stop").start())
+                .join();
     }
 
     private void requireRunning() {
