@@ -47,6 +47,10 @@
                                 </goals>
                                 <configuration>
                                     <executable>${java.home}/bin/java</executable>
+                                    <environmentVariables>
+                                        <!-- The demo kills the broker on purpose, so reconnect warnings are noise. -->
+                                        <CORDUROY_LOG>error</CORDUROY_LOG>
+                                    </environmentVariables>
                                     <arguments>
                                         <argument>-Ddemo.directory=${project.build.directory}/demo</argument>
                                         <argument>-cp</argument>
