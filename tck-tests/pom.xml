@@ -20,6 +20,7 @@
         <module>harness</module>
         <module>compatibility</module>
         <module>architecture</module>
+        <module>manual</module>
         <module>simulation</module>
         <module>conformance</module>
         <module>conformance-javax</module>

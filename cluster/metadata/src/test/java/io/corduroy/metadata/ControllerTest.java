@@ -195,7 +195,7 @@ class ControllerTest {
         assertThat(cluster.run(2_000)).isBetween(1, 1_000);
     }
 
-    /** As many as design and issue ask for: what it takes to decide, and how soon everybody is served again. */
+    /** A large cluster: the cost of deciding, and the time until every partition has a leader again. */
     @Test
     void servesAThousandPartitionsSoonAfterAThirdOfAHundredNodesIsGone() {
         ClusterTwin cluster = new ClusterTwin(100, 1_000);

@@ -36,7 +36,7 @@ class InterleavedDrainTest {
     private static final int DRAINED = size("drain.drained", 3);
     /** Drained before anything is measured. */
     private static final int WARM_UP = DRAINED / 3;
-    /** Below this, design section 6 asks for a second, clustered form of sealed segments; on a disk that reads fast enough. */
+    /** On a fast enough disk, a lower rate would justify clustering sealed segments by queue. */
     private static final int PROMISED_PER_SECOND = 20_000;
 
     private static final int BODY_BYTES = 1024;

@@ -14,7 +14,7 @@ class TckTest {
 
     private static final String NOT_HERE =
             "The official TCK is skipped: it is not here. -Dtck.classes=FOLDER names its compiled"
-                    + " classes or jars, see tck-tests/README.md.";
+                    + " classes or jars, see docs/testing.md.";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     @SuppressWarnings("NullAway.Init")

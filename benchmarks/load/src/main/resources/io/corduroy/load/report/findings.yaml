@@ -1,5 +1,5 @@
 # Why a target is missed: shown in a report in which it is. Figures are names of io.corduroy.load.report.Figure; the first entry that fits counts.
-# The long form of each is in benchmarks/decisions, 0006 to 0009.
+# See also docs/performance.md.
 - scenarios: blocking-1|transacted-1|rate-.*
   figure: PER_SECOND
   holds: >

@@ -1,0 +1,136 @@
+package io.corduroy.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the manual's {@code console} blocks unchanged in a shell. The environment supplies a free port. */
+@DisabledOnOs(OS.WINDOWS)
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class WalkthroughTest {
+    private final Path folder;
+    private final Path logs;
+    private final List<Process> processes = new ArrayList<>();
+
+    WalkthroughTest(@TempDir Path folder, @TempDir Path logs) {
+        this.folder = folder;
+        this.logs = logs;
+    }
+
+    /** A command and its standard output, which is empty if the page omits it. */
+    private record Step(String command, List<String> output) {}
+
+    private record Running(Process process, Path output, Path errors) {}
+
+    @AfterEach
+    void stopProcesses() throws InterruptedException {
+        for (Process process : processes) {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void theReadmeNamesThisVersion() throws IOException {
+        assertThat(Page.named("README.md").blocks("xml").get(0))
+                .contains("<version>" + System.getProperty("corduroy.version") + "</version>");
+    }
+
+    @Test
+    void theReadmeSnippetRunsInAnEmptyFolder() throws Exception {
+        run(saveSnippet(), Map.of());
+
+        assertThat(folder.resolve("data")).isNotEmptyDirectory();
+    }
+
+    @Test
+    void gettingStartedRunsAsWritten() throws Exception {
+        List<Step> steps = steps(Page.named("docs/getting-started.md"));
+        assertThat(steps).hasSizeGreaterThan(1);
+
+        String url = startServer(steps.get(0));
+        for (Step step : steps.subList(1, steps.size())) {
+            run(step, Map.of("CORDUROY_URL", url));
+        }
+        Step hello = saveSnippet();
+        run(new Step(hello.command() + " " + url, hello.output()), Map.of());
+    }
+
+    private Step saveSnippet() throws IOException {
+        Page readme = Page.named("README.md");
+        Files.writeString(folder.resolve("Hello.java"), readme.blocks("java").get(0));
+        return steps(readme).get(0);
+    }
+
+    private static List<Step> steps(Page page) {
+        List<Step> steps = new ArrayList<>();
+        for (String line : String.join("", page.blocks("console")).lines().toList()) {
+            if (line.startsWith("$ ")) {
+                steps.add(new Step(line.substring(2), new ArrayList<>()));
+            } else {
+                steps.get(steps.size() - 1).output().add(line);
+            }
+        }
+        return steps;
+    }
+
+    private String startServer(Step step) throws IOException, InterruptedException {
+        Running server = start(step, Map.of("CORDUROY_LISTEN_ADDRESS", "127.0.0.1:0"));
+        while (!Files.readString(server.output()).endsWith("\n")) {
+            assertThat(server.process().waitFor(20, TimeUnit.MILLISECONDS))
+                    .as("the server exited: %s", Files.readString(server.errors()))
+                    .isFalse();
+        }
+        String ready = Files.readString(server.output()).strip();
+        assertThat(step.output()).containsExactly(ready.replaceFirst("\\d+$", "9750"));
+        return ready.substring("ready ".length());
+    }
+
+    private void run(Step step, Map<String, String> variables) throws IOException, InterruptedException {
+        Running running = start(step, variables);
+        assertThat(running.process().waitFor())
+                .as("%s%n%s", step.command(), Files.readString(running.errors()))
+                .isZero();
+        if (!step.output().isEmpty()) {
+            assertThat(Files.readAllLines(running.output())).as(step.command()).isEqualTo(step.output());
+        }
+    }
+
+    private Running start(Step step, Map<String, String> variables) throws IOException {
+        Path output = logs.resolve(processes.size() + ".out");
+        Path errors = logs.resolve(processes.size() + ".err");
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "exec " + step.command())
+                .directory(folder.toFile())
+                .redirectOutput(output.toFile())
+                .redirectError(errors.toFile());
+        String javaHome = System.getProperty("java.home");
+        Map<String, String> environment = shell.environment();
+        environment.keySet().removeIf(name -> name.startsWith("CORDUROY_"));
+        environment.putAll(variables);
+        environment.put("CHECKOUT", Checkout.ROOT.toString());
+        environment.put("JAVA_HOME", javaHome);
+        environment.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        environment.put(
+                "PATH",
+                String.join(
+                        File.pathSeparator,
+                        Checkout.ROOT.resolve("jms-provider/cli/target").toString(),
+                        Path.of(javaHome, "bin").toString(),
+                        System.getenv("PATH")));
+        Process process = shell.start();
+        processes.add(process);
+        return new Running(process, output, errors);
+    }
+}
