@@ -105,7 +105,8 @@ final class BatchFormat {
         int computed = crc(bytes, offset, length);
         if (stored != computed) {
             throw new BadBatch(
-                    "batch CRC " + Integer.toHexString(stored), Integer.toHexString(computed) + " as its bytes have");
+                    "batch CRC " + Integer.toHexString(stored),
+                    Integer.toHexString(computed) + " as computed from its bytes");
         }
         if (bytes[offset + 8] != VERSION) {
             throw BadBatch.ofLaterVersion("batch format version " + (bytes[offset + 8] & 0xFF), "version " + VERSION);

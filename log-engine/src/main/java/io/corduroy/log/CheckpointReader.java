@@ -38,7 +38,7 @@ final class CheckpointReader {
                         name,
                         0,
                         "a damaged checkpoint",
-                        "the valid one of a moment ago",
+                        "the checkpoint that was just verified",
                         "check the disk of " + storage.location());
             }
             for (int length = reader.take(4).getInt();
@@ -92,7 +92,7 @@ final class CheckpointReader {
                     0,
                     "an entry of " + length + " bytes at offset " + offset,
                     "one within the file",
-                    "report this: its checksum is right");
+                    "its checksum is valid, so please report this as a bug");
         }
         ByteBuffer bytes = ByteBuffer.allocate(length);
         file.read(offset, bytes);

@@ -106,7 +106,7 @@ public final class CheckpointTask {
         try {
             return write();
         } catch (DiskFullException e) {
-            LOG.debug("disk full, the oldest checkpoint makes room for a new one: {}", header, e);
+            LOG.debug("disk full, deleting the oldest checkpoint to write a new one: {}", header, e);
             deleteObsolete(); // without a checkpoint no segment can be deleted, so the disk would stay full
             return writeFromReserve();
         }
@@ -116,7 +116,7 @@ public final class CheckpointTask {
         try {
             return write();
         } catch (DiskFullException e) {
-            LOG.debug("disk full, a checkpoint takes what was reserved for it: {}", header, e);
+            LOG.debug("disk full, using the reserved space for a checkpoint: {}", header, e);
             reserve.release();
             return write();
         }

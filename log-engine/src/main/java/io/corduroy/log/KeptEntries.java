@@ -35,7 +35,8 @@ final class KeptEntries implements AutoCloseable {
                     entry.offset(),
                     bytes.remaining() + " bytes with CRC " + Integer.toHexString(crc),
                     entry.lengthBytes() + " with " + Integer.toHexString(entry.crc()),
-                    "check the disk of " + storage.location() + " and start again: recovery looks for another way");
+                    "check the disk of " + storage.location()
+                            + " and restart: recovery falls back to an older checkpoint");
         }
         return bytes;
     }

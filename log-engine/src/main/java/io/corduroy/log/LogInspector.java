@@ -199,8 +199,8 @@ public final class LogInspector {
                             Severity.DAMAGED_CHECKPOINT,
                             FileNames.checkpoint(reference),
                             0,
-                            "nothing that can be used",
-                            "what the newest checkpoint refers to"));
+                            "no usable file",
+                            "a checkpoint that the newest one refers to"));
                 }
             }
             checkpoint.ifPresent(header -> highestForced = header.forcedPosition());

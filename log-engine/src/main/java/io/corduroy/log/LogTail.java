@@ -97,7 +97,7 @@ final class LogTail {
         MaintenanceTask.Spare spare = space.take(neededBytes);
         if (spare == null) {
             throw new LogFullException(
-                    "no prepared segment with room for " + neededBytes + " bytes is left in " + storage.location());
+                    "no preallocated segment with room for " + neededBytes + " bytes is left in " + storage.location());
         }
         if (active != null) {
             active.sealed = true;

@@ -135,7 +135,7 @@ public final class OpenedLog {
                     position,
                     e.found,
                     e.expected,
-                    "it was right a moment ago: check the disk of " + storage.location());
+                    "the batch was valid during recovery: check the disk of " + storage.location());
         }
     }
 }

@@ -411,7 +411,8 @@ public final class PartitionLog {
     public void removeLive(long batchPosition) {
         Segment segment = segmentOf(batchPosition);
         if (segment.live == 0) {
-            throw new IllegalStateException("more records of segment " + segment.base + " died than were live");
+            throw new IllegalStateException(
+                    "more records of segment " + segment.base + " were released than were live");
         }
         segment.live--;
     }

@@ -46,7 +46,7 @@ final class ReadHandles {
         try {
             segment.file.close();
         } catch (IOException e) {
-            LOG.warn("a file that was only read could not be closed: file={}", segment.file.name(), e);
+            LOG.warn("cannot close a segment after reading: file={}", segment.file.name(), e);
         }
     }
 }

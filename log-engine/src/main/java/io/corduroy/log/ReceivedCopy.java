@@ -52,7 +52,7 @@ public final class ReceivedCopy {
                     ? file.lengthBytes() <= FileNames.segmentSize(file.name())
                     : FileNames.checkpointGeneration(file.name()).isPresent();
             if (!fits || file.lengthBytes() < 0) {
-                throw new IOException("no log has such a file: " + file);
+                throw new IOException("not a valid log file: " + file);
             }
             storage.create(file.name() + FileNames.COPY).close();
             copy.incomplete.add(i);

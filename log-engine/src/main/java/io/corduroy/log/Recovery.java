@@ -120,7 +120,7 @@ final class Recovery {
         checkpoint = checkpoints.newest();
         for (CheckpointHeader each : incomplete) { // an older one is there only for what it keeps
             if (checkpoint == null || each.generation() > checkpoint.generation()) {
-                reportDamage(FileNames.checkpoint(each.generation()), "one of those that it refers to");
+                reportDamage(FileNames.checkpoint(each.generation()), "a checkpoint that it refers to");
             }
         }
         if (checkpoint != null) {
@@ -133,7 +133,7 @@ final class Recovery {
     private void reportDamage(String name, String what) {
         damagedCheckpoints.add(name);
         LOG.error(
-                "checkpoint is damaged, an older one takes its place: directory={} file={} damaged={}",
+                "checkpoint is damaged, falling back to an older one: directory={} file={} damaged={}",
                 storage.location(),
                 name,
                 what);
@@ -164,7 +164,7 @@ final class Recovery {
                     segment.base + Math.min(size, segment.sizeBytes),
                     "a file of " + size + " bytes",
                     segment.sizeBytes + " bytes",
-                    "the file was cut or extended by something else: " + RESTORE);
+                    "the file was truncated or extended externally: " + RESTORE);
         }
     }
 
@@ -274,8 +274,8 @@ final class Recovery {
                     position,
                     reason.found,
                     reason.expected,
-                    remains.witness() + " says that everything up to position " + remains.forcedPosition()
-                            + " was forced, so this is damage and no interrupted write: " + RESTORE);
+                    remains.witness() + " shows that everything up to position " + remains.forcedPosition()
+                            + " was fsynced, so this is corruption and not a torn write: " + RESTORE);
         }
         if (ofReplica && last != null && !isCleanEnd(reason) && FlippedBit.isAt(last, position)) {
             throw new CorruptLogException(
@@ -290,7 +290,8 @@ final class Recovery {
             return Optional.empty();
         }
         LOG.warn(
-                "torn tail cut: directory={} file={} position={} found={} completeBatchesBehind={}",
+                "truncated a torn write at the end of the log: directory={} file={} position={}"
+                        + " found={} completeBatchesBehind={}",
                 storage.location(),
                 file,
                 position,

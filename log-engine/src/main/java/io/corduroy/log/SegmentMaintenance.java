@@ -116,7 +116,7 @@ final class SegmentMaintenance {
 
     private void report(MaintenanceTask.Result result, boolean wasFull) {
         if (wasFull && !space.isDiskFull()) {
-            LOG.info("there is room on the disk again: directory={}", storage.location());
+            LOG.info("disk space is available again: directory={}", storage.location());
         }
         if (wasFull && result.prepareFailed()) {
             return; // it is asked for room every second: that is said once
@@ -124,7 +124,8 @@ final class SegmentMaintenance {
         result.failure().ifPresent(cause -> {
             if (result.diskFull()) {
                 LOG.warn(
-                        "the disk is full; when the prepared files are full as well, sends are refused until there is room: directory={} cause={}",
+                        "the disk is full; once the preallocated segments are used up, sends are rejected"
+                                + " until space is free: directory={} cause={}",
                         storage.location(),
                         cause.getMessage());
             } else {

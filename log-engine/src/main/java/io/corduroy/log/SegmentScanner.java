@@ -50,7 +50,7 @@ final class SegmentScanner {
         int length = BatchFormat.checkHeader(window, at, fileBytes - offset, position);
         at = load(offset, length);
         if (at < 0) {
-            throw new BadBatch("a file that ends", "a batch of " + length + " bytes");
+            throw new BadBatch("a truncated file", "a batch of " + length + " bytes");
         }
         BatchFormat.checkBody(window, at, length);
         long epoch = BatchFormat.epoch(window, at);

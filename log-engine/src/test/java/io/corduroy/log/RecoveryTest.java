@@ -43,7 +43,7 @@ class RecoveryTest {
                     assertThat(e.position()).isEqualTo(damaged);
                 })
                 .hasMessageContaining("found batch CRC")
-                .hasMessageContaining("was forced")
+                .hasMessageContaining("was fsynced")
                 .hasMessageContaining("restore the file");
     }
 
@@ -58,7 +58,7 @@ class RecoveryTest {
         assertThatThrownBy(() -> PartitionLog.open(disk.storage(), CONFIG))
                 .isInstanceOf(CorruptLogException.class)
                 .hasMessageContaining("position " + damaged)
-                .hasMessageContaining("checkpoint-0000000001 says");
+                .hasMessageContaining("checkpoint-0000000001 shows");
     }
 
     @Test

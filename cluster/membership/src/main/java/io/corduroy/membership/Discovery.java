@@ -66,8 +66,8 @@ public record Discovery(Way way, String place) {
         } catch (SQLException e) {
             String database = place.split(":", -1)[1]; // no more of the URL: it may hold a password
             throw new IOException(
-                    "no JDBC driver on the class path knows jdbc:" + database + ": add the database's, as in"
-                            + " java -cp corduroy.jar:DRIVER.jar io.corduroy.cli.Main server start",
+                    "no JDBC driver on the class path accepts jdbc:" + database
+                            + ": add the driver, as in java -cp corduroy.jar:DRIVER.jar io.corduroy.cli.Main server start",
                     e);
         }
     }

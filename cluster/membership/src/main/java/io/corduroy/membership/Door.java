@@ -55,7 +55,7 @@ final class Door {
             secured.startHandshake();
             // Since TLS 1.3 only the first thing that it hears tells this end that its certificate was refused.
             if (secured.getInputStream().read() != WELCOME) {
-                throw new SSLHandshakeException("the peer hung up when it had seen our certificate");
+                throw new SSLHandshakeException("the peer closed the connection after receiving our certificate");
             }
         } else {
             secured.setNeedClientAuth(true);

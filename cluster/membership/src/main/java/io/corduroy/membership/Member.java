@@ -52,7 +52,7 @@ final class Member {
         } catch (Exception e) { // JGroups declares no other
             member.leave();
             throw new IOException(
-                    "cannot watch the nodes of cluster " + config.cluster() + " from " + config.host() + ":"
+                    "cannot join the membership group of cluster " + config.cluster() + " from " + config.host() + ":"
                             + config.port() + ": " + e.getMessage(),
                     e);
         }
@@ -80,7 +80,7 @@ final class Member {
                     throw e;
                 }
                 if (tries % TRIES_PER_LINE == 1) {
-                    LOG.info("the others do not let this node in yet: {}", e.getMessage());
+                    LOG.info("membership join rejected, retrying: {}", e.getMessage());
                 }
                 TimeUnit.MILLISECONDS.sleep(REFUSED_RETRY_MS);
             }

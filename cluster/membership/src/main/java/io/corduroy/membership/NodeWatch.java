@@ -59,9 +59,9 @@ public final class NodeWatch implements AutoCloseable {
         while (!isClosedWithin(lookMs)) {
             looksAtWork = member.isChangingView() ? looksAtWork + 1 : 0;
             if (!member.isConnected()) {
-                replace("has closed itself");
+                replace("has closed unexpectedly");
             } else if (looksAtWork == PATIENT_LOOKS) {
-                replace("hangs on a change of its view");
+                replace("is stuck in a view change");
                 looksAtWork = 0;
             }
         }
@@ -78,7 +78,7 @@ public final class NodeWatch implements AutoCloseable {
                 }
                 return;
             } catch (IOException e) {
-                LOG.warn("{}; next try in {} s", e.getMessage(), TimeUnit.MILLISECONDS.toSeconds(RETRY_MS));
+                LOG.warn("{}; retrying in {} s", e.getMessage(), TimeUnit.MILLISECONDS.toSeconds(RETRY_MS));
             }
         } while (!isClosedWithin(RETRY_MS));
     }

@@ -59,7 +59,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
         open.add(socket);
         if (closed) {
             hangUp(socket);
-            throw new SocketException("this channel was given up");
+            throw new SocketException("the channel is closed");
         }
     }
 
@@ -78,7 +78,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
         try {
             socket.close();
         } catch (IOException e) {
-            LOG.debug("a socket could not be closed; it is of no use any more either way", e);
+            LOG.debug("cannot close a socket", e);
         }
     }
 
@@ -91,7 +91,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
     /** Somebody wanted in who does not belong here, or cannot show that he does. */
     void onStranger(SocketAddress from, IOException why) {
         if (!closed && isNews(from)) {
-            LOG.warn("refused {}: {}; {}", text(from), why.getMessage(), remedy(why));
+            LOG.warn("rejected a membership connection from {}: {}; {}", text(from), why.getMessage(), remedy(why));
         }
     }
 
@@ -102,7 +102,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
      */
     SocketException onTurnedAway(SocketAddress by, IOException why) {
         if (!closed && isNews(by)) {
-            LOG.warn("no way to {}: {}; {}", text(by), why.getMessage(), remedy(why));
+            LOG.warn("membership handshake with {} failed: {}; {}", text(by), why.getMessage(), remedy(why));
         }
         SocketException unreachable = new SocketException(why.getMessage());
         unreachable.initCause(why);
@@ -120,7 +120,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
         }
         return why instanceof SSLException
                 ? "all nodes of a cluster need cluster.tls, and certificates that the others trust"
-                : "if it is a node of this cluster, it hangs, or its cluster.tls and cluster.secret are not like ours";
+                : "if it is a node of this cluster, it is unresponsive or its cluster.tls or cluster.secret differ";
     }
 
     private synchronized boolean isNews(SocketAddress address) {

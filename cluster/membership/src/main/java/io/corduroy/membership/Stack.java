@@ -66,7 +66,8 @@ final class Stack {
                 config.links().tls().isPresent() || config.links().secret().isPresent();
         if (guarded && !(channel.getProtocolStack().getTransport() instanceof TCP)) {
             LOG.warn(
-                    "cluster.tls and cluster.secret do not cover the transport of {}: take TCP, or one of JGroups' own protections",
+                    "cluster.tls and cluster.secret do not cover the transport of {}: use TCP, or JGroups'"
+                            + " own encryption and authentication",
                     config.stack().orElseThrow());
         }
     }

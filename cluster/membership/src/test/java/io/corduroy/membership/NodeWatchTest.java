@@ -112,7 +112,7 @@ class NodeWatchTest {
 
         assertThatThrownBy(() -> NodeWatch.join(
                         nodes.config(1, "127.0.0.1", nodes.port(1), database, LinkOptions.defaults()), view -> {}))
-                .hasMessageStartingWith("no JDBC driver on the class path knows jdbc:nosuch: add the database's");
+                .hasMessageStartingWith("no JDBC driver on the class path accepts jdbc:nosuch: add the driver");
     }
 
     @Test

@@ -144,8 +144,8 @@ final class FactCodec {
             case RUNS -> new Runs(in.getInt(), Releases.read(in));
             case UPGRADED -> new Upgraded(in.getInt());
             default ->
-                throw new IllegalArgumentException("a fact of type " + type
-                        + ", which this version does not know: was the log written by a later one?");
+                throw new IllegalArgumentException(
+                        "unknown metadata record type " + type + "; the log may have been written by a later release");
         };
     }
 }

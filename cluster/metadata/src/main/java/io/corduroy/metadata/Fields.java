@@ -47,7 +47,7 @@ final class Fields {
         return readFirst(bytes, in -> {
             T read = fields.apply(in);
             if (in.hasRemaining()) {
-                throw new IllegalArgumentException(in.remaining() + " bytes are left over behind " + read);
+                throw new IllegalArgumentException(in.remaining() + " unexpected bytes after " + read);
             }
             return read;
         });
@@ -58,7 +58,7 @@ final class Fields {
         try {
             return fields.apply(bytes.duplicate());
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("the fields end too early", e);
+            throw new IllegalArgumentException("truncated metadata record", e);
         }
     }
 
@@ -82,7 +82,7 @@ final class Fields {
     static <T> List<T> readList(ByteBuffer in, Function<ByteBuffer, T> item) {
         int count = in.getInt();
         if (count < 0 || count > MAX_COUNT) {
-            throw new IllegalArgumentException("a list of " + count);
+            throw new IllegalArgumentException("invalid list length " + count);
         }
         List<T> items = new ArrayList<>();
         for (int i = 0; i < count; i++) {

@@ -154,12 +154,12 @@ public final class MetadataReplica {
         boolean hasBegun = foundImage.id() != 0 || image.id() != 0;
         return hasBegun
                 ? membership.majority() + " of nodes " + membership.voters()
-                        + " have to be there and hear each other, and "
+                        + " are needed for a quorum, and "
                         + view
-                        + " are in view. If the disks of others are lost for ever, see \"corduroy cluster recover"
-                        + " --help\""
-                : "a cluster begins when all who vote in it are there, nodes " + membership.voters() + ", and " + view
-                        + " are in view";
+                        + " are in the membership view. If the other disks are permanently lost, see \"corduroy"
+                        + " cluster recover --help\""
+                : "the first start of a cluster needs all voters, nodes " + membership.voters() + ", and " + view
+                        + " are in the membership view";
     }
 
     // What the world says
@@ -304,7 +304,7 @@ public final class MetadataReplica {
                 batch = early;
             }
             if (batch == null) {
-                throw new IllegalStateException("a batch that is not applied has left the memory, at position "
+                throw new IllegalStateException("an unapplied batch was evicted from the cache at position "
                         + log.appliedPosition() + " of partition 0");
             }
             collect(batch, facts);

@@ -63,7 +63,7 @@ public final class RestingImage {
         image = image.with(facts, log.appliedPosition());
         CheckpointTask task = MetadataReplica.checkpoint(log, replica.history(), image);
         if (task == null) {
-            throw new IllegalStateException("nobody else writes a checkpoint of a log that rests");
+            throw new IllegalStateException("a checkpoint of an offline log is already in progress");
         }
         CheckpointTask.Result result = task.run(); // with which this node and all others begin
         log.onCheckpointed(result);

@@ -76,7 +76,7 @@ class ClusterImageTest {
         }
         assertThatThrownBy(() -> FactCodec.decode(ByteBuffer.wrap(new byte[] {99})))
                 .hasMessageContaining("type 99")
-                .hasMessageContaining("later one");
+                .hasMessageContaining("later release");
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the size of a cluster costs, and how soon a large one serves again. A build looks at a small one; the figures of {@code cluster/SCALE.md} are printed by
+ * What the size of a cluster costs, and how soon a large one serves again. A build looks at a small one; the figures of {@code docs/clustering.md} are printed by
  *
  * <pre>
  * mvn verify -pl cluster/metadata -am -Dtest=ScaleTest -Dsurefire.failIfNoSpecifiedTests=false -Dscale.nodes=100 -Dscale.partitions=1000

@@ -65,7 +65,7 @@ final class CopyOffers {
         }
         Offer offer = new Offer(++lastNumber, copy, nowNs, nowNs - config.repeatCopyNs());
         offers.put(node, offer);
-        LOG.info("node {} lacks what is deleted here: it can copy everything up to {}", node, copy.endPosition());
+        LOG.info("offering a full copy of the log: follower={} endPosition={}", node, copy.endPosition());
         outbox.run(() -> list(node, offer));
         return copy.endPosition();
     }
@@ -76,7 +76,7 @@ final class CopyOffers {
             return () -> offer.files = files;
         } catch (IOException e) {
             return () -> {
-                LOG.warn("the files for node {} cannot be listed; it is offered others later", node, e);
+                LOG.warn("cannot list the files for a full copy, will retry: follower={}", node, e);
                 end(node, offer);
             };
         }
@@ -86,7 +86,7 @@ final class CopyOffers {
     boolean isCopying(Peer peer) {
         Offer offer = offers.get(peer.node);
         if (offer != null && peer.matchPosition >= offer.copy.endPosition()) {
-            LOG.info("node {} has copied everything up to {}", peer.node, offer.copy.endPosition());
+            LOG.info("full copy complete: follower={} endPosition={}", peer.node, offer.copy.endPosition());
             end(peer.node, offer);
             return false;
         }
@@ -99,7 +99,7 @@ final class CopyOffers {
             int node = entry.getKey();
             Offer offer = entry.getValue();
             if (local.isFull() || nowNs - offer.askedNs > config.giveUpCopyNs()) {
-                LOG.warn("node {} does not copy any more, or the disk is full: its files may go", node);
+                LOG.warn("full copy cancelled, the follower timed out or the disk is full: follower={}", node);
                 end(node, offer);
             } else if (!offer.files.isEmpty()
                     && nowNs - offer.offeredNs >= config.repeatCopyNs()
@@ -135,7 +135,7 @@ final class CopyOffers {
         } catch (IOException | IndexOutOfBoundsException e) {
             return () -> {
                 offer.reads--;
-                LOG.warn("node {} cannot be given {}", node, request, e);
+                LOG.warn("cannot read a chunk of a full copy: follower={} request={}", node, request, e);
             };
         }
     }

@@ -217,7 +217,7 @@ final class Fetching {
     private void fail(IOException cause) {
         if (!stopped) {
             failed = true;
-            LOG.error("copying from node {} failed; it begins again in a while", leader, cause);
+            LOG.error("copying from node {} failed; will retry", leader, cause);
             stop();
         }
     }
@@ -239,7 +239,7 @@ final class Fetching {
         try {
             partial.drop();
         } catch (IOException e) {
-            LOG.warn("what was copied could not be deleted; the next copy or start does it", e);
+            LOG.warn("cannot delete a partial copy; the next copy or start deletes it", e);
         }
         return () -> dropped = true;
     }

@@ -109,7 +109,8 @@ final class Leadership {
         if (voting != peer.disk && now.isVoter(peer.node) && hasCaughtUp(peer.node)) {
             long next = voting == 0 ? peer.disk : 0;
             if (begin(now.with(node -> node == peer.node ? next : now.diskOf(node)), nowNs)) {
-                LOG.info("node {} has another disk, and {} now", peer.node, next == 0 ? "all data" : "a vote");
+                LOG.info(
+                        "node {} has a new disk identity and has {} now", peer.node, next == 0 ? "all data" : "a vote");
             }
         }
     }

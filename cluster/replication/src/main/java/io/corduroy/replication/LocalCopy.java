@@ -87,7 +87,7 @@ final class LocalCopy {
 
     private void truncate(long position, long committed) {
         if (position < committed) {
-            throw new IllegalStateException("a leader contradicts what is committed up to " + committed
+            throw new IllegalStateException("the leader's log conflicts with data committed up to " + committed
                     + ", from position " + position + " on");
         }
         log.truncate(position, history.epochAt(position));
@@ -117,7 +117,8 @@ final class LocalCopy {
         while (history.endPosition() < log.sealedPosition()) {
             RecordBatch batch = log.cached(history.endPosition());
             if (batch == null) {
-                throw new IllegalStateException("what was just appended is not in memory, at " + history.endPosition());
+                throw new IllegalStateException(
+                        "a newly appended batch is not in the cache at position " + history.endPosition());
             }
             history.add(batch);
         }

@@ -72,7 +72,7 @@ public final class LogHistory {
         }
         long changedAt = entry.getLong();
         Membership membership = Membership.decode(entry)
-                .orElseThrow(() -> new IllegalArgumentException("the checkpoint does not say who has replicas"));
+                .orElseThrow(() -> new IllegalArgumentException("the checkpoint contains no replica membership"));
         history.changes.add(new Change(changedAt, membership));
         return history;
     }

@@ -49,7 +49,8 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
                     "1 to 127 voters and up to 127 learners, not " + voters + " and " + learners);
         }
         if (learners.stream().anyMatch(voters::contains)) {
-            throw new IllegalArgumentException("a node votes or learns, not both: " + voters + " and " + learners);
+            throw new IllegalArgumentException(
+                    "a node cannot be both voter and learner: " + voters + " and " + learners);
         }
     }
 
@@ -220,11 +221,11 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
             }
             Membership membership = new Membership(voters, learners, disks);
             if (in.hasRemaining()) {
-                throw new IllegalArgumentException("bytes behind the membership " + membership);
+                throw new IllegalArgumentException("unexpected bytes after membership record " + membership);
             }
             return Optional.of(membership);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a membership that ends too early", e);
+            throw new IllegalArgumentException("truncated membership record", e);
         }
     }
 

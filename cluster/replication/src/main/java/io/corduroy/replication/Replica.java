@@ -304,7 +304,7 @@ public final class Replica {
             ask(candidacy, nowNs);
         }
         if (leadership != null && leadership.sinceHeardNs(nowNs) > 2 * config.leaseNs()) {
-            become(Role.FOLLOWER, "no majority has answered for long");
+            become(Role.FOLLOWER, "no response from a quorum for two leases");
         }
     }
 
@@ -339,7 +339,12 @@ public final class Replica {
         Optional<Membership> next = now.towards(wished, node -> leading.isAtWork(node, nowNs), self);
         if (next.isPresent()) {
             if (leading.change(next.get(), nowNs)) {
-                LOG.info("replicas move: node={} from={} to={} wished={}", self, now, next.get(), wished.voters());
+                LOG.info(
+                        "changing replica membership: node={} from={} to={} target={}",
+                        self,
+                        now,
+                        next.get(),
+                        wished.voters());
             }
         } else if (transfer.successor() < 0 && now.isAsWishedBut(self, wished)) {
             transfer.begin(leading.isHeard(successor, nowNs) ? successor : leading.closest(nowNs), nowNs);
@@ -417,7 +422,7 @@ public final class Replica {
             return;
         }
         if (answer.epoch() > leadership.epoch()) {
-            become(Role.FOLLOWER, "node " + from + " has promised epoch " + answer.epoch());
+            become(Role.FOLLOWER, "node " + from + " is at epoch " + answer.epoch());
         } else if (answer.epoch() == leadership.epoch()) {
             leadership.onAnswer(from, answer, nowNs);
             learnCommitted(leadership);
@@ -429,7 +434,7 @@ public final class Replica {
         if (leading.isEstablished()
                 && !copy.history().membership().isVoter(self, promise.disk())
                 && copy.history().membershipPosition() <= commitPosition) {
-            become(Role.FOLLOWER, "this node has no vote any more");
+            become(Role.FOLLOWER, "this node is no longer a voter");
         }
     }
 
@@ -481,7 +486,7 @@ public final class Replica {
         if (now == null || now.epoch() != copying.epoch() || now.match() > copying.endPosition()) {
             copying.stop(); // what this replica has vouched for since may not be in it
         } else if (whole.isPresent()) {
-            LOG.info("copied: node={} endPosition={} leader={}", self, copying.endPosition(), now.leader());
+            LOG.info("full copy received: node={} endPosition={} leader={}", self, copying.endPosition(), now.leader());
             outbox.replace(whole.get());
             return;
         }

@@ -77,7 +77,8 @@ public final class RestingReplica {
     public void append(ByteBuffer record) throws IOException {
         log.append(history.lastTimestampMs(), record, Durability.FORCED);
         log.sealForRead();
-        history.add(Objects.requireNonNull(log.cached(history.endPosition()), "it was just appended"));
+        history.add(Objects.requireNonNull(
+                log.cached(history.endPosition()), "a newly appended batch is not in the cache"));
         for (FlushTask task = log.takeForcedFlush(); task != null; task = log.takeForcedFlush()) {
             log.onFlushed(task.run());
         }

@@ -12,7 +12,7 @@ public record VersionRange(int oldest, int newest) {
     /** Refuses a range that has nothing in it. */
     public VersionRange {
         if (oldest < 0 || newest < oldest) {
-            throw new IllegalArgumentException("there are no versions from " + oldest + " to " + newest);
+            throw new IllegalArgumentException("invalid version range " + oldest + " to " + newest);
         }
     }
 

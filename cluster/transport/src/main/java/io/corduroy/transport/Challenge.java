@@ -61,7 +61,7 @@ final class Challenge {
         switch (next) {
             case GREETING -> {
                 if (!MessageDigest.isEqual(heard, ascii(GREETING))) {
-                    throw new StrangerException("the peer knows of no shared secret, and this side demands one");
+                    throw new StrangerException("the peer has no shared secret, and this side requires one");
                 }
                 next = Next.RANDOM;
                 return NOTHING;
@@ -73,12 +73,12 @@ final class Challenge {
             }
             case PROOF -> {
                 if (!MessageDigest.isEqual(heard, proof(!connects))) {
-                    throw new StrangerException("the peer knows another shared secret");
+                    throw new StrangerException("the peer has a different shared secret");
                 }
                 next = Next.ANYTHING;
                 return connects ? NOTHING : proof(false);
             }
-            default -> throw new IllegalStateException("nothing is left to prove");
+            default -> throw new IllegalStateException("authentication is already complete");
         }
     }
 

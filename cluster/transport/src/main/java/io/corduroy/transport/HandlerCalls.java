@@ -127,7 +127,7 @@ final class HandlerCalls<F> {
         }
         LinkHandler<F> known = handler;
         if (known == null) {
-            LOG.info("a connection ended before it became a link: peer={} reason={}", link.peer(), reason);
+            LOG.info("connection closed during the handshake: peer={} reason={}", link.peer(), reason);
             return;
         }
         try {

@@ -181,7 +181,7 @@ final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
         try {
             loop.execute(change);
         } catch (RejectedExecutionException e) {
-            LOG.trace("asked on a stopped loop, whose links were told", e);
+            LOG.trace("task dropped: the event loop has stopped", e);
         }
     }
 

@@ -42,7 +42,7 @@ public final class InVmTransport<F> {
     public Listener listen(String name, Loops loops, Function<Link<F>, LinkHandler<F>> acceptor) throws IOException {
         Accepting<F> accepting = new Accepting<>(loops, acceptor);
         if (names.putIfAbsent(name, accepting) != null) {
-            throw new IOException("somebody listens as " + addressOf(name) + " already");
+            throw new IOException("a listener named " + addressOf(name) + " already exists");
         }
         return new NamedListener(addressOf(name), () -> names.remove(name, accepting));
     }
@@ -59,7 +59,7 @@ public final class InVmTransport<F> {
             near.start();
             Accepting<F> accepting = names.get(name);
             if (accepting == null) {
-                near.end(new CloseReason(Kind.CONNECT_FAILED, "nobody listens as " + addressOf(name)));
+                near.end(new CloseReason(Kind.CONNECT_FAILED, "no in-VM listener named " + addressOf(name)));
             } else {
                 connect(near, accepting, addressOf(name) + "#" + connections.incrementAndGet());
             }
@@ -73,7 +73,7 @@ public final class InVmTransport<F> {
         try {
             far.loop().execute(far::openBoth);
         } catch (RejectedExecutionException e) {
-            near.end(new CloseReason(Kind.CONNECT_FAILED, "who listened as " + near.peer() + " was stopped"));
+            near.end(new CloseReason(Kind.CONNECT_FAILED, "the in-VM listener " + near.peer() + " was stopped"));
         }
     }
 

@@ -71,7 +71,7 @@ public final class Loops implements AutoCloseable {
                 return loop;
             }
         }
-        throw new IllegalStateException("not an event loop of these");
+        throw new IllegalStateException("the event loop belongs to another group");
     }
 
     EventLoopGroup group() {

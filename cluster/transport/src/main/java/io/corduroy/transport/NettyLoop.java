@@ -45,7 +45,7 @@ final class NettyLoop implements Loop {
         if (loop instanceof NettyLoop ours) {
             return ours;
         }
-        throw new IllegalArgumentException("not a loop of Loops: " + loop);
+        throw new IllegalArgumentException("not an event loop created by Loops: " + loop);
     }
 
     EventLoop netty() {
@@ -115,7 +115,7 @@ final class NettyLoop implements Loop {
         try {
             execute(() -> new ArrayList<>(links).forEach(OwnedLink::onLoopStopping));
         } catch (RejectedExecutionException e) {
-            LOG.debug("loop was stopped before", e);
+            LOG.debug("the event loop is already stopped", e);
         }
     }
 
@@ -152,7 +152,7 @@ final class NettyLoop implements Loop {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            LOG.error("a task of a loop failed: task={}", task, e);
+            LOG.error("an event loop task failed: task={}", task, e);
         }
     }
 }

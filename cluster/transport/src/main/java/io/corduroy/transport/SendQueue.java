@@ -31,7 +31,7 @@ final class SendQueue<F> {
         F take() {
             F taken = frame;
             if (taken == null) {
-                throw new IllegalStateException("the frame was taken before");
+                throw new IllegalStateException("the frame was already dequeued");
             }
             frame = null;
             return taken;

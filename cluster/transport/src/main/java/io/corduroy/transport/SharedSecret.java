@@ -73,7 +73,7 @@ public final class SharedSecret {
             }
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + ALGORITHM, e);
+            throw new IllegalStateException("the JDK does not provide " + ALGORITHM, e);
         }
     }
 }

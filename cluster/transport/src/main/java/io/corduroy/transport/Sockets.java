@@ -40,13 +40,13 @@ enum Sockets {
         private static Sockets choose() {
             if (!isAlone() || !mayLoadLibraries()) {
                 LOG.debug(
-                        "sockets are the JDK's: epoll needs Netty on the class path, and --enable-native-access=ALL-UNNAMED");
+                        "using JDK sockets: epoll needs Netty on the class path, and --enable-native-access=ALL-UNNAMED");
                 return NIO;
             }
             if (Epoll.isAvailable()) {
                 return EPOLL;
             }
-            LOG.debug("epoll cannot be used here, sockets are the JDK's", Epoll.unavailabilityCause());
+            LOG.debug("epoll is unavailable, using JDK sockets", Epoll.unavailabilityCause());
             return NIO;
         }
 

@@ -12,6 +12,7 @@ public final class StrangerException extends IOException {
 
     static StrangerException hungUp() {
         return new StrangerException(
-                "the peer hung up when it was asked for the shared secret: it knows of none, or of another");
+                "the peer closed the connection during authentication: it has no shared secret, or a"
+                        + " different one");
     }
 }

@@ -21,9 +21,9 @@ final class Strangers {
             case "AMQP" -> speaks("AMQP", fact);
             case "ARTE" -> speaks("the Artemis protocol", fact);
             case "SSH-" -> speaks("SSH", fact);
-            case Challenge.GREETING -> "the peer demands a shared secret, and this side has none: " + fact;
+            case Challenge.GREETING -> "the peer requires a shared secret, and this side has none: " + fact;
             case "PROX" -> speaks("the PROXY protocol of a load balancer", fact);
-            default -> String.format("the first bytes 0x%08x are none of this protocol's: %s", firstBytes, fact);
+            default -> String.format("unknown protocol, first bytes 0x%08x: %s", firstBytes, fact);
         };
     }
 

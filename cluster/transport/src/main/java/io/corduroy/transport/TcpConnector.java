@@ -64,7 +64,7 @@ final class TcpConnector {
             try {
                 loop.execute(() -> onResolved(found, address));
             } catch (RejectedExecutionException e) {
-                LOG.debug("the loop was stopped during a name look-up, its links were told", e);
+                LOG.debug("the event loop stopped during a name lookup", e);
             }
         });
     }
@@ -101,7 +101,7 @@ final class TcpConnector {
 
     private static String describe(Throwable cause, InetSocketAddress address) {
         return cause instanceof ConnectTimeoutException
-                ? "no answer from " + TcpErrors.text(address) + " in time"
+                ? "no response from " + TcpErrors.text(address) + " in time"
                 : TcpErrors.messageOf(cause);
     }
 

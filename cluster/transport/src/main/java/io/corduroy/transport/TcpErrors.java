@@ -27,17 +27,16 @@ final class TcpErrors {
             return new CloseReason(Kind.STRANGER, messageOf(cause));
         }
         if (cause instanceof NotSslRecordException) {
-            return new CloseReason(Kind.TLS_FAILED, "the peer does not speak TLS, which this port demands");
+            return new CloseReason(Kind.TLS_FAILED, "the peer does not speak TLS, which this port requires");
         }
         if (cause instanceof SSLException && isAboutCertificate(cause)) {
-            return new CloseReason(
-                    Kind.TLS_FAILED, "nobody whom we trust vouches for the peer's certificate: " + messageOf(cause));
+            return new CloseReason(Kind.TLS_FAILED, "the peer's certificate is not trusted: " + messageOf(cause));
         }
         if (cause instanceof SSLException) {
-            return new CloseReason(Kind.TLS_FAILED, "TLS could not be agreed: " + messageOf(cause));
+            return new CloseReason(Kind.TLS_FAILED, "TLS handshake failed: " + messageOf(cause));
         }
         if (cause instanceof ClosedChannelException) {
-            return new CloseReason(Kind.PEER, "the peer closed the link while it was written to");
+            return new CloseReason(Kind.PEER, "the peer closed the link during a write");
         }
         if (cause instanceof IOException) {
             return new CloseReason(Kind.IO_ERROR, "the connection failed: " + messageOf(cause));

@@ -32,7 +32,8 @@ final class TlsContexts {
 
     static SslContext listening(TlsOptions options) throws IOException {
         Material identity = options.identity()
-                .orElseThrow(() -> new IllegalArgumentException("to listen with TLS, an identity is needed"));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("a TLS listener needs a certificate and a private key"));
         SslContextBuilder builder = useKey(identity, null);
         if (options.trusted().isPresent()) {
             trust(builder, options);

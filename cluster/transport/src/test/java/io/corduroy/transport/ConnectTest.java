@@ -121,7 +121,8 @@ final class ConnectTest {
     void aNameThatNobodyListensTo() throws Exception {
         inVm().connect(loops.next(), "orders", handler);
 
-        assertThat(handler.reason()).isEqualTo(new CloseReason(Kind.CONNECT_FAILED, "nobody listens as in-vm:orders"));
+        assertThat(handler.reason())
+                .isEqualTo(new CloseReason(Kind.CONNECT_FAILED, "no in-VM listener named in-vm:orders"));
     }
 
     @Test
@@ -131,7 +132,7 @@ final class ConnectTest {
 
         assertThatThrownBy(() -> transport.listen("orders", loops, link -> new Recorder()))
                 .isInstanceOf(IOException.class)
-                .hasMessage("somebody listens as in-vm:orders already");
+                .hasMessage("a listener named in-vm:orders already exists");
         first.close();
         Listener second = transport.listen("orders", loops, link -> new Recorder());
         first.close();

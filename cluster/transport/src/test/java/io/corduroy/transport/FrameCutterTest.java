@@ -127,7 +127,7 @@ final class FrameCutterTest {
         "'SSH-2.0-x', the peer speaks SSH",
         "'PROXY TCP4', the peer speaks the PROXY protocol",
         "'\u0016\u0003\u0001\u0002\u0000', 'the peer speaks TLS, but this is a port without TLS'",
-        "'~~~~~', the first bytes 0x7e7e7e7e are none of this protocol",
+        "'~~~~~', unknown protocol, first bytes 0x7e7e7e7e",
     })
     void recognisesStrangersByTheirFirstBytes(String said, String description) {
         assertThatThrownBy(() -> cut(said.getBytes(StandardCharsets.ISO_8859_1)))

@@ -65,7 +65,7 @@ final class SharedSecretTest {
 
         assertThat(connect(GUARDED.withTls(tls), GUARDED.withTls(tls)).next().text())
                 .isEqualTo("hello");
-        assertThat(connect(GUARDED.withTls(tls), OPEN.withTls(tls).withSecret(new SharedSecret("another")))
+        assertThat(connect(GUARDED.withTls(tls), OPEN.withTls(tls).withSecret(new SharedSecret("different")))
                         .reason()
                         .kind())
                 .isEqualTo(Kind.STRANGER);
@@ -74,7 +74,7 @@ final class SharedSecretTest {
     @Test
     void refusesWhoKnowsAnother() throws Exception {
         CloseReason reason =
-                connect(GUARDED, OPEN.withSecret(new SharedSecret("another"))).reason();
+                connect(GUARDED, OPEN.withSecret(new SharedSecret("different"))).reason();
 
         assertThat(reason.kind()).isEqualTo(Kind.STRANGER);
         assertThat(reason.text()).contains("shared secret");
@@ -94,7 +94,7 @@ final class SharedSecretTest {
 
         assertThat(reason.kind()).isEqualTo(Kind.STRANGER);
         assertThat(accepted.poll(Recorder.TIMEOUT_S, TimeUnit.SECONDS).reason().text())
-                .startsWith("the peer demands a shared secret, and this side has none");
+                .startsWith("the peer requires a shared secret, and this side has none");
     }
 
     @Test

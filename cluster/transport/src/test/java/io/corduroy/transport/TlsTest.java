@@ -187,7 +187,7 @@ final class TlsTest {
 
         assertThatThrownBy(() -> transport.listen(
                         loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), link -> new Recorder()))
-                .hasMessage("to listen with TLS, an identity is needed");
+                .hasMessage("a TLS listener needs a certificate and a private key");
     }
 
     private static TcpTransport<Note> transport(TlsOptions tls) throws IOException {

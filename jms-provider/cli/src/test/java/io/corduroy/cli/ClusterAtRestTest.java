@@ -210,7 +210,7 @@ class ClusterAtRestTest {
         Node third = start(amongOthers(3));
         for (Node old : List.of(second, third)) {
             assertThat(old.whenAllPartitionsFailed().get(30, TimeUnit.SECONDS))
-                    .hasMessageContaining("go on without this node");
+                    .hasMessageContaining("recovered without this node");
         }
 
         List<Node> newcomers = new ArrayList<>();

@@ -139,7 +139,7 @@ public final class FileStorage implements Storage {
 
     private void requireWritable() throws IOException {
         if (!writable) {
-            throw new IOException("directory " + directory + " was opened for reading only");
+            throw new IOException("directory " + directory + " was opened read-only");
         }
     }
 

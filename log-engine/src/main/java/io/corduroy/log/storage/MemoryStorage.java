@@ -121,7 +121,7 @@ public final class MemoryStorage implements Storage {
             if (used.addAndGet(bytes) > maxBytes) {
                 used.addAndGet(-bytes);
                 throw new DiskFullException(
-                        "no memory left for " + file + ": " + maxBytes + " bytes are allowed and taken");
+                        "no memory left for " + file + ": " + maxBytes + " bytes are allowed and in use");
             }
         }
 

@@ -55,7 +55,7 @@ class TlsTest {
 
             assertThatThrownBy(() -> sendAndReceive(url, "tls.trustedCertificates=" + pem("stranger")))
                     .isInstanceOf(JMSException.class)
-                    .hasMessageContaining("vouches for the peer's certificate");
+                    .hasMessageContaining("the peer's certificate is not trusted");
         }
     }
 

@@ -49,7 +49,7 @@ class ReplacedDiskTest {
                 consumeMuch(context);
                 send(context, "while it is away", sent);
                 servers.start(3);
-                servers.awaitLogged("node 3 has another disk, and a vote now", PARTITIONS + 1, TIMEOUT_MS);
+                servers.awaitLogged("node 3 has a new disk identity and has a vote now", PARTITIONS + 1, TIMEOUT_MS);
 
                 servers.kill(1);
                 send(context, "without the first", sent);
@@ -62,7 +62,7 @@ class ReplacedDiskTest {
                 assertThat(Leaders.byPartition(servers.urls())).containsEntry(partition, 3);
                 receive(context, sent.size(), received);
             }
-            servers.awaitLogged("has copied everything", 1, 1);
+            servers.awaitLogged("full copy complete", 1, 1);
         }
 
         assertThat(received).isEqualTo(sent);

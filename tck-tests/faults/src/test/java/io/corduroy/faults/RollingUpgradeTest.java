@@ -135,7 +135,7 @@ class RollingUpgradeTest {
         refuseTheOldRelease();
     }
 
-    /** As {@code cluster/README.md} says. */
+    /** As {@code docs/upgrades.md} says. */
     private void replace(int node, Release release) throws Exception {
         corduroy(AdminVerb.CLUSTER_DRAIN, "node", Integer.toString(node));
         await(() -> isRelieved(node));
@@ -157,7 +157,7 @@ class RollingUpgradeTest {
         stop(3);
         assertThatThrownBy(() -> start(3, OLD, "node-3"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("a cluster that writes level 2, and this program, 1.0, reads level 1");
+                .hasMessageContaining("a cluster that writes level 2, and this release, 1.0, reads level 1");
 
         try (Spoken spoken = new Spoken("io.corduroy.server.cluster.PeerLinks")) {
             start(3, OLD, "another-3"); // which knows nothing of an upgrade

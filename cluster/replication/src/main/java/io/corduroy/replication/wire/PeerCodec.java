@@ -195,7 +195,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
             default -> new Said(readVarint(in, Integer.MAX_VALUE), read(type, readPosition(in), in));
         };
         if (in.hasRemaining() && type != HELLO && type != REFUSED) { // those a later version may have made longer
-            throw new MalformedFrameException(in.remaining() + " bytes are left over behind a frame of type " + type);
+            throw new MalformedFrameException(in.remaining() + " unexpected bytes after a frame of type " + type);
         }
         return frame;
     }
@@ -219,7 +219,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
         int oldest = readVarint(in, Integer.MAX_VALUE);
         int newest = readVarint(in, Integer.MAX_VALUE);
         if (newest < oldest) {
-            throw new MalformedFrameException("there are no versions from " + oldest + " to " + newest);
+            throw new MalformedFrameException("invalid version range " + oldest + " to " + newest);
         }
         return new VersionRange(oldest, newest);
     }
@@ -278,7 +278,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
                         readVarint(in, Integer.MAX_VALUE),
                         readPosition(in),
                         copyOf(readSlice(in, readVarint(in, Integer.MAX_VALUE))));
-            default -> throw new MalformedFrameException("no frame has type " + type);
+            default -> throw new MalformedFrameException("unknown frame type " + type);
         };
     }
 
@@ -319,7 +319,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
         try {
             return RecordBatch.copyOf(bytes);
         } catch (BadBatch e) {
-            throw new MalformedFrameException("a batch arrived damaged: found " + e.getMessage(), e);
+            throw new MalformedFrameException("received a corrupt batch: found " + e.getMessage(), e);
         }
     }
 
@@ -327,7 +327,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
     private static long readPosition(ByteBuffer in) throws MalformedFrameException {
         long value = readVarint(in);
         if (value < 0) {
-            throw new MalformedFrameException("an epoch or position is " + Long.toUnsignedString(value));
+            throw new MalformedFrameException("invalid epoch or position " + Long.toUnsignedString(value));
         }
         return value;
     }

@@ -68,7 +68,7 @@ final class ClusterDesk implements ClusterDoor {
             case CLUSTER_UPGRADE -> upgrade(known);
             default ->
                 throw new InvalidArgumentException(
-                        "a cluster knows nothing of " + asked.verb().key());
+                        "not a cluster command: " + asked.verb().key());
         };
     }
 
@@ -101,11 +101,11 @@ final class ClusterDesk implements ClusterDoor {
                             .noneMatch(other -> other != node.number() && isFit(known, other));
             if (draining && isLast) {
                 throw new InvalidArgumentException(
-                        "nobody else can lead partition " + partition.number() + ": of nodes "
+                        "no other node can lead partition " + partition.number() + ": of nodes "
                                 + partition.candidates()
-                                + ", which have copies, the others are away, drained or leaving. End that"
+                                + ", which hold its replicas, the others are offline, drained or leaving. Restore one"
                                 + " first (\"corduroy cluster drain NODE --undo\"), or stop node " + node.number()
-                                + " as it is: clients wait until it is back");
+                                + " without draining: clients wait until it is back");
             }
         }
         return decide(
@@ -126,7 +126,7 @@ final class ClusterDesk implements ClusterDoor {
         if (partition == null || to.isEmpty()) {
             throw new InvalidArgumentException(
                     to.isEmpty()
-                            ? "say which nodes are to have copies, such as --to 4,2,3"
+                            ? "specify the nodes for the replicas, such as --to 4,2,3"
                             : "there is no partition " + number + "; there are "
                                     + known.partitions().keySet());
         }
@@ -135,7 +135,7 @@ final class ClusterDesk implements ClusterDoor {
         for (int each : nodes) {
             Node node = node(each, known);
             if (node.leaving() || (!node.present() && !partition.copies().include(each))) {
-                throw new InvalidArgumentException("node " + each + " is not there, or leaving");
+                throw new InvalidArgumentException("node " + each + " is offline or leaving");
             }
         }
         if (new HashSet<>(nodes).size() < nodes.size()) {
@@ -143,7 +143,7 @@ final class ClusterDesk implements ClusterDoor {
         }
         if (nodes.size() < partition.replicas().size() && !asked.flag(AdminArgument.FEWER)) {
             throw new InvalidArgumentException("partition " + number + " would have " + nodes.size()
-                    + " copies instead of " + partition.replicas().size() + ": name more nodes, or say --force");
+                    + " replicas instead of " + partition.replicas().size() + ": list more nodes, or use --force");
         }
         return decide(new Placed(number, nodes), newer -> {
             Partition placed = newer.partitions().get(number);
@@ -159,9 +159,9 @@ final class ClusterDesk implements ClusterDoor {
             throws InvalidArgumentException {
         int number = Integer.parseInt(asked.required(AdminArgument.NODE));
         if (!known.isPresent(number)) {
-            throw new InvalidArgumentException("node " + number + " has not come: start it with node.id=" + number
+            throw new InvalidArgumentException("node " + number + " has not connected: start it with node.id=" + number
                     + " and cluster.nodes that name it and some of these: " + ClusterTables.addresses(known)
-                    + ". If it runs, its log says who does not let it in");
+                    + ". If it is running, its log says which node rejects it");
         }
         return rebalance();
     }
@@ -181,13 +181,13 @@ final class ClusterDesk implements ClusterDoor {
                     .filter(node -> replicas.contains(node.number()) || (node.present() && !node.draining()))
                     .count();
             if (holders == 0) {
-                throw new InvalidArgumentException("node " + number + " has the only copy of partition "
-                        + partition.number() + ", and no other node is there to take it: start one first");
+                throw new InvalidArgumentException("node " + number + " has the only replica of partition "
+                        + partition.number() + ", and no other node is available to take it: start one first");
             }
             if (holders < replicas.size() && !asked.flag(AdminArgument.FEWER)) {
                 throw new InvalidArgumentException("partition " + partition.number() + " would have " + holders
-                        + " copies instead of " + replicas.size()
-                        + ", for no other node is there to take one: start another one first, or say --force");
+                        + " replicas instead of " + replicas.size()
+                        + ", because no other node is available: start another one first, or use --force");
             }
             if (holders < replicas.size() && partition.copies().position() > 0) {
                 fewer.add(onFewer(partition, (int) holders, node -> node == number || is(known, node, Node::leaving)));
@@ -219,7 +219,8 @@ final class ClusterDesk implements ClusterDoor {
             Release release = known.releases().byNode().get(node.number());
             if (!node.present() || release == null) {
                 throw new InvalidArgumentException("node " + node.number()
-                        + " is not there, and may come back with an older release: start it first, or let it leave");
+                        + " is offline and may return with an older release: start it first, or remove it with"
+                        + " \"corduroy cluster leave\"");
             }
             if (release.levels().newest() < newest) {
                 throw new InvalidArgumentException("node " + node.number() + " runs " + release.product()
@@ -236,10 +237,10 @@ final class ClusterDesk implements ClusterDoor {
         List<Integer> away =
                 voters.stream().filter(node -> !known.isPresent(node)).toList();
         if (!voters.isEmpty() && 2 * away.size() >= voters.size()) {
-            throw new InvalidArgumentException("partition " + partition.number() + " has copies on nodes " + voters
+            throw new InvalidArgumentException("partition " + partition.number() + " has replicas on nodes " + voters
                     + ", and of these " + away
-                    + " are away, so nobody can decide to move it: start them. If their disks"
-                    + " are lost for ever, see \"corduroy cluster recover --help\"");
+                    + " are offline, so there is no quorum to move it: start them. If their disks are"
+                    + " permanently lost, see \"corduroy cluster recover --help\"");
         }
     }
 
@@ -253,9 +254,10 @@ final class ClusterDesk implements ClusterDoor {
         patience.execute(() -> {
             waiting.remove(one);
             one.answer()
-                    .completeExceptionally(new TimeoutException("nobody has decided that within " + DECISION_TIMEOUT_S
-                            + " s: is a majority of the nodes there? See \"corduroy cluster status\"; if the others are"
-                            + " lost for ever, \"corduroy cluster recover --help\""));
+                    .completeExceptionally(
+                            new TimeoutException("the change was not committed within " + DECISION_TIMEOUT_S
+                                    + " s; check with \"corduroy cluster status\" that a majority of the nodes is running."
+                                    + " If they are permanently lost, see \"corduroy cluster recover --help\""));
         });
         return one.answer();
     }

@@ -115,14 +115,15 @@ final class ClusterTables {
                         "node " + node.number() + " leaves"
                                 + (stuck.isEmpty()
                                         ? ""
-                                        : ", and no other node is there to take its copy of partition " + numbers(stuck)
-                                                + ": start one, or say \"corduroy cluster leave " + node.number()
+                                        : ", and no other node is available to take its replica of partition "
+                                                + numbers(stuck)
+                                                + ": start one, or run \"corduroy cluster leave " + node.number()
                                                 + " --force\""),
                         ""));
             }
         }
         if (known.rebalancing()) {
-            rows.add(row("copies and leaders are spread", ""));
+            rows.add(row("rebalancing replicas and leaders", ""));
         }
         return rows;
     }

@@ -172,7 +172,7 @@ final class DistantLogs {
                         }
                     });
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("a question that ends too early", e);
+            throw new IllegalArgumentException("truncated backup request", e);
         }
     }
 
@@ -209,7 +209,7 @@ final class DistantLogs {
                 own.release(backup);
                 yield CompletableFuture.completedFuture(ByteBuffer.allocate(0));
             }
-            default -> throw new IllegalArgumentException("a question of kind " + what);
+            default -> throw new IllegalArgumentException("unknown backup request type " + what);
         };
     }
 

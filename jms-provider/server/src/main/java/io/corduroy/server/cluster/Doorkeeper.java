@@ -84,19 +84,19 @@ final class Doorkeeper {
                     + ": start it with an empty directory and node.partitions=" + own.partitions());
         }
         if (ClusterImage.isSuccessor(image.id(), other.clusterId())) {
-            return Optional.of("the cluster goes on without it, as an operator has decided with \"corduroy cluster"
-                    + " recover\": what it has counts no more, and it can be started with an empty directory");
+            return Optional.of("the cluster was recovered without it (\"corduroy cluster recover\"): its data is"
+                    + " obsolete; start it with an empty directory");
         }
         if (other.clusterId() != 0 && image.id() != 0 && other.clusterId() != image.id()) {
-            return Optional.of("it belongs to another cluster of the same name: if it has nothing that is needed, start"
-                    + " it with an empty directory");
+            return Optional.of("it belongs to another cluster of the same name: if its data is not needed, start it"
+                    + " with an empty directory");
         }
         Optional<String> misfit = misfit(other);
         if (misfit.isPresent()) {
             return misfit;
         }
         if (Objects.equals(image.left().get(other.node()), other.incarnation())) {
-            return Optional.of("it has left the cluster and can be switched off; started again, it is a new node");
+            return Optional.of("it has left the cluster and can be shut down; after a restart it joins as a new node");
         }
         return other.node() == own.node() ? twin(other, own) : twin(other);
     }
@@ -109,7 +109,7 @@ final class Doorkeeper {
         return other.node() == wanted
                 ? misfit(other)
                 : Optional.of("node " + other.node()
-                        + " answers there: see cluster.nodes here, and node.id and cluster.nodes there");
+                        + " responds at that address: check cluster.nodes here, and node.id and cluster.nodes there");
     }
 
     /** Where a node that speaks to this one says that it is, if that is not where it is looked for. */

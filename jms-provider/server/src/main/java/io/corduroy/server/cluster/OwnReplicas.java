@@ -103,11 +103,11 @@ final class OwnReplicas {
                 open(runner, known);
             } catch (IOException e) {
                 if (failures == 0) {
-                    LOG.error("partition {} cannot be opened; it is tried again every second", runner.number(), e);
+                    LOG.error("partition {} cannot be opened; retrying every second", runner.number(), e);
                 }
                 openLater(runner, known, failures + 1);
             } catch (RejectedExecutionException e) {
-                LOG.debug("partition {}: this node has been stopped meanwhile", runner.number(), e);
+                LOG.debug("partition {}: the node has stopped", runner.number(), e);
             } catch (RuntimeException e) {
                 runner.loop().execute(() -> runner.failed(e));
             }

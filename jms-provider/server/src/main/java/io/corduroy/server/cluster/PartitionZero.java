@@ -140,10 +140,10 @@ final class PartitionZero implements MetadataReplica.Outbox {
     private MetadataReplica openIfReadable() throws IOException {
         try {
             MetadataReplica opened = open();
-            requireReadable(opened.foundImage(), storage.location() + " is of a cluster that writes");
+            requireReadable(opened.foundImage(), storage.location() + " belongs to a cluster that writes");
             return opened;
         } catch (IllegalArgumentException e) {
-            throw new ConfigException(storage.location() + " cannot be read by this program: " + e.getMessage(), e);
+            throw new ConfigException(storage.location() + " cannot be read by this release: " + e.getMessage(), e);
         }
     }
 
@@ -153,7 +153,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
         int level = known.releases().level();
         if (!known.releases().areReadBy(own)) {
             throw new ConfigException(
-                    who + " level " + level + ", and this program, " + own.product() + ", reads level "
+                    who + " level " + level + ", and this release, " + own.product() + ", reads level "
                             + own.levels() + ": start " + (own.levels().newest() < level ? "a later" : "an earlier")
                             + " release here. Nothing is lost");
         }
@@ -207,7 +207,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
         if (leader >= 0) {
             complaintNs = nowNs + PATIENCE_NS;
         } else if (nowNs - complaintNs >= 0) {
-            LOG.warn("nobody leads the cluster, and clients are sent away: {}", mine.obstacle());
+            LOG.warn("no known leader for metadata partition 0; rejecting client connections: {}", mine.obstacle());
             complaintNs = nowNs + SAID_AGAIN_NS;
         }
     }
@@ -327,8 +327,8 @@ final class PartitionZero implements MetadataReplica.Outbox {
             failure = why;
             leader = ClusterImage.NOBODY;
             LOG.error(
-                    "PARTITION 0 HAS STOPPED: this node hears no more of who leads what, and sends clients to others;"
-                            + " restart it. Nothing is lost",
+                    "PARTITION 0 HAS STOPPED: this node receives no more metadata and rejects client"
+                            + " connections; restart it",
                     why);
         }
     }
@@ -372,7 +372,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
 
     @Override
     public void onBetter(int better) {
-        LOG.debug("node {} should lead partition 0 instead of this one", better);
+        LOG.debug("partition 0: node {} is a better candidate for leader", better);
     }
 
     @Override

@@ -227,14 +227,14 @@ final class PeerLinks implements Peers {
             ended = true;
             Link<PeerFrame> link = open;
             if (link != null) {
-                link.close("this node is closing, or the other one has left or moved");
+                link.close("this node is shutting down, or the peer has left or moved");
             }
         }
 
         @Override
         public void onOpen(Link<PeerFrame> link) {
             if (ended) {
-                link.close("nobody is interested any more");
+                link.close("the link is no longer needed");
                 return;
             }
             link.raiseFrameLimit();
@@ -249,13 +249,13 @@ final class PeerLinks implements Peers {
                 hearOfSuccessor(other);
                 onAnswer(link, other);
             } else {
-                link.close("a node answers on the link that it has opened itself");
+                link.close("unexpected frame on an outgoing peer link");
             }
         }
 
         private void onRefused(String why) {
             if (!why.equals(refusal) && !why.equals(lastObjection)) { // it tries again and again, and so does the other
-                LOG.error("node {} at {} does not let this node in: {}", node, address, why);
+                LOG.error("node {} at {} rejects this node: {}", node, address, why);
             }
             refusal = why;
             open = null;
@@ -272,7 +272,7 @@ final class PeerLinks implements Peers {
             Optional<String> misfit = doorkeeper.misfit(node, other);
             if (ended || misfit.isPresent()) {
                 misfit.ifPresent(this::onRefused);
-                link.close(misfit.orElse("nobody is interested any more"));
+                link.close(misfit.orElse("the link is no longer needed"));
                 return;
             }
             wasAccepted = true;
@@ -294,8 +294,8 @@ final class PeerLinks implements Peers {
             misses = elsewhere.isPresent() ? misses + 1 : 0;
             if (misses == MISSES) {
                 LOG.error(
-                        "node {} says that it is at {}, and this one looks for it at {}, so that it gets no copies: cluster.nodes"
-                                + " has to be the same everywhere; {}",
+                        "node {} advertises {} but is configured here as {}, so replication to it fails:"
+                                + " cluster.nodes must agree on all nodes; {}",
                         node,
                         elsewhere.orElseThrow(),
                         address,
@@ -314,7 +314,8 @@ final class PeerLinks implements Peers {
             boolean distrust = strange || !refusal.isEmpty();
             if (strange && !closed) {
                 LOG.warn(
-                        "node {} at {} and this one are strangers: {}; see cluster.tls and cluster.secret",
+                        "TLS or shared-secret handshake with node {} at {} failed: {}; check cluster.tls and"
+                                + " cluster.secret on both nodes",
                         node,
                         address,
                         reason);
@@ -350,7 +351,7 @@ final class PeerLinks implements Peers {
             } else if (frame instanceof Note note && node >= 0) {
                 onNote(link, note);
             } else {
-                link.close("a node introduces itself first");
+                link.close("the first frame on a peer link must be HELLO");
             }
         }
 
@@ -366,7 +367,7 @@ final class PeerLinks implements Peers {
                 Outgoing back = outgoing.get(other.node());
                 boolean isKnown = why.equals(lastObjection) || (back != null && why.equals(back.refusal));
                 if (!isKnown) { // it tries again and again
-                    LOG.warn("refused node {} from {}: {}", other.node(), link.peer(), why);
+                    LOG.warn("rejected node {} from {}: {}", other.node(), link.peer(), why);
                 }
                 lastObjection = why;
                 link.closeAfter(new Refused(why), why);
@@ -382,8 +383,8 @@ final class PeerLinks implements Peers {
             try {
                 listener.onNote(node, note.subject(), note.text());
             } catch (IllegalArgumentException e) {
-                LOG.warn("node {} makes no sense: {}", node, e.getMessage());
-                link.close("a note makes no sense: " + e.getMessage());
+                LOG.warn("malformed message from node {}: {}", node, e.getMessage());
+                link.close("malformed peer message: " + e.getMessage());
             }
         }
 

@@ -38,7 +38,7 @@ final class PeerSecurity {
         if (!secret.isEmpty()) {
             if (secret.length() < LEAST_SECRET_LENGTH) { // who listens in a node's place could try until it fits
                 throw new ConfigException("cluster.secret has " + secret.length() + " characters, and needs "
-                        + LEAST_SECRET_LENGTH + ": take what \"openssl rand -hex 32\" prints");
+                        + LEAST_SECRET_LENGTH + ": generate one with \"openssl rand -hex 32\"");
             }
             links = links.withSecret(new SharedSecret(secret));
         }
@@ -47,7 +47,8 @@ final class PeerSecurity {
                 && secret.isEmpty()
                 && (address.isUnresolved() || !address.getAddress().isLoopbackAddress())) {
             LOG.warn(
-                    "whoever reaches {} can read all messages, and pose as a node: see cluster.tls and cluster.secret",
+                    "the peer port {} has no authentication: any host that reaches it can join and read"
+                            + " all messages; set cluster.tls or cluster.secret",
                     own);
         }
         return links;

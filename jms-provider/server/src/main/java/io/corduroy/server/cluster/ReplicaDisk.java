@@ -69,7 +69,8 @@ final class ReplicaDisk {
         } catch (DiskFullException e) {
             if (!full) {
                 LOG.warn(
-                        "the disk is full, and somebody else leads partition {}: this node has no part in it until there is room ({})",
+                        "the disk is full, cannot store the vote for partition {}: this replica is inactive"
+                                + " until space is free ({})",
                         partition,
                         e.getMessage());
             }
@@ -87,10 +88,7 @@ final class ReplicaDisk {
                 ReadTask.Result result = task.run();
                 onLoop(() -> then.accept(() -> log.onRead(result)));
             } catch (IOException e) {
-                LOG.debug(
-                        "partition {}: what a follower lacks could not be read, perhaps it was taken back",
-                        partition,
-                        e);
+                LOG.debug("partition {}: a read for a follower failed; the log may have been truncated", partition, e);
                 onLoop(() -> then.accept(() -> {
                     log.onReadFailed(task);
                     Damage.of(e).ifPresent(damaged);

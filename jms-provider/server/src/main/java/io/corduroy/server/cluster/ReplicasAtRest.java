@@ -145,7 +145,7 @@ public final class ReplicasAtRest {
         OpenedLog opened = open(partition);
         opened.restore(entry -> {});
         opened.replay(batch -> {}); // committed or not, it counts from now on
-        LogCopy all = Objects.requireNonNull(opened.log().copy(), "nobody else copies a log that rests");
+        LogCopy all = Objects.requireNonNull(opened.log().copy(), "too many copies of an offline log are in progress");
         ReceivedCopy received = ReceivedCopy.of(all, to);
         opened.log().close();
         received.install();

@@ -97,7 +97,7 @@ class ClusterDeskTest {
     @Test
     void letsNobodyLeaveWhoseCopiesNobodyCanTake() throws Exception {
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEAVE, "node", "3"))
-                .hasMessageContaining("2 copies instead of 3")
+                .hasMessageContaining("2 replicas instead of 3")
                 .hasMessageContaining("--force");
         assertThat(proposed).isEmpty();
 
@@ -110,7 +110,7 @@ class ClusterDeskTest {
 
         image = image(1, List.of(1), new Copies(9, List.of(1), List.of(), 100));
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEAVE, "node", "1", "force", "true"))
-                .hasMessageContaining("the only copy");
+                .hasMessageContaining("the only replica");
     }
 
     @Test
@@ -123,7 +123,7 @@ class ClusterDeskTest {
         for (String other : List.of("3", "4")) {
             assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEAVE, "node", other))
                     .as("node 4 is to take over what node 2 has")
-                    .hasMessageContaining("2 copies instead of 3");
+                    .hasMessageContaining("2 replicas instead of 3");
         }
         assertThat(ask(AdminVerb.CLUSTER_MOVES).join())
                 .containsExactly(Map.of("move", "node 2 leaves", "progress", ""));
@@ -141,7 +141,7 @@ class ClusterDeskTest {
         image = new ClusterImage(9, 4711, nodes, new TreeMap<>(), image.partitions(), false);
 
         assertThat(ask(AdminVerb.CLUSTER_MOVES).join().get(0).get("move"))
-                .contains("node 2 leaves", "no other node is there", "partition 1", "leave 2 --force");
+                .contains("node 2 leaves", "no other node is available", "partition 1", "leave 2 --force");
     }
 
     @Test
@@ -151,7 +151,7 @@ class ClusterDeskTest {
 
         image = image(1, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100)); // the others have never come
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_DRAIN, "node", "1"))
-                .hasMessageContaining("nobody else can lead partition 1")
+                .hasMessageContaining("no other node can lead partition 1")
                 .hasMessageContaining("--undo");
         assertThat(ask(AdminVerb.CLUSTER_DRAIN, "node", "1", "undo", "true"))
                 .as("it is so already")
@@ -163,7 +163,7 @@ class ClusterDeskTest {
         image = image(1, FIRST_THREE, new Copies(9, FIRST_THREE, List.of(), 100));
 
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_LEAVE, "node", "1", "force", "true"))
-                .hasMessageContaining("[2, 3] are away")
+                .hasMessageContaining("[2, 3] are offline")
                 .hasMessageContaining("cluster recover");
     }
 
@@ -189,7 +189,7 @@ class ClusterDeskTest {
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_MOVE, "partition", "1", "to", "1,2,2"))
                 .hasMessageContaining("twice");
         assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_MOVE, "partition", "1", "to", "1,2"))
-                .hasMessageContaining("2 copies instead of 3");
+                .hasMessageContaining("2 replicas instead of 3");
     }
 
     @Test
@@ -211,7 +211,7 @@ class ClusterDeskTest {
                 .hasMessageContaining("node 2 runs 1.0")
                 .hasMessageContaining("upgrade it first");
         image = running(image, 1, 2, 2);
-        assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_UPGRADE)).hasMessageContaining("node 3 is not there");
+        assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_UPGRADE)).hasMessageContaining("node 3 is offline");
         assertThat(proposed).isEmpty();
 
         image = running(image, 1, 2, 2, 2);

@@ -81,7 +81,7 @@ class DoorkeeperTest {
         Hello former = hello("ours", 2, 6, 200, CLUSTER - 1);
         Hello later = hello("ours", 2, 6, 200, CLUSTER + 2);
 
-        assertThat(admit("a", former).orElseThrow()).contains("goes on without it", "empty directory");
+        assertThat(admit("a", former).orElseThrow()).contains("was recovered without it", "empty directory");
         assertThat(doorkeeper.isSuccessorOf(former)).isTrue();
         assertThat(doorkeeper.isSuccessor(former)).isFalse();
         assertThat(admit("b", later)).isPresent();
@@ -110,7 +110,8 @@ class DoorkeeperTest {
     void saysNothingToWhoeverAnswersInTheNameOfAnother() {
         assertThat(doorkeeper.misfit(3, node(3, 300))).isEmpty();
 
-        assertThat(doorkeeper.misfit(3, node(2, 200)).orElseThrow()).contains("node 2 answers there", "node.id");
+        assertThat(doorkeeper.misfit(3, node(2, 200)).orElseThrow())
+                .contains("node 2 responds at that address", "node.id");
     }
 
     @Test
@@ -130,7 +131,7 @@ class DoorkeeperTest {
         left.put(2, 200L);
         know(left);
 
-        assertThat(admit("a", node(2, 200)).orElseThrow()).contains("has left", "switched off");
+        assertThat(admit("a", node(2, 200)).orElseThrow()).contains("has left", "shut down");
         assertThat(admit("b", node(2, 201))).isEmpty();
     }
 
