@@ -97,7 +97,7 @@ final class AttachedClient {
             this.partition = partition;
         }
 
-        /** The protocol version negotiated for this link. */
+        @Override
         public int protocolVersion() {
             return protocolVersion;
         }

@@ -187,6 +187,14 @@ final class CommandRouter implements ClientFrame.CommandHandler {
     }
 
     @Override
+    public void onProcessing(ClientFrame.Processing command) {
+        Consumer consumer = client().consumers.get(command.consumerId());
+        if (consumer != null) {
+            consumer.onProcessing(command.ranges());
+        }
+    }
+
+    @Override
     public void onDrain(ClientFrame.Drain command) {
         Consumer consumer = client().consumers.get(command.consumerId());
         if (consumer == null

@@ -531,7 +531,7 @@ final class Transactions {
         if (client != null && !part.givenUp) {
             holdAgain(client, part.draft);
         } else {
-            returnAcknowledged(part.draft);
+            returnOnceDecided(part.draft);
         }
     }
 
@@ -541,13 +541,10 @@ final class Transactions {
         inDoubt.onEnding(draft);
     }
 
-    void returnAcknowledged(TransactionDraft draft) {
-        draft.acknowledged.forEach(this::returnAcknowledged);
-    }
-
     /**
-     * As above, of a branch whose rollback may yet be lost with this leader, and be followed by a commit: what is not persistent has no
-     * record that would be lost with it, and waits.
+     * Returns what a prepared transaction had acknowledged. A NON_PERSISTENT message has no record, so it waits until the rollback is
+     * applied: the rollback may be lost with this leader, and the redelivery must not overtake the response to the prepare, on
+     * which the client forgets the message.
      */
     void returnOnceDecided(TransactionDraft draft) {
         for (TransactionDraft.HeldBefore each : draft.acknowledged) {

@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.state.TransactionName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -452,5 +453,21 @@ class PreparedTransactionTest {
         partitions.loses = () -> false;
         partitions.advance(5_000);
         assertThat(successor.takeTexts()).containsExactly("in", "next");
+    }
+
+    @Test
+    void aRedeliveryDoesNotOvertakeTheResponseToThePrepare() {
+        TestPartition partition = partitions.of(2);
+        other.sendAt(4, false, producers[1], queues[1], "in");
+        other.consume(1, queues[1], 2);
+        other.done(other.acknowledgment(1, 2, other.takeDeliveries()));
+        other.received.clear();
+
+        other.tell(other.prepare(2, 0, 1, 1, 1, 2));
+        partition.engine.onPartitionMessage(
+                new PartitionMessage.TellOutcome(1, new TransactionName(other.id, 1, 2), false), partition.nowMs);
+        partition.settle();
+
+        assertThat(other.received).hasExactlyElementsOfTypes(ServerFrame.Done.class, ServerFrame.Deliver.class);
     }
 }

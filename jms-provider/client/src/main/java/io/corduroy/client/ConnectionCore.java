@@ -359,6 +359,8 @@ final class ConnectionCore implements EngineOutbox {
             link.send(frame);
             if (frame instanceof ClientFrame.Acknowledge acknowledge) {
                 acknowledgmentWrites.onSent(acknowledge.partition(), link);
+            } else if (frame instanceof ClientFrame.Processing processing) {
+                acknowledgmentWrites.onSent(processing.partition(), link);
             }
         }
     }

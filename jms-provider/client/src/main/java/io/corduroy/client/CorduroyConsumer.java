@@ -228,6 +228,7 @@ final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
             }
             Message message;
             try {
+                RedeliveryNotice.send(core, next.get());
                 message = session.messageOf(next.get(), destination);
             } catch (JMSException e) {
                 if (LargeBodies.isLost(e)) {

@@ -327,6 +327,7 @@ final class SessionDeliveries implements SessionListening.Source {
      */
     Optional<Message> read(Delivery delivery, CorduroyDestination destination) {
         try {
+            RedeliveryNotice.send(core, delivery);
             return Optional.of(session.messageOf(delivery, destination));
         } catch (JMSException | RuntimeException | Error e) {
             if (e instanceof JMSException said && LargeBodies.isLost(said)) {

@@ -142,12 +142,13 @@ final class Transfers implements AutoCloseable {
         BytesMessage copy = session.createBytesMessage();
         copy.setStringProperty("producer", message.getStringProperty("producer"));
         copy.setLongProperty("number", message.getLongProperty("number"));
+        copy.setStringProperty("via", String.valueOf(message.getJMSDestination()));
         return copy;
     }
 
     private void collect(String name, Session session, String queue) throws JMSException {
         MessageConsumer consumer = session.createConsumer(session.createQueue(queue));
-        long deliveries = 0;
+
         while (consuming.get()) {
             Message message = consumer.receive(RECEIVE_MS);
             if (message == null) {
@@ -155,8 +156,9 @@ final class Transfers implements AutoCloseable {
             }
             String producer = message.getStringProperty("producer");
             long number = message.getLongProperty("number");
-            // A name for each delivery: what was forwarded again comes later than what was sent after it.
-            history.received(name + "#" + ++deliveries, producer, number, message.getJMSRedelivered());
+            // Each input queue has one forwarder, so order holds along each route.
+            history.received(
+                    name + " via " + message.getStringProperty("via"), producer, number, message.getJMSRedelivered());
             history.acknowledging(producer, number);
             message.acknowledge();
             history.acknowledged(producer, number);

@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
@@ -41,6 +42,8 @@ public final class Consumer implements Holder {
     private boolean recalled;
     private boolean recalledAsStalled;
     private boolean registered = true;
+    /** The key of the redelivered message that its application got last; -1 if none. */
+    private long processing = -1;
 
     final ConsumerOrder order = new ConsumerOrder();
     GroupOwners.Owner owner = new GroupOwners.Owner();
@@ -71,6 +74,11 @@ public final class Consumer implements Holder {
         /** Whether the link is still connected. */
         default boolean isOpen() {
             return true;
+        }
+
+        /** The protocol version negotiated for the link. */
+        default int protocolVersion() {
+            return ProtocolVersion.NEWEST;
         }
 
         /** Hands frames over. */
@@ -386,11 +394,17 @@ public final class Consumer implements Holder {
     }
 
     /**
-     * Whether a crash of its client can be attributed to a message: the application is known to have seen it, or it was a
-     * redelivery with no other message ahead of it.
+     * Whether a crash of its client can be attributed to a message that it holds. A client of protocol version 1 does not
+     * report what it processes: a redelivery with no other message ahead of it is presumed seen.
      */
     public boolean isPrimeSuspect(int lane, long sequence) {
-        return firstRedelivery == Subscription.key(lane, sequence) || order.wasSeen(lane, sequence);
+        long blamed = link.protocolVersion() >= ProtocolVersion.V2 ? processing : firstRedelivery;
+        return blamed == Subscription.key(lane, sequence) || order.wasSeen(lane, sequence);
+    }
+
+    /** Its application is about to get redelivered messages. */
+    public void onProcessing(List<LaneRange> ranges) {
+        ranges.forEach(range -> processing = Subscription.key(range.lane(), range.lastSequence()));
     }
 
     /** It takes the place of the same consumer on the link before. */

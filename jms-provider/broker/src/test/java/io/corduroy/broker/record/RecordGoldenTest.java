@@ -75,6 +75,11 @@ class RecordGoldenTest {
         Send forwarded = new Send(1, 7, 300, 5, 0, true, false, 4, 5, 0, 0, "", 0, origin, ByteBuffer.allocate(0));
         add("MESSAGE head forwarded", write.messageHead(forwarded, 0, false, false, 0));
 
+        add("CONSUMER_REGISTERED", write.consumerRegistered(5, 300));
+        add("DISPATCH_MARK_LOWERED", write.dispatchMarkLowered(5, 4, 300));
+        add("REDELIVERY_MARK_LOWERED", write.redeliveryMarkLowered(5, 4, 300));
+        add("EPOCH_ENDING", write.epochEnding());
+
         assertThat(written).containsExactlyEntriesOf(golden());
     }
 

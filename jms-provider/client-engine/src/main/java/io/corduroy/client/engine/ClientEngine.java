@@ -291,6 +291,11 @@ public final class ClientEngine {
         consumers.wanted(consumerId);
     }
 
+    /** The application is about to get a redelivered message; returns whether the broker is being told. */
+    public boolean processing(Delivery delivery) {
+        return life.end().isEmpty() && credits.reportProcessing(delivery);
+    }
+
     /** Nobody waits any more: what a consumer without prefetch is given later goes back unseen. */
     public void endPull(int consumerId) {
         consumers.endPull(consumerId);

@@ -1,8 +1,10 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
+import java.util.List;
 
-/** Grants consumers the deliveries that they have room for. */
+/** Grants consumers the deliveries that they have room for, and reports their progress. */
 final class Credits {
 
     private final Wire wire;
@@ -35,6 +37,17 @@ final class Credits {
             consumer.onExtraCredit(count);
             sendCredit(consumer, count);
         }
+    }
+
+    /** Reports the message that the application gets; returns false if the broker is unreachable or too old. */
+    boolean reportProcessing(Delivery delivery) {
+        int partition = delivery.partition();
+        if (!wire.isLive(partition) || wire.uplink.version(partition) < ProtocolVersion.V2) {
+            return false;
+        }
+        wire.uplink.send(new ClientFrame.Processing(
+                partition, delivery.consumerId(), ShareSequence.inLanes(List.of(delivery.range()))));
+        return true;
     }
 
     private void sendCredit(ConsumerState consumer, long count) {

@@ -125,6 +125,10 @@ final class ClientFrameReader {
         return new ClientFrame.Credit(in.number("partition"), in.number("consumerId"), in.number("add"));
     }
 
+    static ClientFrame.Processing processing(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.Processing(in.number("partition"), in.number("consumerId"), in.ranges());
+    }
+
     static ClientFrame drain(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.Drain(in.number("partition"), in.longNumber("requestId"), in.number("consumerId"));
     }

@@ -112,6 +112,11 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     }
 
     @Override
+    public void onProcessing(ClientFrame.Processing command) {
+        out.number("consumerId", command.consumerId()).ranges(command.ranges());
+    }
+
+    @Override
     public void onDrain(ClientFrame.Drain command) {
         out.number("requestId", command.requestId()).number("consumerId", command.consumerId());
     }

@@ -36,6 +36,7 @@ enum FrameType {
     RECOVER_BRANCHES(31, Sender.CLIENT, ClientFrameReader::recoverBranches),
     FORGET_BRANCH(32, Sender.CLIENT, ClientFrameReader::forgetBranch),
 
+    PROCESSING(36, Sender.CLIENT, ClientFrameReader::processing),
     WELCOME(64, Sender.SERVER, ServerFrameReader::welcome),
     REFUSED(65, Sender.SERVER, ServerFrameReader::refused),
     IMAGE(66, Sender.SERVER, ServerFrameReader::image),

@@ -131,6 +131,9 @@ public sealed interface ClientFrame extends Frame {
 
         void onCredit(Credit command);
 
+        /** Needs no response, so a handler may ignore it. */
+        default void onProcessing(Processing command) {}
+
         void onDrain(Drain command);
 
         void onCloseConsumer(CloseConsumer command);
@@ -464,6 +467,27 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onCredit(this);
+        }
+    }
+
+    /**
+     * The application is about to get a redelivered message. If the client is then lost, this message may become a dead letter,
+     * and those that were only prefetched may not. No response. Since protocol version 2.
+     */
+    record Processing(int partition, int consumerId, List<LaneRange> ranges) implements Command {
+        /** Copies the list. */
+        public Processing {
+            ranges = List.copyOf(ranges);
+        }
+
+        @Override
+        public int typeNumber() {
+            return 36;
+        }
+
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onProcessing(this);
         }
     }
 

@@ -316,6 +316,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
             leaving = true;
             if (leading) {
                 whenResigned = () -> left.complete(null);
+                runner.let(PartitionEngine::prepareStop);
             } else {
                 left.complete(null);
             }
@@ -346,6 +347,9 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     private void takeTurn() {
         if (nominee >= 0 && !leaving) {
+            if (leading && nominee != node && replica != null && nominatedEpoch > replica.epoch()) {
+                runner.let(PartitionEngine::prepareTransfer);
+            }
             let(mine -> {
                 if (nominee != node || mayStand(mine)) {
                     mine.onNominated(nominatedEpoch, nominee, nowNs());

@@ -88,6 +88,9 @@ abstract class ReceivingSession extends SimulatedSession {
 
     private void see(ConsumerSlot slot, Inbox.Arrived arrived, ByteBuffer message) {
         Delivery delivery = arrived.delivery();
+        if (delivery.deliveryCount() > 1) {
+            client.engine.processing(delivery);
+        }
         Letter.Content content = Letter.read(message);
         Ledger.Sight sight = new Ledger.Sight(
                 slot.consumerName(),

@@ -34,7 +34,8 @@ public final class FinalJudgment {
         ledger.branches().conclude();
         for (SubscriptionRecord subscription : ledger.subscriptions.values()) {
             for (SentMessage message : ledger.messages.values()) {
-                if (message.outcome() == Outcome.CONFIRMED && subscription.isOwedIfItExists(message, life)) {
+                if (message.outcome() == Outcome.CONFIRMED
+                        && subscription.isOwedIfItExists(message, life, world.nowMs() + world.clockErrorMs())) {
                     judgeOwed(subscription, message);
                 }
             }
@@ -66,7 +67,7 @@ public final class FinalJudgment {
         long came = 0;
         for (SentMessage message : unit.sends) {
             for (SubscriptionRecord subscription : ledger.subscriptions.values()) {
-                if (subscription.isOwedIfItExists(message, life)) {
+                if (subscription.isOwedIfItExists(message, life, world.nowMs() + world.clockErrorMs())) {
                     owed++;
                     came += wasSeen(subscription.consumptions.get(message.number)) ? 1 : 0;
                 }

@@ -173,6 +173,7 @@ public final class Ledger {
         if (message == null) {
             return;
         }
+
         message.handedOut = true;
         if (!moved
                 && message.facts.timeToLiveMs() > 0
@@ -225,6 +226,7 @@ public final class Ledger {
             consumption.lastSeenInLife = sight.life;
         }
         if (consumption.timesSeen == 0 && message.facts.destination().equals(subscription.destination)) {
+            message.seen = true;
             judgeOrder(message, subscription, sight);
         }
         consumption.timesSeen++;
@@ -285,13 +287,13 @@ public final class Ledger {
         }
     }
 
-    /** Nothing goes there that was neither handed out, however often nobody knows, nor expired. */
+    /** A dead letter was seen by an application, or has expired. */
     private void judgeDeadLetter(SentMessage message, Sight sight) {
         totals.count("dead letters");
         boolean expired = message.facts.timeToLiveMs() > 0
                 && world.nowMs() + world.clockErrorMs() >= message.sentAtMs + message.facts.timeToLiveMs();
-        if (!message.handedOut && !expired) {
-            world.violated("a dead letter that was never handed out: " + message + " to " + sight.consumer);
+        if (!message.seen && !expired) {
+            world.violated("a dead letter that no application saw: " + message + " to " + sight.consumer);
         }
         for (SubscriptionRecord origin : List.copyOf(subscriptions.values())) {
             if (origin.destination.equals(message.facts.destination())) {

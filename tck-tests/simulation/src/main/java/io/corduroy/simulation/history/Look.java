@@ -69,7 +69,7 @@ public final class Look {
     public void ended(IntToLongFunction life) {
         ledger.totals().count("looks over a whole queue");
         for (SentMessage message : ledger.messages.values()) {
-            boolean there = queue.isOwedIfItExists(message, life)
+            boolean there = queue.isOwedIfItExists(message, life, ledger.world.nowMs() + ledger.world.clockErrorMs())
                     && message.wasConfirmedBefore(beganTick)
                     && !ledger.maybeCommittedLater(message)
                     && message.facts.deliveryDelayMs() == 0;

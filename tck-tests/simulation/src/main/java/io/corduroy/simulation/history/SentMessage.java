@@ -31,6 +31,8 @@ public final class SentMessage {
     final long sentInLife;
 
     boolean handedOut;
+    /** An application has received it at the destination that it was sent to. */
+    boolean seen;
 
     private Outcome outcome = Outcome.PENDING;
     private long endedTick = Long.MAX_VALUE;

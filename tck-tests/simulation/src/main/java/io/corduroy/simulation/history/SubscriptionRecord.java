@@ -64,12 +64,13 @@ public final class SubscriptionRecord {
      * Whether it must get a message if that exists.
      *
      * @param life in which each partition is now: what is not durable survives no crash
+     * @param byMs a message that has expired by then is not owed
      */
-    boolean isOwedIfItExists(SentMessage message, IntToLongFunction life) {
+    boolean isOwedIfItExists(SentMessage message, IntToLongFunction life, long byMs) {
         return selects(message)
                 && !ended
                 && message.sentTick >= existsTick
-                && message.facts.timeToLiveMs() == 0
+                && (message.facts.timeToLiveMs() == 0 || message.sentAtMs + message.facts.timeToLiveMs() > byMs)
                 && ((message.facts.persistent() && durable)
                         || message.sentInLife == life.applyAsLong(message.partition));
     }

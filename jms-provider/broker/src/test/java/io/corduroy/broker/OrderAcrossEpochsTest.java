@@ -1,0 +1,194 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ServerFrame.Deliver;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** First deliveries keep send order across restarts. The sender never reconnects, and is never waited for. */
+class OrderAcrossEpochsTest {
+    private final TestPartition partition = new TestPartition();
+    private final TestClient sender = TestClient.attached(partition);
+    private final int queue = sender.open(TestClient.ORDERS);
+    private final long producer = sender.producer(1);
+
+    private TestClient consuming(int credit) {
+        TestClient client = TestClient.attached(partition);
+        client.consume(1, queue, credit);
+        return client;
+    }
+
+    private static String[] numbers(int from, int to) {
+        return IntStream.range(from, to).mapToObj(String::valueOf).toArray(String[]::new);
+    }
+
+    private void reopen(TestClient client, List<Deliver> held) {
+        client.attach();
+        client.done(client.consumer(1, 1, queue, SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(held)));
+    }
+
+    private void restartCleanly() {
+        partition.engine.prepareStop();
+        partition.settle();
+        partition.assertRebuilt();
+        partition.crash();
+    }
+
+    @Test
+    void aQueueWaitsOnlyForItsOwnConsumers() {
+        sender.consume(1, sender.open(new DestinationName(DestinationName.Kind.QUEUE, "other")), 1);
+        sender.send(producer, queue, numbers(0, 600));
+        TestClient client = consuming(8);
+        List<Deliver> held = client.takeDeliveries();
+        partition.assertRebuilt();
+
+        partition.crash();
+        reopen(client, held);
+        client.resumed();
+        client.credit(1, 1_000);
+
+        assertThat(client.takeTexts()).containsExactly(numbers(8, 600));
+    }
+
+    @Test
+    void atLevelOneAQueueWaitsForEveryClientAndKeepsItsOrder() {
+        TestPartition old = TestPartition.atLevel(1);
+        TestClient lost = TestClient.attached(old);
+        int orders = lost.open(TestClient.ORDERS);
+        lost.send(lost.producer(1), orders, numbers(0, 600));
+        lost.consume(1, orders, 8);
+        old.engine.prepareStop();
+        old.settle();
+
+        old.level = 2;
+        old.crash();
+        TestClient next = TestClient.attached(old);
+        next.consume(1, orders, 1_000);
+        assertThat(next.deliveries()).isEmpty();
+        old.advance(old.config.graceMs());
+
+        assertThat(next.takeTexts()).containsExactly(numbers(0, 600));
+    }
+
+    @Test
+    void aCleanRestartFlagsNothingWhenTheConsumerResumes() {
+        sender.send(producer, queue, numbers(0, 300));
+        TestClient client = consuming(8);
+        List<Deliver> arrived = client.takeDeliveries().subList(0, 3);
+
+        restartCleanly();
+        reopen(client, arrived);
+        client.resumed();
+        client.credit(1, 1_000);
+
+        assertThat(client.takeDeliveries()).hasSize(297).allMatch(each -> each.deliveryCount() == 1);
+        client.release(1, true, arrived);
+        assertThat(client.takeDeliveries()).extracting(Deliver::deliveryCount).containsExactly(2, 2, 2);
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void aCleanRestartFlagsOnlyWhatAMissingConsumerHeld() {
+        sender.send(producer, queue, numbers(0, 300));
+        consuming(3);
+
+        restartCleanly();
+        partition.advance(partition.config.graceMs());
+        restartCleanly();
+
+        assertThat(consuming(1_000).deliveries())
+                .hasSize(300)
+                .filteredOn(each -> each.deliveryCount() > 1)
+                .extracting(TestClient::textOf)
+                .containsExactly("0", "1", "2");
+    }
+
+    @Test
+    void aLeadershipTransferFlagsNothing() {
+        sender.send(producer, queue, numbers(0, 300));
+        TestClient client = consuming(1);
+        client.acknowledge(1, client.takeDeliveries());
+        partition.disconnect(client, true);
+
+        partition.engine.prepareTransfer();
+        partition.settle();
+        partition.crash();
+
+        assertThat(consuming(1_000).deliveries()).hasSize(299).allMatch(each -> each.deliveryCount() == 1);
+    }
+
+    @Test
+    void aDeliveryLostWithTheLeaderGoesToTheConsumerThatSeesItInOrder() {
+        sender.send(producer, queue, numbers(0, 3));
+        TestClient behind = consuming(1);
+        TestClient ahead = consuming(1);
+        List<Deliver> finished = ahead.takeDeliveries();
+        ahead.acknowledge(1, finished);
+
+        partition.crash();
+        reopen(ahead, List.of());
+        ahead.release(1, true, finished);
+        ahead.resumed();
+        ahead.credit(1, 10);
+        reopen(behind, List.of());
+        behind.resumed();
+        behind.credit(1, 10);
+
+        assertThat(ahead.takeTexts()).containsExactly("2");
+        assertThat(behind.takeTexts()).containsExactly("0");
+    }
+
+    @Test
+    void aReservationEndsIfItsConsumerTakesNothing() {
+        sender.send(producer, queue, numbers(0, 2));
+        TestClient behind = consuming(1);
+        TestClient ahead = consuming(10);
+        ahead.acknowledge(1, ahead.takeDeliveries());
+
+        partition.disconnect(behind, false);
+        reopen(behind, List.of());
+        behind.resumed();
+        assertThat(ahead.deliveries()).isEmpty();
+        partition.advance(5_000);
+
+        assertThat(ahead.takeTexts()).containsExactly("0");
+    }
+
+    @Test
+    void aRestartedApplicationContinuesInOrderDespiteARedeliveryDelay() {
+        sender.done(sender.admin("queue.alter", Map.of("name", "orders", "redelivery-delay", "1m")));
+        sender.send(producer, queue, numbers(0, 20));
+        partition.disconnect(consuming(8), false);
+
+        TestClient restarted = consuming(100);
+        partition.advance(partition.config.graceMs());
+
+        assertThat(restarted.takeTexts()).containsExactly(numbers(0, 20));
+    }
+
+    @Test
+    void aRestartedDurableSubscriberTakesOverAtOnce() {
+        int topic = sender.open(TestClient.NEWS);
+        TestClient first = subscriber(topic, 8);
+        sender.send(producer, topic, numbers(0, 600));
+
+        partition.disconnect(first, false);
+        assertThat(subscriber(topic, 12).takeTexts()).containsExactly(numbers(0, 12));
+
+        partition.crash();
+        assertThat(subscriber(topic, 1_000).takeTexts()).containsExactly(numbers(0, 600));
+    }
+
+    private TestClient subscriber(int topic, int credit) {
+        TestClient client = new TestClient(partition, "app", true);
+        client.attach();
+        SubscriptionSpec audit = new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED_DURABLE, "app", "audit", false);
+        client.done(client.consumer(1, 1, topic, audit, "", credit, List.of()));
+        return client;
+    }
+}
