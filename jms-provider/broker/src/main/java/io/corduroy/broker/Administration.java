@@ -34,6 +34,7 @@ final class Administration {
     private final int partition;
     private final PartitionState state;
     private final Journal journal;
+    private final Clients clients;
     private final Dispatcher dispatcher;
     private final DeliveryPort port;
     private final Chores chores;
@@ -47,6 +48,7 @@ final class Administration {
             int partition,
             PartitionState state,
             Journal journal,
+            Clients clients,
             Dispatcher dispatcher,
             DeliveryPort port,
             Chores chores,
@@ -58,6 +60,7 @@ final class Administration {
         this.partition = partition;
         this.state = state;
         this.journal = journal;
+        this.clients = clients;
         this.dispatcher = dispatcher;
         this.port = port;
         this.chores = chores;
@@ -252,6 +255,7 @@ final class Administration {
             requireUnused(destination);
         }
         journal.append(journal.write.destinationDeleted(destination.id()));
+        journal.whenApplied(() -> clients.announceDeleted(destination.id(), destination.name()));
         journal.doneWhenApplied(asked.link(), asked.requestId());
     }
 

@@ -5,6 +5,8 @@ import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ClientFrame.CloseSession;
 import io.corduroy.protocol.frame.ClientFrame.Resumed;
@@ -117,6 +119,21 @@ final class Clients {
                 lose(lost);
             }
         });
+    }
+
+    /**
+     * Clients cache destination ids, and a send that does not wait could not be repeated with the new one. Temporary
+     * destinations are not announced: they are deleted often and never re-created.
+     */
+    void announceDeleted(int destinationId, DestinationName name) {
+        if (name.kind().isTemporary()) {
+            return;
+        }
+        for (AttachedClient client : inOrder) {
+            if (client.link.protocolVersion() >= ProtocolVersion.V2) {
+                client.link.send(new ServerFrame.DestinationDeleted(partition, destinationId, name));
+            }
+        }
     }
 
     private AttachedClient add(ClientInstanceId instance, ClientInfo info) {

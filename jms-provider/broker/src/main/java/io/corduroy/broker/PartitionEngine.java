@@ -130,6 +130,7 @@ public final class PartitionEngine {
                 partition,
                 state,
                 journal,
+                clients,
                 dispatcher,
                 port,
                 chores,
