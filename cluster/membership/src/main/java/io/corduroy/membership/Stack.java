@@ -3,6 +3,7 @@ package io.corduroy.membership;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -22,10 +23,21 @@ final class Stack {
 
     /** @throws IOException if the stack makes no sense, or a file or a driver is missing; the message says which */
     static JChannel open(WatchConfig config, PeerSockets sockets) throws IOException {
-        byte[] xml = text(config).getBytes(StandardCharsets.UTF_8);
+        InetAddress bind = InetAddress.getByName(config.host());
+        // JGroups rejects the wildcard address in a stack's text, but binds to it when it is set afterwards.
+        String loopback = bind instanceof Inet6Address ? "::1" : "127.0.0.1";
+        byte[] xml = text(config, bind.isAnyLocalAddress() ? loopback : config.host())
+                .getBytes(StandardCharsets.UTF_8);
         try {
             JChannel channel = new JChannel(new ByteArrayInputStream(xml));
             channel.getProtocolStack().getTransport().setSocketFactory(sockets);
+            if (bind.isAnyLocalAddress()) {
+                if (config.advertised().isEmpty()) {
+                    throw new IOException("other nodes cannot connect to " + config.host()
+                            + ": put a reachable address in cluster.nodes and the wildcard in cluster.bind");
+                }
+                channel.getProtocolStack().getTransport().setBindAddress(bind);
+            }
             if (config.advertised().isPresent()) {
                 InetSocketAddress advertised = config.advertised().get();
                 channel.getProtocolStack()
@@ -44,7 +56,7 @@ final class Stack {
         }
     }
 
-    private static String text(WatchConfig config) throws IOException {
+    private static String text(WatchConfig config, String host) throws IOException {
         String text;
         if (config.stack().isPresent()) {
             text = Files.readString(config.stack().get());
@@ -56,7 +68,7 @@ final class Stack {
         if (text.contains("@discovery@")) { // else it is of no interest whether there is a driver
             text = text.replace("@discovery@", config.discovery().protocol());
         }
-        return text.replace("@host@", config.host())
+        return text.replace("@host@", host)
                 .replace("@port@", Integer.toString(config.port()))
                 .replace("@others@", String.join(",", config.others()));
     }

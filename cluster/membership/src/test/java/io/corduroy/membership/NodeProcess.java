@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,16 +25,18 @@ final class NodeProcess implements AutoCloseable {
     private final BlockingQueue<String> views = new LinkedBlockingQueue<>();
 
     NodeProcess(int node, Neighbourhood nodes) throws IOException {
-        process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        NodeProcess.class.getName(),
-                        nodes.name(),
-                        Integer.toString(node),
-                        "127.0.0.1",
-                        Integer.toString(nodes.port(node)),
-                        String.join(",", nodes.addresses()))
+        this(node, nodes, nodes.addresses(), List.of());
+    }
+
+    NodeProcess(int node, Neighbourhood nodes, List<String> others, List<String> javaOptions) throws IOException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(javaOptions);
+        command.addAll(
+                List.of("-cp", System.getProperty("java.class.path"), NodeProcess.class.getName(), nodes.name()));
+        command.addAll(List.of(
+                Integer.toString(node), "127.0.0.1", Integer.toString(nodes.port(node)), String.join(",", others)));
+        process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         Thread reader = new Thread(this::read, "views-of-node-" + node);

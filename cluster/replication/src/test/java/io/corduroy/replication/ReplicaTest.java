@@ -51,6 +51,20 @@ class ReplicaTest {
     }
 
     @Test
+    void aFollowerThatHasLostAnAcknowledgedBatchGetsItAgain() {
+        elect(0);
+        node(0).append("one", 100);
+        cluster.advance(30 * MS);
+        node(2).stopWithDamagedTail();
+        node(2).start();
+        assertThat(node(2).endPosition()).isLessThan(commit(0));
+
+        cluster.advance(100 * MS);
+
+        assertThat(commit(2)).isEqualTo(commit(0));
+    }
+
+    @Test
     void aMajorityIsEnoughAndWhoWasAwayCatchesUp() {
         elect(0);
         cluster.isolate(2, true);

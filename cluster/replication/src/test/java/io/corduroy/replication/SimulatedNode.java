@@ -5,6 +5,7 @@ import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.Durability;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.LogConfig;
+import io.corduroy.log.LogExtent;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
@@ -104,6 +105,16 @@ final class SimulatedNode implements ReplicaOutbox {
         replica = null;
         log = null;
         checkpointing = false;
+    }
+
+    /** The process dies, and its last batch is damaged so that recovery takes it for a torn write. */
+    void stopWithDamagedTail() {
+        long end = endPosition();
+        LogExtent last = log().extents().get(log().extents().size() - 1);
+        stop(false);
+        for (int bit = 1; bit <= 8; bit++) {
+            disk.flipBit("/" + last.file(), (end - last.startPosition()) * 8 - bit);
+        }
     }
 
     /** The machine is repaired, and has a new disk. */
