@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -11,6 +12,7 @@ import io.corduroy.log.SegmentInfo;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -135,7 +137,7 @@ final class AdminTables {
         cells.put(
                 AdminColumn.DESTINATIONS, Integer.toString(state.destinations().size()));
         cells.put(AdminColumn.MESSAGES, Long.toString(sums[0]));
-        cells.put(AdminColumn.CLIENTS, Integer.toString(state.clients().size()));
+        cells.put(AdminColumn.CLIENTS, Long.toString(externalClients()));
         cells.put(AdminColumn.CONSUMERS, Long.toString(sums[1]));
         cells.put(
                 AdminColumn.TRANSACTIONS, Integer.toString(state.transactions().size()));
@@ -162,5 +164,11 @@ final class AdminTables {
 
     private static String words(String constant) {
         return constant.toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private long externalClients() {
+        List<Client> all = new ArrayList<>();
+        state.clients().forEach(all::add);
+        return all.stream().filter(each -> !each.instance().isInternal()).count();
     }
 }

@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
@@ -42,6 +43,8 @@ final class Administration {
     private final TransactionTable transactions;
     private final GlobalBranches branches;
     private final Placement placement;
+    private final Deletions deletions;
+    private final Outboxes outboxes;
     private final PartitionShell shell;
 
     Administration(
@@ -56,6 +59,8 @@ final class Administration {
             TransactionTable transactions,
             GlobalBranches branches,
             Placement placement,
+            Deletions deletions,
+            Outboxes outboxes,
             PartitionShell shell) {
         this.partition = partition;
         this.state = state;
@@ -68,6 +73,8 @@ final class Administration {
         this.transactions = transactions;
         this.branches = branches;
         this.placement = placement;
+        this.deletions = deletions;
+        this.outboxes = outboxes;
         this.shell = shell;
     }
 
@@ -207,12 +214,15 @@ final class Administration {
         if (state.destination(name) != null) {
             throw new Refused(ErrorCode.DESTINATION_CONFLICT, name + " exists already");
         }
-        requireSpreadable(name, asked.request().settings());
+        requireValid(name, asked.request().settings());
         journal.createDestination(name, 0, asked.request().settings());
         journal.doneWhenApplied(asked.link(), asked.requestId());
     }
 
-    private static void requireSpreadable(DestinationName name, Map<String, String> settings) throws Refused {
+    private static void requireValid(DestinationName name, Map<String, String> settings) throws Refused {
+        if (name.isOutbox() || namesOutbox(settings)) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, Outboxes.RESERVED);
+        }
         boolean spread =
                 !settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1").equals("1");
         if (spread && name.kind() != DestinationName.Kind.QUEUE) {
@@ -227,13 +237,24 @@ final class Administration {
         }
     }
 
-    /** Over how many partitions a queue is spread does not change while it exists: messages and clients count on it. */
-    private static void requireSameSpread(Destination destination, Map<String, String> changes) throws Refused {
+    private static boolean namesOutbox(Map<String, String> settings) {
+        return settings.values().stream().anyMatch(value -> value.startsWith(DestinationName.OUTBOX_PREFIX));
+    }
+
+    /** Messages and clients depend on a queue's partition count, so changing it replaces the queue. */
+    private void alter(Asked asked) throws Refused {
+        Destination destination = destination(asked, AdminArgument.NAME);
         Map<String, String> settings = destination.settings().toMap();
-        String partitions = settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1");
-        settings.putAll(changes);
-        requireSpreadable(destination.name(), settings);
-        if (!partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()))) {
+        String partitions = String.valueOf(destination.settings().partitions());
+        settings.putAll(asked.request().settings());
+        requireValid(destination.name(), settings);
+        if (partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()))) {
+            journal.append(journal.write.destinationAltered(
+                    destination.id(), asked.request().settings()));
+            journal.doneWhenApplied(asked.link(), asked.requestId());
+        } else if (asked.link().isInternal() && journal.level() >= ClusterLevel.L2) {
+            deletions.replace(destination, settings, announcement(destination), asked.link(), asked.requestId());
+        } else {
             throw new Refused(
                     ErrorCode.IN_USE,
                     destination.name() + " is spread over " + partitions
@@ -241,42 +262,19 @@ final class Administration {
         }
     }
 
-    private void alter(Asked asked) throws Refused {
-        Destination destination = destination(asked, AdminArgument.NAME);
-        requireSameSpread(destination, asked.request().settings());
-        journal.append(journal.write.destinationAltered(
-                destination.id(), asked.request().settings()));
-        journal.doneWhenApplied(asked.link(), asked.requestId());
-    }
-
     private void delete(Asked asked) throws Refused {
         Destination destination = destination(asked, AdminArgument.NAME);
-        if (!asked.request().flag(AdminArgument.FORCE)) {
-            requireUnused(destination);
+        if (asked.request().flag(AdminArgument.FORCE)) {
+            journal.append(journal.write.destinationDeleted(destination.id()));
+            journal.whenApplied(announcement(destination));
+            journal.doneWhenApplied(asked.link(), asked.requestId());
+        } else {
+            deletions.delete(destination, announcement(destination), asked.link(), asked.requestId());
         }
-        journal.append(journal.write.destinationDeleted(destination.id()));
-        journal.whenApplied(() -> clients.announceDeleted(destination.id(), destination.name()));
-        journal.doneWhenApplied(asked.link(), asked.requestId());
     }
 
-    private void requireUnused(Destination destination) throws Refused {
-        int subscriptions = destination.subscriptions().size();
-        if (destination.scheduledCount() > 0) {
-            throw new Refused(
-                    ErrorCode.IN_USE,
-                    destination.name() + " has " + destination.scheduledCount() + " messages that are not due yet");
-        }
-        if (!destination.isQueue() && subscriptions > 0) {
-            throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + subscriptions + " subscriptions");
-        }
-        for (Subscription each : destination.subscriptions()) {
-            int consumers = dispatcher.of(each).consumers().openCount();
-            if (consumers > 0 || each.depth() > 0) {
-                throw new Refused(
-                        ErrorCode.IN_USE,
-                        destination.name() + " has " + consumers + " consumers and " + each.depth() + " messages");
-            }
-        }
+    private Runnable announcement(Destination deleted) {
+        return () -> clients.announceDeleted(deleted.id(), deleted.name());
     }
 
     private static boolean isOfQueues(AdminVerb verb) {
@@ -308,7 +306,10 @@ final class Administration {
         List<Destination> found = new ArrayList<>();
         Pattern pattern = pattern(asked);
         state.destinations().forEach(each -> {
-            if (each.isQueue() == queues && pattern.matcher(each.name().name()).matches()) {
+            boolean hidden = each.name().isOutbox() && each.waitingCount() == 0;
+            if (!hidden
+                    && each.isQueue() == queues
+                    && pattern.matcher(each.name().name()).matches()) {
                 found.add(each);
             }
         });
@@ -447,38 +448,67 @@ final class Administration {
     // Messages
 
     private void purge(Asked asked) throws Refused {
-        remove(asked, destination(asked, AdminArgument.NAME), new MessageRemoval.Removal() {
-            @Override
-            public void remove(Subscription subscription, List<LaneRange> ranges) {
-                journal.append(journal.write.acknowledged(subscription.id(), 0, ranges));
-            }
+        remove(
+                asked,
+                destination(asked, AdminArgument.NAME),
+                count -> answerAffected(asked, count),
+                new MessageRemoval.Removal() {
+                    @Override
+                    public void remove(Subscription subscription, List<LaneRange> ranges) {
+                        journal.append(journal.write.acknowledged(subscription.id(), 0, ranges));
+                    }
 
-            @Override
-            public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
-                ranges.forEach(range -> state.volatileChanges().acknowledge(subscription, range));
-            }
-        });
+                    @Override
+                    public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
+                        ranges.forEach(range -> state.volatileChanges().acknowledge(subscription, range));
+                    }
+                });
     }
 
     private void move(Asked asked) throws Refused {
         Destination from = destination(asked, AdminArgument.FROM);
-        requireHere(
-                new DestinationName(DestinationName.Kind.QUEUE, asked.request().required(AdminArgument.TO)));
-        DestinationName to = destination(asked, AdminArgument.TO).name();
+        DestinationName target =
+                new DestinationName(DestinationName.Kind.QUEUE, asked.request().required(AdminArgument.TO));
+        if (target.isOutbox()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, Outboxes.RESERVED);
+        }
+        DestinationName to = localQueue(asked, from, target);
         if (from.name().equals(to)) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, "messages of " + to + " are there already");
         }
-        remove(asked, from, new MessageRemoval.Removal() {
-            @Override
-            public void remove(Subscription subscription, List<LaneRange> ranges) {
-                journal.append(journal.write.moved(MoveReason.COMMAND, subscription.id(), to, ranges));
-            }
+        remove(
+                asked,
+                from,
+                count -> outboxes.whenForwarded(
+                        target,
+                        stuck -> stuck.ifPresentOrElse(
+                                why -> asked.link().failed(asked.requestId(), ErrorCode.RESOURCE_EXHAUSTED, why),
+                                () -> answerAffected(asked, count))),
+                new MessageRemoval.Removal() {
+                    @Override
+                    public void remove(Subscription subscription, List<LaneRange> ranges) {
+                        outboxes.move(MoveReason.COMMAND, subscription, ranges, List.of(), to);
+                    }
 
-            @Override
-            public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
-                state.volatileChanges().move(MoveReason.COMMAND, subscription, ranges, to);
-            }
-        });
+                    @Override
+                    public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
+                        outboxes.move(MoveReason.COMMAND, subscription, List.of(), ranges, to);
+                    }
+                });
+    }
+
+    /** Only the administration service moves to other partitions: it has checked that the target exists. */
+    private DestinationName localQueue(Asked asked, Destination from, DestinationName target) throws Refused {
+        boolean missingOrTemporary = placement.isHere(target) && state.destination(target) == null;
+        if (asked.link().isInternal() && outboxes.canForward() && !missingOrTemporary) {
+            return from.name().equals(target) ? outboxes.open(target) : outboxes.localQueueFor(from, target);
+        }
+        requireHere(target);
+        return destination(asked, AdminArgument.TO).name();
+    }
+
+    private void answerAffected(Asked asked, long count) {
+        answer(asked, List.of(tables.affected(asked.verb(), count)));
     }
 
     private void requireHere(DestinationName target) throws Refused {
@@ -487,13 +517,13 @@ final class Administration {
                     ErrorCode.INVALID_ARGUMENT,
                     target + " lives on partition " + placement.partitionOf(target)
                             + ", the messages on partition " + partition
-                            + ": they are moved within a partition only; consume them and send them in a transaction");
+                            + ": they are moved within a partition only, unless client and cluster are upgraded (cluster level 2)");
         }
     }
 
-    private void remove(Asked asked, Destination from, MessageRemoval.Removal removal) throws Refused {
-        MessageRemoval.Outcome outcome =
-                count -> journal.whenApplied(() -> answer(asked, List.of(tables.affected(asked.verb(), count))));
+    private void remove(Asked asked, Destination from, MessageRemoval.Outcome applied, MessageRemoval.Removal removal)
+            throws Refused {
+        MessageRemoval.Outcome outcome = count -> journal.whenApplied(() -> applied.onRemoved(count));
         chores.add(new MessageRemoval(
                 from.subscriptions().get(0),
                 selector(asked),

@@ -144,10 +144,13 @@ final class CommandRouter implements ClientFrame.CommandHandler {
 
     private void create(AttachedClient client, ClientFrame.OpenDestination command) throws InvalidArgumentException {
         DestinationName name = command.destination();
+        if (name.isOutbox()) {
+            throw new InvalidArgumentException(Outboxes.RESERVED);
+        }
         boolean temporary = name.kind().isTemporary();
         if (!command.settings().isEmpty() && !placement.isHere(name)) {
             journal.createShare(name, DestinationSettings.DEFAULTS.with(command.settings()));
-        } else if (command.create() && (temporary || config.autoCreate())) {
+        } else if (command.create() && (temporary || config.autoCreate() || client.instance.isInternal())) {
             journal.createDestination(name, temporary ? client.client().number() : 0, Map.of());
         }
     }

@@ -60,7 +60,7 @@ final class Expiry {
         int end = Math.min(destinations.length, swept + DESTINATIONS_PER_STEP);
         while (swept < end && foundCount < atMost) {
             Destination destination = state.destination(destinations[swept]);
-            if (destination == null || sweep(destination, atMost)) {
+            if (destination == null || destination.name().isOutbox() || sweep(destination, atMost)) {
                 swept++;
             }
         }

@@ -58,6 +58,7 @@ public final class PartitionEngine {
     private final Chores chores = new Chores();
     private final AdminTables tables;
     private final Clockwork clockwork;
+    private final Outboxes outboxes;
     private final Redelivery redelivery;
     private final OldestMessages oldest;
     private final Flushes flushes;
@@ -107,7 +108,9 @@ public final class PartitionEngine {
         awaited = new AwaitedClients(state, journal, dispatcher);
         oldest = new OldestMessages(port, dispatcher);
         Placement placement = new Placement(partition, shell);
-        Removals removals = new Removals(state, journal, placement);
+        Deletions deletions = new Deletions(state, journal, dispatcher);
+        outboxes = new Outboxes(partition, state, journal, placement, deletions, shell);
+        Removals removals = new Removals(state, journal, placement, outboxes);
         redelivery = new Redelivery(state, journal, removals);
         inDoubt = new InDoubt(partition, state, journal, shell);
         Decider decider = new Decider(partition, state.preparations(), journal, shell);
@@ -116,7 +119,7 @@ public final class PartitionEngine {
         GlobalBranches branches =
                 new GlobalBranches(partition, state, journal, clients, transactions, inDoubt, decider);
         agreement = new Agreement(partition, state, journal, clients, transactions, inDoubt, decider);
-        sends = new Sends(partition, config, state, journal, transactions, clients);
+        sends = new Sends(partition, config, state, journal, deletions, transactions, clients);
         Expiry expiry = new Expiry(state, journal, dispatcher, removals);
         port.use(expiry);
         deliveries = new Deliveries(state, journal, dispatcher, transactions, redelivery, clients);
@@ -138,6 +141,8 @@ public final class PartitionEngine {
                 transactionTable,
                 branches,
                 placement,
+                deletions,
+                outboxes,
                 shell);
         router = new CommandRouter(
                 partition,
@@ -356,6 +361,7 @@ public final class PartitionEngine {
         if (started && !journal.isStuck()) {
             journal.raiseLevel();
             agreement.run();
+            outboxes.run();
             boolean more = clockwork.run();
             more |= chores.run();
             more |= replication.mayHandOut() && dispatcher.run(TURNS_PER_RUN);

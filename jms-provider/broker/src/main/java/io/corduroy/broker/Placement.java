@@ -2,10 +2,7 @@ package io.corduroy.broker;
 
 import io.corduroy.protocol.DestinationName;
 
-/**
- * Where destinations live, as far as this partition has to know it. Messages are moved without a copy, so only to queues of
- * their own partition: where the queue that settings name for them lives elsewhere, its neighbour here takes its place.
- */
+/** Which partition a destination is placed on. */
 final class Placement {
     private static final int SUFFIX_LENGTH = 5;
 
@@ -28,8 +25,14 @@ final class Placement {
     /** The queue of a name if it lives here, else the first of NAME.1, NAME.2 … that does: "DLQ", or perhaps "DLQ.4". */
     DestinationName queueHere(String name) {
         DestinationName wanted = new DestinationName(DestinationName.Kind.QUEUE, name);
+        return isHere(wanted) ? wanted : numberedQueueHere(name);
+    }
+
+    /** The first of NAME.1, NAME.2 … that is placed on this partition. */
+    DestinationName numberedQueueHere(String name) {
         String base = name.substring(0, Math.min(name.length(), DestinationName.MAX_NAME_LENGTH - SUFFIX_LENGTH));
-        for (int n = 1; !isHere(wanted); n++) {
+        DestinationName wanted = new DestinationName(DestinationName.Kind.QUEUE, base + ".1");
+        for (int n = 2; !isHere(wanted); n++) {
             wanted = new DestinationName(DestinationName.Kind.QUEUE, base + "." + n);
         }
         return wanted;

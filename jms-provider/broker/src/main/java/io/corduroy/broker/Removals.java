@@ -7,13 +7,12 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Takes messages out of a subscription because they expired or cannot be consumed: to the queue that settings
- * name for that ({@link Placement} says which one it is here), which is created when it is needed, or to nowhere.
+ * name for that (through {@link Outboxes} if it is on another partition), which is created when it is needed, or to nowhere.
  */
 final class Removals {
     private static final Logger LOG = LoggerFactory.getLogger(Removals.class);
@@ -22,8 +21,10 @@ final class Removals {
     private final PartitionState state;
     private final Journal journal;
     private final Placement placement;
+    private final Outboxes outboxes;
 
-    Removals(PartitionState state, Journal journal, Placement placement) {
+    Removals(PartitionState state, Journal journal, Placement placement, Outboxes outboxes) {
+        this.outboxes = outboxes;
         this.state = state;
         this.journal = journal;
         this.placement = placement;
@@ -31,7 +32,20 @@ final class Removals {
 
     /** Whether the queue of a name in settings, empty for none, is the one that the messages are in. */
     boolean isThereAlready(String target, Subscription subscription) {
-        return !target.isEmpty() && subscription.destination().name().equals(placement.queueHere(target));
+        DestinationName own = subscription.destination().name();
+        return !target.isEmpty()
+                && (own.isOutbox() || own.equals(queue(target)) || own.equals(placement.queueHere(target)));
+    }
+
+    private static DestinationName queue(String name) {
+        return new DestinationName(DestinationName.Kind.QUEUE, name);
+    }
+
+    /** Below cluster level 2 a message cannot leave its partition, so NAME.n stands in for a queue elsewhere. */
+    private DestinationName localQueue(Subscription from, String named) {
+        return outboxes.canForward()
+                ? outboxes.localQueueFor(from.destination(), queue(named))
+                : placement.queueHere(named);
     }
 
     /**
@@ -54,7 +68,7 @@ final class Removals {
             }
         }
         if (moves) {
-            move(reason, subscription, durable, toMove, placement.queueHere(named));
+            outboxes.move(reason, subscription, durable, toMove, localQueue(subscription, named));
         } else if (!durable.isEmpty()) {
             journal.append(journal.write.removed(reason, subscription.id(), durable));
         }
@@ -73,22 +87,5 @@ final class Removals {
                 reason,
                 forgotten.stream().mapToLong(LaneRange::count).sum(),
                 target);
-    }
-
-    private void move(
-            MoveReason reason,
-            Subscription subscription,
-            List<LaneRange> durable,
-            List<LaneRange> volatiles,
-            DestinationName target) {
-        if (state.destination(target) == null) {
-            journal.createDestination(target, 0, Map.of());
-        }
-        if (!durable.isEmpty()) {
-            journal.append(journal.write.moved(reason, subscription.id(), target, durable));
-        }
-        if (!volatiles.isEmpty()) {
-            journal.whenApplied(() -> state.volatileChanges().move(reason, subscription, volatiles, target));
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.DuplicateId;
@@ -25,6 +27,7 @@ final class Sends {
     private final BrokerConfig config;
     private final PartitionState state;
     private final Journal journal;
+    private final Deletions deletions;
     private final Transactions transactions;
     private final Quotas quotas;
     private final NumberMap<ProducerSide> sides = new NumberMap<>();
@@ -36,12 +39,14 @@ final class Sends {
             BrokerConfig config,
             PartitionState state,
             Journal journal,
+            Deletions deletions,
             Transactions transactions,
             Clients clients) {
         this.partition = partition;
         this.config = config;
         this.state = state;
         this.journal = journal;
+        this.deletions = deletions;
         this.transactions = transactions;
         this.quotas = new Quotas(journal);
         this.large = new LargeSends(partition, config, journal, clients);
@@ -128,7 +133,9 @@ final class Sends {
             refuse(client, side, send, why.code, why.text);
             return;
         }
-        String name = destination.settings().duplicateIds() == 0 ? null : DuplicateDetection.idOf(send.message());
+        String name = destination.settings().duplicateIds() == 0 || send.isForwarded()
+                ? null
+                : DuplicateDetection.idOf(send.message(), destination.name());
         if (name != null && state.isDuplicate(destination, DuplicateId.of(name))) {
             onDuplicate(client, side, send, destination, name);
             return;
@@ -257,11 +264,19 @@ final class Sends {
 
     private @Nullable Refusal refusal(
             AttachedClient client, ProducerSide side, Send send, @Nullable Destination destination) {
-        if (destination == null) {
+        if (destination == null || !deletions.admit(destination)) {
             return unknown(send);
         }
-        int bytes = send.message().remaining() + 3 * send.groupId().length(); // both go into the record
-        long longest = Math.min(config.maxMessageBytes(), config.maxBodyBytes());
+        if (destination.name().isOutbox() || (send.isForwarded() && !client.instance.isInternal())) {
+            return new Refusal(ErrorCode.NOT_AUTHORIZED, "only the server can forward messages or fill an outbox");
+        }
+        if (send.isForwarded() && journal.level() < ClusterLevel.L2) {
+            return new Refusal(ErrorCode.UNSUPPORTED_VERSION, ClusterLevel.required("forwarding", ClusterLevel.L2));
+        }
+        int bytes = send.message().remaining() + 3 * send.groupId().length() + MessageRecord.originBound(send);
+        long longest = send.isForwarded()
+                ? config.maxMessageBytes()
+                : Math.min(config.maxMessageBytes(), config.maxBodyBytes());
         if (bytes > longest) {
             String text = "the message has " + bytes + " bytes, the limit is " + longest;
             return new Refusal(ErrorCode.MESSAGE_TOO_LARGE, text);
@@ -271,7 +286,7 @@ final class Sends {
                     + " and delivery delay " + send.deliveryDelayMs() + " have to be 0 to 9, 0 or more and 0 or more";
             return new Refusal(ErrorCode.INVALID_ARGUMENT, text);
         }
-        String impostor = SenderCheck.complaint(client.info, send.message());
+        String impostor = send.isForwarded() ? null : SenderCheck.complaint(client.info, send.message());
         if (impostor != null) {
             return new Refusal(ErrorCode.INVALID_ARGUMENT, impostor);
         }
@@ -283,7 +298,8 @@ final class Sends {
         if (journal.isFull(logFor(side, send, destination))) {
             return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, DISK_FULL);
         }
-        String overQuota = quotas.refusal(destination, large.bytesOf(side, send));
+        // Like a move within the partition, a forwarded message is not subject to the queue's limits.
+        String overQuota = send.isForwarded() ? null : quotas.refusal(destination, large.bytesOf(side, send));
         return overQuota == null ? null : new Refusal(ErrorCode.RESOURCE_EXHAUSTED, overQuota);
     }
 

@@ -10,6 +10,9 @@ import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.replication.Release;
+import io.corduroy.server.admin.AdminService;
+import io.corduroy.server.admin.AdministrationBean;
+import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.cluster.Surroundings;
 import io.corduroy.server.config.ConfigException;
@@ -82,6 +85,8 @@ public final class Node implements AutoCloseable {
     private final DiskThreads disks;
     private final List<PartitionRunner> partitions;
     private final FrontDoor door;
+    private final InternalClients internalClients;
+    private final AdminService administration;
     private final ProtocolCodec codec;
     private final InVmTransport<Frame> inVm;
     private final Optional<Cluster> cluster;
@@ -128,6 +133,11 @@ public final class Node implements AutoCloseable {
                 heartbeatMs(config));
         this.door = new FrontDoor(context, config.get(Settings.LISTEN_MAX_CONNECTIONS));
         cluster.ifPresent(others -> others.whenImageChanges(door::tell));
+        Loop loop = partitions.get(0).loop();
+        this.internalClients = cluster.isPresent()
+                ? new InternalClients(identity.node(), loop, door, Node::newLogId, cluster.get())
+                : new InternalClients(identity.node(), loop, door, Node::newLogId);
+        this.administration = new AdminService(context.cluster(), internalClients);
     }
 
     /**
@@ -239,7 +249,7 @@ public final class Node implements AutoCloseable {
                             () -> image,
                             Optional.empty(),
                             authenticator)
-                    .open();
+                    .open(neighbours, clockMs);
         } catch (IOException | RuntimeException | Error e) {
             loops.close();
             disks.close();
@@ -292,7 +302,7 @@ public final class Node implements AutoCloseable {
         } else {
             power.begin(false);
         }
-        return node.open();
+        return node.open(neighbours, System::currentTimeMillis);
     }
 
     private static Cluster.Opened openReplica(
@@ -307,9 +317,17 @@ public final class Node implements AutoCloseable {
                         number, NodeLogs.broker(config), opened.log(), transients.log(), runner, replication));
     }
 
-    private Node open() throws IOException {
+    /** The administration service of this node. */
+    public AdminService administration() {
+        return administration;
+    }
+
+    private Node open(Neighbours neighbours, LongSupplier clockMs) throws IOException {
+        door.serve(administration, clockMs);
+        neighbours.forwardWith(internalClients);
         inVm.listen(IN_VM_NAME, loops, door::acceptInVm);
         startMetrics();
+        metrics().publishBean("Administration", new AdministrationBean(administration));
         return this;
     }
 

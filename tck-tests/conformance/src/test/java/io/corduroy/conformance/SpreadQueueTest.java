@@ -268,14 +268,18 @@ class SpreadQueueTest {
     }
 
     @Test
-    void doesNotMoveToAQueueThatIsNotWhereTheMessagesAre() throws JMSException {
+    void movesToAQueueOnFewerPartitions() throws JMSException {
         administer(AdminVerb.QUEUE_CREATE, Map.of("name", "bills"));
         sendFromSessions(6, 5);
 
-        assertThatThrownBy(() -> administer(AdminVerb.MESSAGE_MOVE, Map.of("from", "orders", "to", "bills")))
-                .isInstanceOf(JMSException.class)
-                .hasMessageContaining("moved within a partition only");
-        assertThat(stat()).containsEntry("messages", "30");
+        assertThat(administer(AdminVerb.MESSAGE_MOVE, Map.of("from", "orders", "to", "bills")))
+                .containsExactly(Map.of("affected", "30"));
+
+        assertThat(stat()).containsEntry("messages", "0");
+        assertThat(bySender(receiveAll(session.createConsumer(session.createQueue("bills"))))
+                        .values())
+                .hasSize(6)
+                .containsOnly(List.of(0, 1, 2, 3, 4));
     }
 
     @Test

@@ -40,6 +40,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -49,6 +50,9 @@ import org.slf4j.LoggerFactory;
 public final class Cluster implements AutoCloseable {
     /** Subject of a note from a partition to another one, whose number comes first. */
     private static final int TO_PARTITION = 2;
+
+    /** Subject of a note that carries an internal client's connection; from cluster level 2. */
+    private static final int TUNNEL = 20;
 
     private static final long LEAVE_TIMEOUT_MS = 2_000;
     private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
@@ -70,6 +74,7 @@ public final class Cluster implements AutoCloseable {
     private volatile ClusterImage image = ClusterImage.EMPTY;
     private volatile String clientAddress = "";
     private volatile boolean leaving;
+    private volatile BiConsumer<Integer, ByteBuffer> tunnels = (from, note) -> {};
     /** Whether the cluster goes on without this node. */
     private final AtomicBoolean stoodDown = new AtomicBoolean();
 
@@ -208,6 +213,8 @@ public final class Cluster implements AutoCloseable {
                 zero.onProposal(text);
             } else if (subject == TO_PARTITION) {
                 neighbours.hear(text.getInt(), PartitionMessageCodec.decode(text));
+            } else if (subject == TUNNEL) {
+                tunnels.accept(from, text);
             } else if (subject == DistantLogs.QUESTION) {
                 distantLogs.onQuestion(from, text);
             } else if (subject == DistantLogs.ANSWER) {
@@ -314,6 +321,21 @@ public final class Cluster implements AutoCloseable {
     /** Where administrators ask. */
     public ClusterDoor desk() {
         return desk;
+    }
+
+    /** The cluster level as far as this node knows it; 0 before the cluster has formed. */
+    public int level() {
+        return image.releases().level();
+    }
+
+    /** Sends a part of an internal client's connection to another node; it may be dropped. */
+    public void sendTunnelNote(int to, ByteBuffer note) {
+        peers.note(to, TUNNEL, note);
+    }
+
+    /** Sets the receiver of {@link #sendTunnelNote}; the bytes are valid only during the call. */
+    public void whenTunnelNote(BiConsumer<Integer, ByteBuffer> listener) {
+        tunnels = listener;
     }
 
     /** What clients are told: who leads which partition, and where that is. */

@@ -94,8 +94,9 @@ public final class NodeMetrics implements AutoCloseable {
 
     private void sampleAgain() {
         long startNs = System.nanoTime();
+        boolean first = latest == null; // includes starting JMX, so it says nothing about later ones
         sample();
-        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        long tookMs = first ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         sampleIn(Math.min(MAX_INTERVAL_MS, Math.max(MIN_INTERVAL_MS, tookMs * PAUSES_PER_SAMPLE)));
     }
 

@@ -1,0 +1,172 @@
+package io.corduroy.server.admin;
+
+import io.corduroy.broker.Forwarder;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.admin.AdminOperation;
+import io.corduroy.client.engine.admin.Transfer;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.server.cluster.Cluster;
+import io.corduroy.server.link.FrontDoor;
+import io.corduroy.transport.Loop;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the node's own clients: one per transfer, and one that administrative operations share. Any thread. */
+public final class InternalClients implements Forwarder {
+    /** The shared client is replaced after this time, which bounds what it caches. */
+    private static final int SHARED_LIFE_MS = 60_000;
+
+    private final int node;
+    private final Loop loop;
+    private final FrontDoor door;
+    private final LongSupplier ids;
+    private final Optional<Tunnels> tunnels;
+    private final IntSupplier level;
+    private @Nullable Shared shared;
+
+    /** Ends when its time is over and its last operation is done. */
+    private static final class Shared {
+        final InternalClient client;
+        int references = 1;
+
+        Shared(InternalClient client) {
+            this.client = client;
+        }
+
+        void release() {
+            references--;
+            if (references == 0) {
+                client.end();
+            }
+        }
+    }
+
+    /**
+     * For a standalone node.
+     *
+     * @param ids random numbers
+     */
+    public InternalClients(int node, Loop loop, FrontDoor door, LongSupplier ids) {
+        this(node, loop, door, ids, Optional.empty(), () -> ClusterLevel.NEWEST);
+    }
+
+    /** For a node of a cluster. */
+    public InternalClients(int node, Loop loop, FrontDoor door, LongSupplier ids, Cluster cluster) {
+        this(node, loop, door, ids, Optional.of(tunnels(loop, door, cluster)), cluster::level);
+    }
+
+    private InternalClients(
+            int node, Loop loop, FrontDoor door, LongSupplier ids, Optional<Tunnels> tunnels, IntSupplier level) {
+        this.node = node;
+        this.loop = loop;
+        this.door = door;
+        this.ids = ids;
+        this.tunnels = tunnels;
+        this.level = level;
+    }
+
+    private static Tunnels tunnels(Loop loop, FrontDoor door, Cluster cluster) {
+        Tunnels tunnels =
+                new Tunnels(loop, cluster::sendTunnelNote, client -> InternalLink.connect(loop, door, client));
+        cluster.whenTunnelNote((from, note) -> {
+            if (note.remaining() < Tunnels.HEAD_BYTES) {
+                throw new IllegalArgumentException("a truncated tunnel note");
+            }
+            ByteBuffer copy =
+                    ByteBuffer.allocate(note.remaining()).put(note.duplicate()).flip();
+            loop.execute(() -> tunnels.onNote(from, copy));
+        });
+        return tunnels;
+    }
+
+    /** Whether every node accepts internal clients. */
+    boolean isAvailable() {
+        return level.getAsInt() >= ClusterLevel.L2;
+    }
+
+    @Override
+    public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
+        onLoop(ending(whenEnded), () -> {
+            InternalClient client = newClient();
+            Transfer transfer = new Transfer(client.engine, outbox, target, after(client::end, ending(whenEnded)));
+            client.consume(transfer::onDelivery, transfer::fail);
+            client.whenOpen(Completion.of(open -> transfer.start(), transfer::fail));
+        });
+    }
+
+    @Override
+    public void checkShare(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded) {
+        run(operation -> operation.removeStrayShare(queue.name(), partition), ending(whenEnded));
+    }
+
+    /** Starts an operation on the shared client. */
+    void run(Consumer<AdminOperation> start, Completion<List<Map<String, String>>> completion) {
+        onLoop(completion, () -> {
+            Shared used = shared();
+            used.references++;
+            Completion<List<Map<String, String>>> releasing = after(used::release, completion);
+            used.client.whenOpen(Completion.of(
+                    open -> start.accept(new AdminOperation(used.client.engine, true, releasing)),
+                    releasing::onFailed));
+        });
+    }
+
+    private Shared shared() {
+        if (shared != null && !shared.client.hasEnded()) {
+            return shared;
+        }
+        Shared created = new Shared(newClient());
+        shared = created;
+        loop.schedule(SHARED_LIFE_MS, () -> {
+            if (shared == created) {
+                shared = null;
+            }
+            created.release();
+        });
+        return created;
+    }
+
+    private InternalClient newClient() {
+        return new InternalClient(
+                node,
+                ids.getAsLong(),
+                loop,
+                (to, client) -> to == node
+                        ? InternalLink.connect(loop, door, client)
+                        : tunnels.orElseThrow().connect(to, ids.getAsLong(), client));
+    }
+
+    private void onLoop(Completion<?> completion, Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException e) {
+            completion.onFailed(Failure.closed());
+        }
+    }
+
+    private static <T> Completion<T> ending(Consumer<Optional<String>> whenEnded) {
+        return Completion.of(
+                value -> whenEnded.accept(Optional.empty()), failure -> whenEnded.accept(Optional.of(failure.text())));
+    }
+
+    private static <T> Completion<T> after(Runnable first, Completion<T> completion) {
+        return Completion.of(
+                value -> {
+                    first.run();
+                    completion.onDone(value);
+                },
+                failure -> {
+                    first.run();
+                    completion.onFailed(failure);
+                });
+    }
+}

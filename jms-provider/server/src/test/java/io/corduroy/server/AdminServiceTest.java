@@ -1,0 +1,132 @@
+package io.corduroy.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.admin.AdministrationBean;
+import io.corduroy.server.admin.AdministrationMXBean;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
+import io.corduroy.server.link.RawClient;
+import io.corduroy.transport.Loops;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.management.JMX;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class AdminServiceTest {
+    private static final DestinationName ORDERS = new DestinationName(DestinationName.Kind.QUEUE, "orders");
+    private static final int PARTITIONS = 3;
+    private final Loops loops = Loops.start("client", 1);
+    private volatile long clockOffsetMs;
+    private Node node;
+    private AdministrationMXBean jmx;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = Node.startWithClock(
+                NodeConfig.defaults().with(Settings.NODE_PARTITIONS, PARTITIONS),
+                () -> System.currentTimeMillis() + clockOffsetMs);
+        jmx = new AdministrationBean(node.administration());
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+        loops.close();
+    }
+
+    private RawClient connect() {
+        return new RawClient(handler -> node.connect(loops.all().get(0), handler));
+    }
+
+    private RawClient attachedTo(int partition) throws InterruptedException {
+        RawClient client = connect();
+        client.say(RawClient.hello(1, ""));
+        client.expect(ServerFrame.Welcome.class);
+        client.say(new ClientFrame.Attach(partition, 1));
+        client.expect(ServerFrame.Attached.class);
+        return client;
+    }
+
+    @Test
+    void everyWayInIsAuthorizedOnce() throws Exception {
+        List<String> asked = new CopyOnWriteArrayList<>();
+        node.administration().authorizeWith((caller, request) -> {
+            asked.add(caller.source() + " " + request.verb().key());
+            return request.verb() == AdminVerb.QUEUE_LIST;
+        });
+        RawClient client = attachedTo(1);
+
+        for (int partition = 0; partition <= 1; partition++) {
+            client.say(new ClientFrame.Admin(partition, 2, "queue.create", Map.of("name", "orders")));
+            assertThat(client.expect(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.NOT_AUTHORIZED);
+        }
+        assertThatThrownBy(() -> jmx.execute("cluster.status", "")).hasMessageContaining("not authorized");
+
+        assertThat(jmx.execute("queue.list", "")).isEmpty();
+        assertThat(asked)
+                .containsExactly("CLIENT queue.create", "CLIENT queue.create", "JMX cluster.status", "JMX queue.list");
+    }
+
+    @Test
+    void theBeanWorksThroughAnMBeanServer() throws Exception {
+        MBeanServer server = MBeanServerFactory.newMBeanServer();
+        ObjectName name = new ObjectName("test:type=Administration");
+        server.registerMBean(jmx, name);
+        AdministrationMXBean proxy = JMX.newMXBeanProxy(server, name, AdministrationMXBean.class);
+
+        proxy.execute("queue.create", "name=a%26b&partitions=2");
+
+        assertThat(proxy.execute("queue.list", "").get(0)).containsEntry("name", "a&b");
+        assertThatThrownBy(() -> proxy.execute("queue.stat", "orders")).hasMessageContaining("name=value");
+    }
+
+    @Test
+    void aClientCannotUseAServersInstanceId() throws Exception {
+        RawClient client = connect();
+
+        client.say(new ClientFrame.Hello(1, 2, ClientInstanceId.internal(1), "", "", "", 0, true, "test"));
+
+        assertThat(client.expect(ServerFrame.Refused.class).code()).isEqualTo(ErrorCode.NOT_AUTHORIZED);
+    }
+
+    @Test
+    void aMessageSentToAFormerPartitionOfAQueueReachesTheQueue() throws Exception {
+        jmx.execute("queue.create", "name=orders&partitions=3");
+        jmx.execute("queue.alter", "name=orders&partitions=1");
+        int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
+        int former = home % PARTITIONS + 1;
+        RawClient stale = attachedTo(former);
+        stale.say(new ClientFrame.OpenDestination(former, 2, ORDERS, true, Map.of("partitions", "3")));
+        int share = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
+        stale.say(new ClientFrame.OpenProducer(former, 3, 1));
+        stale.say(RawClient.send(
+                former, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, share, "late"));
+        stale.expect(ServerFrame.SendConfirmed.class);
+
+        clockOffsetMs = 10_000;
+        do {
+            node.onClockAdvanced();
+        } while (!String.valueOf(home)
+                .equals(jmx.execute("queue.list", "pattern=orders").get(0).get("partition")));
+
+        assertThat(jmx.execute("queue.stat", "name=orders").get(0)).containsEntry("messages", "1");
+    }
+}
