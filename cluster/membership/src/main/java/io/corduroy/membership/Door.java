@@ -1,5 +1,6 @@
 package io.corduroy.membership;
 
+import io.corduroy.transport.ReloadingTls;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.SharedSecret;
 import io.corduroy.transport.TlsOptions;
@@ -18,13 +19,13 @@ final class Door {
 
     private static final int WELCOME = 'W';
 
-    private final Optional<SSLContext> tls;
+    private final Optional<ReloadingTls> tls;
     private final Optional<SharedSecret> secret;
 
     /** @throws IOException if a file that TLS needs cannot be used; the message says which and why */
     Door(LinkOptions links) throws IOException {
         Optional<TlsOptions> options = links.tls();
-        tls = options.isPresent() ? Optional.of(options.get().context()) : Optional.empty();
+        tls = options.isPresent() ? Optional.of(ReloadingTls.listening(options.get())) : Optional.empty();
         secret = links.secret();
     }
 
@@ -37,7 +38,7 @@ final class Door {
      */
     Socket pass(Socket socket, boolean connects) throws IOException {
         socket.setSoTimeout(PATIENCE_MS);
-        Socket passed = tls.isPresent() ? secured(tls.get().getSocketFactory(), socket, connects) : socket;
+        Socket passed = tls.isPresent() ? secured(tls.get().context().getSocketFactory(), socket, connects) : socket;
         if (secret.isPresent()) {
             secret.get().exchange(passed.getInputStream(), passed.getOutputStream(), connects);
         }

@@ -1,5 +1,8 @@
 package io.corduroy.membership;
 
+import java.nio.file.Files;
+import java.nio.file.StandardCopyOption;
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,6 +93,19 @@ class DoorTest {
         } while (!line.contains(said));
         assertThat(alone).containsExactly(List.of(3));
         assertThat(views).isEmpty();
+    }
+
+    @Test
+    void aRunningNodeAcceptsAPeerAfterItsCertificateIsRenewed(@TempDir Path directory) throws Exception {
+        Path stores = Path.of("../transport/src/test/resources/tls");
+        Path own = Files.copy(stores.resolve("elsewhere.p12"), directory.resolve("node.p12"));
+        nodes.join(nodes.config(1, tls(own)), view -> {}, 1_000);
+
+        Files.copy(stores.resolve("listener.p12"), own, StandardCopyOption.REPLACE_EXISTING);
+        Thread.sleep(1_100); // the files are compared once a second
+        nodes.join(nodes.config(2, tls("listener")), views::add, 1_000);
+
+        assertThat(views.poll(20, TimeUnit.SECONDS)).isEqualTo(List.of(1, 2));
     }
 
     @Test

@@ -23,7 +23,7 @@ public final class TcpTransport<F> {
 
     private final FrameCodec<F> codec;
     private final LinkOptions options;
-    private final @Nullable SslContext connectingTls;
+    private final @Nullable ReloadingTls connectingTls;
 
     /**
      * For links of these options in either direction.
@@ -34,7 +34,7 @@ public final class TcpTransport<F> {
         this.codec = codec;
         this.options = options;
         this.connectingTls =
-                options.tls().isPresent() ? TlsContexts.connecting(options.tls().get()) : null;
+                options.tls().isPresent() ? ReloadingTls.connecting(options.tls().get()) : null;
     }
 
     /**
@@ -47,8 +47,8 @@ public final class TcpTransport<F> {
      */
     public TcpListener listen(Loops loops, InetSocketAddress address, Function<Link<F>, LinkHandler<F>> acceptor)
             throws IOException {
-        SslContext tls =
-                options.tls().isPresent() ? TlsContexts.listening(options.tls().get()) : null;
+        ReloadingTls tls =
+                options.tls().isPresent() ? ReloadingTls.listening(options.tls().get()) : null;
         ChannelFuture bound = new ServerBootstrap()
                 .group(loops.group())
                 .channel(Sockets.best().listening)
@@ -60,7 +60,7 @@ public final class TcpTransport<F> {
                     protected void initChannel(SocketChannel socket) {
                         NettyLoop loop = loops.loopOf(socket.eventLoop());
                         TcpLink<F> link = TcpLink.accepting(loop, codec, options, acceptor);
-                        prepare(socket, tls == null ? null : tls.newHandler(socket.alloc()), link, false);
+                        prepare(socket, tls == null ? null : tls.current().newHandler(socket.alloc()), link, false);
                     }
                 })
                 .bind(address)
@@ -97,7 +97,7 @@ public final class TcpTransport<F> {
         if (connectingTls == null) {
             return null;
         }
-        SslHandler tls = connectingTls.newHandler(socket.alloc(), address.getHostString(), address.getPort());
+        SslHandler tls = connectingTls.current().newHandler(socket.alloc(), address.getHostString(), address.getPort());
         // Set on the engine: Netty 4.1 does not verify host names by default, and 4.2 does.
         SSLParameters parameters = tls.engine().getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm(

@@ -1,5 +1,7 @@
 package io.corduroy.transport;
 
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import io.corduroy.transport.TlsOptions.KeyStoreFile;
 import io.corduroy.transport.TlsOptions.Material;
 import io.corduroy.transport.TlsOptions.PemFiles;
@@ -67,14 +69,17 @@ final class TlsContexts {
             if (identity instanceof PemFiles pem) {
                 Path key = pem.privateKey()
                         .orElseThrow(() -> new IllegalArgumentException("an identity needs a private key: " + pem));
-                String password = pem.keyPassword().orElse(null);
-                return client == null
-                        ? SslContextBuilder.forServer(readable(pem.certificates()), readable(key), password)
-                        : client.keyManager(readable(pem.certificates()), readable(key), password);
+                X509Certificate[] chain = certificates(pem);
+                PrivateKey own = PemKeys.read(readable(key).toPath(), pem.keyPassword().orElse(""), chain[0].getPublicKey());
+                return client == null ? SslContextBuilder.forServer(own, chain) : client.keyManager(own, chain);
             }
             KeyStoreFile file = (KeyStoreFile) identity;
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-            keys.init(load(file), file.password().toCharArray());
+            KeyStore store = load(file);
+            if (client == null && leaves(store).isEmpty()) {
+                throw new GeneralSecurityException("it contains no private key");
+            }
+            keys.init(store, file.password().toCharArray());
             return client == null ? SslContextBuilder.forServer(keys) : client.keyManager(keys);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw unusable(identity, e);
@@ -91,7 +96,7 @@ final class TlsContexts {
                 return;
             }
             if (trusted instanceof PemFiles pem) {
-                builder.trustManager(readable(pem.certificates()));
+                builder.trustManager(certificates(pem));
                 return;
             }
             TrustManagerFactory anchors = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
@@ -103,15 +108,10 @@ final class TlsContexts {
     }
 
     private static List<Certificate> leaves(Material identity) throws IOException, GeneralSecurityException {
-        if (identity instanceof PemFiles pem) {
-            // The file may hold the private key before the certificates.
-            String text = Files.readString(readable(pem.certificates()).toPath(), StandardCharsets.ISO_8859_1);
-            byte[] first = text.substring(Math.max(0, text.indexOf("-----BEGIN CERTIFICATE")))
-                    .getBytes(StandardCharsets.ISO_8859_1);
-            return List.of(
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(first)));
-        }
-        KeyStore store = load((KeyStoreFile) identity);
+        return identity instanceof PemFiles pem ? List.of(certificates(pem)[0]) : leaves(load((KeyStoreFile) identity));
+    }
+
+    private static List<Certificate> leaves(KeyStore store) throws GeneralSecurityException {
         List<Certificate> leaves = new ArrayList<>();
         for (String alias : Collections.list(store.aliases())) {
             if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
@@ -119,6 +119,10 @@ final class TlsContexts {
             }
         }
         return leaves;
+    }
+
+    private static X509Certificate[] certificates(PemFiles pem) throws IOException, GeneralSecurityException {
+        return PemBlock.certificates(readable(pem.certificates()).toPath());
     }
 
     private static KeyStore load(KeyStoreFile file) throws IOException, GeneralSecurityException {

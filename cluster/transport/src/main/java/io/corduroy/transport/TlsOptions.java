@@ -35,7 +35,7 @@ public record TlsOptions(
      * PEM files.
      *
      * @param certificates one or more certificates; for an identity, our own first
-     * @param privateKey PKCS#8; needed for an identity
+     * @param privateKey PKCS#8, PKCS#1 or SEC1; needed for an identity
      * @param keyPassword empty for a key in the clear
      */
     public record PemFiles(Path certificates, Optional<Path> privateKey, Optional<String> keyPassword)

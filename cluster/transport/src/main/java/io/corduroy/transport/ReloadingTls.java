@@ -1,0 +1,122 @@
+package io.corduroy.transport;
+
+import java.util.List;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.util.stream.Stream;
+import java.util.function.LongSupplier;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import io.corduroy.transport.TlsOptions.PemFiles;
+import io.corduroy.transport.TlsOptions.KeyStoreFile;
+import io.corduroy.transport.TlsOptions.Material;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContext;
+import java.util.zip.CRC32C;
+
+/**
+ * A TLS context that follows its files. Ask it once per connection: it compares the files' contents at most once a second,
+ * on the calling thread, and reloads them if they changed. While they are unusable, as in the middle of a renewal, the previous
+ * context stays in use. Open connections are not affected. Thread-safe.
+ */
+public final class ReloadingTls {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReloadingTls.class);
+    private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final TlsOptions options;
+    private final boolean listens;
+    private final LongSupplier clockNs;
+    private final List<Path> files;
+
+    private SslContext current;
+    private List<Long> checksums;
+    private long checkedNs;
+
+    ReloadingTls(TlsOptions options, boolean listens, LongSupplier clockNs) throws IOException {
+        this.options = options;
+        this.listens = listens;
+        this.clockNs = clockNs;
+        files = Stream.concat(options.identity().stream(), options.trusted().stream()).flatMap(ReloadingTls::filesOf).distinct().toList();
+        checkedNs = clockNs.getAsLong();
+        checksums = readChecksums(); // before loading, so that a change in between is noticed
+        current = load();
+    }
+
+    /**
+     * For accepting connections.
+     *
+     * @throws IOException if a file cannot be read or used
+     */
+    public static ReloadingTls listening(TlsOptions options) throws IOException {
+        return new ReloadingTls(options, true, System::nanoTime);
+    }
+
+    static ReloadingTls connecting(TlsOptions options) throws IOException {
+        return new ReloadingTls(options, false, System::nanoTime);
+    }
+
+    /** An engine for one accepted connection, with the protocols and the client authentication of the options. */
+    public SSLEngine newEngine() {
+        return current().newEngine(ByteBufAllocator.DEFAULT);
+    }
+
+    /** The current keys and trusted certificates, for either direction. The caller requests client certificates itself. */
+    public SSLContext context() {
+        return ((JdkSslContext) current()).context();
+    }
+
+    synchronized SslContext current() {
+        long nowNs = clockNs.getAsLong();
+        if (nowNs - checkedNs >= CHECK_INTERVAL_NS) {
+            checkedNs = nowNs;
+            List<Long> found = readChecksums();
+            if (!found.equals(checksums)) {
+                checksums = found;
+                reload();
+            }
+        }
+        return current;
+    }
+
+    private void reload() {
+        try {
+            current = load();
+            LOG.info("TLS certificates reloaded: files={}", files);
+        } catch (IOException e) {
+            LOG.warn("cannot reload the TLS certificates; keeping the previous ones: {}", e.getMessage());
+        }
+    }
+
+    private SslContext load() throws IOException {
+        return listens ? TlsContexts.listening(options) : TlsContexts.connecting(options);
+    }
+
+    private List<Long> readChecksums() {
+        return files.stream().map(ReloadingTls::checksum).toList();
+    }
+
+    private static long checksum(Path file) {
+        if (!Files.isRegularFile(file)) {
+            return -1; // missing, or a pipe that can be read only once
+        }
+        try {
+            CRC32C crc = new CRC32C();
+            crc.update(Files.readAllBytes(file));
+            return crc.getValue();
+        } catch (IOException e) {
+            return -1; // loading reports the reason
+        }
+    }
+
+    private static Stream<Path> filesOf(Material material) {
+        return material instanceof PemFiles pem
+                ? Stream.concat(Stream.of(pem.certificates()), pem.privateKey().stream())
+                : Stream.of(((KeyStoreFile) material).path());
+    }
+}
