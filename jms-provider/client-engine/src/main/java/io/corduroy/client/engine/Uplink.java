@@ -223,7 +223,9 @@ final class Uplink {
      */
     boolean onRefused(Refused refusal, long nowMs) {
         links.close(link, "refused by the broker");
-        if (!refusal.code().passes()) {
+        // After a failover all clients authenticate at once, and the user directory may be slow or down.
+        boolean isBusy = everReady && state != State.READY && refusal.code() == ErrorCode.RESOURCE_EXHAUSTED;
+        if (!refusal.code().passes() && !isBusy) {
             change(State.ENDED, refusal.text());
             return false;
         }

@@ -57,6 +57,17 @@ class ConnectionLifeTest extends EngineFixture {
     }
 
     @Test
+    void keepsReconnectingWhileTheServerCannotAuthenticate() {
+        connect();
+        broker.refusal = Optional.of(new ServerFrame.Refused(ErrorCode.RESOURCE_EXHAUSTED, "directory unavailable"));
+
+        broker.cut();
+        broker.run();
+
+        assertThat(broker.connects).startsWith("a:1", "b:2", "a:1", "b:2");
+    }
+
+    @Test
     void doesNotKnockAgainAfterAWrongPassword() {
         broker.refusal = Optional.of(new ServerFrame.Refused(ErrorCode.AUTHENTICATION_FAILED, "wrong password"));
         Outcome<Nothing> opened = new Outcome<>();
