@@ -8,6 +8,7 @@ module io.corduroy.server {
     requires io.corduroy.replication;
     requires io.corduroy.transport;
     requires java.management;
+    requires java.naming;
     requires java.xml;
     requires jdk.httpserver;
     requires jdk.management;

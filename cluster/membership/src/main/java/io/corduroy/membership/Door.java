@@ -1,13 +1,12 @@
 package io.corduroy.membership;
 
-import io.corduroy.transport.ReloadingTls;
 import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.ReloadingTls;
 import io.corduroy.transport.SharedSecret;
 import io.corduroy.transport.TlsOptions;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;

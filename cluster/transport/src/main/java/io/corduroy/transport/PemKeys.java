@@ -1,31 +1,31 @@
 package io.corduroy.transport;
 
-import java.util.Arrays;
-import java.util.HexFormat;
-import java.io.IOException;
 import java.io.ByteArrayOutputStream;
-import java.nio.file.Path;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.KeyFactory;
 import java.security.Signature;
 import java.security.SignatureException;
-import java.security.MessageDigest;
-import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.interfaces.RSAKey;
 import java.security.spec.InvalidKeySpecException;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
-import javax.crypto.spec.IvParameterSpec;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.nio.ByteBuffer;
-import java.math.BigInteger;
-import java.security.interfaces.RSAKey;
 
 /** Reads PKCS#8, PKCS#1 and SEC1 private keys, plain or encrypted, with the JDK alone. */
 final class PemKeys {
@@ -33,7 +33,8 @@ final class PemKeys {
     private static final int SEQUENCE = 0x30;
     private static final int OCTET_STRING = 0x04;
     private static final byte[] VERSION_ZERO = {0x02, 0x01, 0x00};
-    private static final Pattern DEK_INFO = Pattern.compile("DEK-Info: *(?:AES-(128|192|256)|DES-EDE3)-CBC,(\\p{XDigit}{16,32})");
+    private static final Pattern DEK_INFO =
+            Pattern.compile("DEK-Info: *(?:AES-(128|192|256)|DES-EDE3)-CBC,(\\p{XDigit}{16,32})");
     private static final String MISMATCH = "the private key does not match the first certificate";
 
     private PemKeys() {}
@@ -43,17 +44,23 @@ final class PemKeys {
      *
      * @param password empty for an unencrypted key
      */
-    static PrivateKey read(Path file, String password, PublicKey certified) throws IOException, GeneralSecurityException {
+    static PrivateKey read(Path file, String password, PublicKey certified)
+            throws IOException, GeneralSecurityException {
         PemBlock block = PemBlock.read(file, "PRIVATE KEY").get(0);
-        boolean encrypted = block.label().startsWith("ENCRYPTED") || block.body().contains("DEK-Info:");
+        boolean encrypted =
+                block.label().startsWith("ENCRYPTED") || block.body().contains("DEK-Info:");
         if (encrypted == password.isEmpty()) {
-            throw new GeneralSecurityException(encrypted ? "the private key is encrypted, but no key password is set" : "a key password is set, but the private key is not encrypted");
+            throw new GeneralSecurityException(
+                    encrypted
+                            ? "the private key is encrypted, but no key password is set"
+                            : "a key password is set, but the private key is not encrypted");
         }
         byte[] der = encrypted ? decrypt(block, password) : block.bytes();
         byte[] pkcs8 = switch (block.label()) {
             case "PRIVATE KEY", "ENCRYPTED PRIVATE KEY" -> der;
             // PKCS#8 wraps these formats with the algorithm identifier, which the certificate has (RFC 5208, 5).
-            case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> element(SEQUENCE, VERSION_ZERO, algorithmIdentifier(certified), element(OCTET_STRING, der));
+            case "RSA PRIVATE KEY", "EC PRIVATE KEY" ->
+                element(SEQUENCE, VERSION_ZERO, algorithmIdentifier(certified), element(OCTET_STRING, der));
             default -> throw new GeneralSecurityException(block.label() + " is not supported; convert it to PKCS#8");
         };
         PrivateKey key;
@@ -73,11 +80,12 @@ final class PemKeys {
         if (key instanceof RSAKey own && certified instanceof RSAKey other) {
             return own.getModulus().equals(other.getModulus());
         }
-        Signature signature = Signature.getInstance(switch (key.getAlgorithm()) {
-            case "EC" -> "SHA256withECDSA";
-            case "DSA" -> "SHA256withDSA";
-            default -> key.getAlgorithm();
-        });
+        Signature signature = Signature.getInstance(
+                switch (key.getAlgorithm()) {
+                    case "EC" -> "SHA256withECDSA";
+                    case "DSA" -> "SHA256withDSA";
+                    default -> key.getAlgorithm();
+                });
         try {
             signature.initSign(key);
             signature.update(certified.getEncoded());
@@ -92,18 +100,26 @@ final class PemKeys {
 
     private static byte[] decrypt(PemBlock block, String password) throws GeneralSecurityException {
         try {
-            return block.label().startsWith("ENCRYPTED") ? decryptPkcs8(block, password) : decryptTraditional(block, password);
+            return block.label().startsWith("ENCRYPTED")
+                    ? decryptPkcs8(block, password)
+                    : decryptTraditional(block, password);
         } catch (GeneralSecurityException | IOException e) {
-            throw new GeneralSecurityException("cannot decrypt the private key: wrong key password or unsupported cipher (" + e.getMessage() + ")");
+            throw new GeneralSecurityException(
+                    "cannot decrypt the private key: wrong key password or unsupported cipher (" + e.getMessage()
+                            + ")");
         }
     }
 
     private static byte[] decryptPkcs8(PemBlock block, String password) throws GeneralSecurityException, IOException {
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(block.bytes());
         // Java 17 names the cipher of PBES2 only in its parameters.
-        String algorithm = info.getAlgName().equals("PBES2") ? info.getAlgParameters().toString() : info.getAlgName();
+        String algorithm =
+                info.getAlgName().equals("PBES2") ? info.getAlgParameters().toString() : info.getAlgName();
         Cipher cipher = Cipher.getInstance(algorithm);
-        cipher.init(Cipher.DECRYPT_MODE, SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray())), info.getAlgParameters());
+        cipher.init(
+                Cipher.DECRYPT_MODE,
+                SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray())),
+                info.getAlgParameters());
         return cipher.doFinal(info.getEncryptedData());
     }
 
@@ -125,7 +141,8 @@ final class PemKeys {
         String algorithm = aesBits == null ? "DESede" : "AES";
         int keyBytes = aesBits == null ? 24 : Integer.parseInt(aesBits) / 8;
         Cipher cipher = Cipher.getInstance(algorithm + "/CBC/PKCS5Padding");
-        cipher.init(Cipher.DECRYPT_MODE, new SecretKeySpec(key.array(), 0, keyBytes, algorithm), new IvParameterSpec(iv));
+        cipher.init(
+                Cipher.DECRYPT_MODE, new SecretKeySpec(key.array(), 0, keyBytes, algorithm), new IvParameterSpec(iv));
         return cipher.doFinal(block.bytes());
     }
 

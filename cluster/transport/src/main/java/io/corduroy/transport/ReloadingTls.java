@@ -1,23 +1,23 @@
 package io.corduroy.transport;
 
-import java.util.List;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.stream.Stream;
-import java.util.function.LongSupplier;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
-import io.corduroy.transport.TlsOptions.PemFiles;
 import io.corduroy.transport.TlsOptions.KeyStoreFile;
 import io.corduroy.transport.TlsOptions.Material;
+import io.corduroy.transport.TlsOptions.PemFiles;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A TLS context that follows its files. Ask it once per connection: it compares the files' contents at most once a second,
@@ -42,7 +42,10 @@ public final class ReloadingTls {
         this.options = options;
         this.listens = listens;
         this.clockNs = clockNs;
-        files = Stream.concat(options.identity().stream(), options.trusted().stream()).flatMap(ReloadingTls::filesOf).distinct().toList();
+        files = Stream.concat(options.identity().stream(), options.trusted().stream())
+                .flatMap(ReloadingTls::filesOf)
+                .distinct()
+                .toList();
         checkedNs = clockNs.getAsLong();
         checksums = readChecksums(); // before loading, so that a change in between is noticed
         current = load();

@@ -6,7 +6,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -33,8 +32,9 @@ public final class TcpTransport<F> {
     public TcpTransport(FrameCodec<F> codec, LinkOptions options) throws IOException {
         this.codec = codec;
         this.options = options;
-        this.connectingTls =
-                options.tls().isPresent() ? ReloadingTls.connecting(options.tls().get()) : null;
+        this.connectingTls = options.tls().isPresent()
+                ? ReloadingTls.connecting(options.tls().get())
+                : null;
     }
 
     /**

@@ -1,23 +1,20 @@
 package io.corduroy.transport;
 
-import java.security.PrivateKey;
-import java.security.cert.X509Certificate;
 import io.corduroy.transport.TlsOptions.KeyStoreFile;
 import io.corduroy.transport.TlsOptions.Material;
 import io.corduroy.transport.TlsOptions.PemFiles;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
-import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -70,7 +67,8 @@ final class TlsContexts {
                 Path key = pem.privateKey()
                         .orElseThrow(() -> new IllegalArgumentException("an identity needs a private key: " + pem));
                 X509Certificate[] chain = certificates(pem);
-                PrivateKey own = PemKeys.read(readable(key).toPath(), pem.keyPassword().orElse(""), chain[0].getPublicKey());
+                PrivateKey own =
+                        PemKeys.read(readable(key).toPath(), pem.keyPassword().orElse(""), chain[0].getPublicKey());
                 return client == null ? SslContextBuilder.forServer(own, chain) : client.keyManager(own, chain);
             }
             KeyStoreFile file = (KeyStoreFile) identity;

@@ -1,22 +1,23 @@
 package io.corduroy.transport;
 
-import java.util.Optional;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.transport.TlsOptions.PemFiles;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.corduroy.transport.TlsOptions.PemFiles;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.nio.ByteBuffer;
-import java.security.cert.Certificate;
-import javax.net.ssl.SSLException;
 
 /** Key formats and renewal, judged by in-memory handshakes. */
 final class TlsFilesTest {
@@ -39,7 +40,11 @@ final class TlsFilesTest {
     /** Connects as a client that trusts and presents the named certificate, which the server must present too. */
     private static void assertServes(ReloadingTls listener, String name) throws Exception {
         PemFiles own = identity(name, name, "");
-        SSLEngine client = TlsOptions.connecting().withTrusted(own).withIdentity(own).context().createSSLEngine();
+        SSLEngine client = TlsOptions.connecting()
+                .withTrusted(own)
+                .withIdentity(own)
+                .context()
+                .createSSLEngine();
         client.setUseClientMode(true);
         SSLEngine server = listener.newEngine();
         ByteBuffer up = ByteBuffer.allocate(1 << 16);
@@ -65,16 +70,36 @@ final class TlsFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"rsa,rsa,''", "rsa,rsa-pkcs1,''", "rsa,rsa-pkcs1-aes,changeit", "ec,ec,''", "ec,ec-sec1,''", "ec,ec-sec1-des3,changeit", "p521,p521,''", "ed25519,ed25519,''", "ed25519,ed25519-aes,changeit"})
+    @CsvSource({
+        "rsa,rsa,''",
+        "rsa,rsa-pkcs1,''",
+        "rsa,rsa-pkcs1-aes,changeit",
+        "ec,ec,''",
+        "ec,ec-sec1,''",
+        "ec,ec-sec1-des3,changeit",
+        "p521,p521,''",
+        "ed25519,ed25519,''",
+        "ed25519,ed25519-aes,changeit"
+    })
     void servesWithEachKeyFormat(String name, String key, String password) throws Exception {
         assertServes(ReloadingTls.listening(TlsOptions.listening(identity(name, key, password))), name);
     }
 
     @ParameterizedTest
-    @CsvSource({"rsa,ec-sec1,'',does not match", "ec,p521,'',does not match", "ed25519,rsa-pkcs1,'',does not match", "../chain-a,../chain-b,'',does not match", "ed25519,ed25519-aes,'',no key password", "ed25519,ed25519-aes,wrong,wrong key password", "rsa,rsa-pkcs1-aes,wrong,wrong key password", "ec,ec,changeit,not encrypted"})
+    @CsvSource({
+        "rsa,ec-sec1,'',does not match",
+        "ec,p521,'',does not match",
+        "ed25519,rsa-pkcs1,'',does not match",
+        "../chain-a,../chain-b,'',does not match",
+        "ed25519,ed25519-aes,'',no key password",
+        "ed25519,ed25519-aes,wrong,wrong key password",
+        "rsa,rsa-pkcs1-aes,wrong,wrong key password",
+        "ec,ec,changeit,not encrypted"
+    })
     void explainsAnUnusableKey(String name, String key, String password, String reason) {
         assertThatThrownBy(() -> ReloadingTls.listening(TlsOptions.listening(identity(name, key, password))))
-                .isInstanceOf(IOException.class).hasMessageContainingAll(key + ".key", reason);
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll(key + ".key", reason);
     }
 
     @Test
@@ -96,7 +121,9 @@ final class TlsFilesTest {
     @Test
     void stopsTrustingARemovedCertificate(@TempDir Path directory) throws Exception {
         Path trusted = install("ec.pem", directory.resolve("ca.crt"));
-        TlsOptions options = TlsOptions.listening(identity("ec", "ec", "")).withTrusted(trusting(trusted)).withClientAuth(TlsOptions.ClientAuth.NEED);
+        TlsOptions options = TlsOptions.listening(identity("ec", "ec", ""))
+                .withTrusted(trusting(trusted))
+                .withClientAuth(TlsOptions.ClientAuth.NEED);
         ReloadingTls tls = new ReloadingTls(options, true, clockNs::get);
         assertServes(tls, "ec");
 

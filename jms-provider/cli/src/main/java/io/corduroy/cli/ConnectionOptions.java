@@ -2,6 +2,7 @@ package io.corduroy.cli;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.server.config.Secrets;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import java.nio.file.Files;
@@ -32,7 +33,8 @@ final class ConnectionOptions {
             paramLabel = "PASSWORD",
             interactive = true,
             arity = "0..1",
-            description = "Password; prompts if given without a value. Default: $CORDUROY_PASSWORD.")
+            description =
+                    "Password; prompts if given without a value. Default: $CORDUROY_PASSWORD, or the content of $CORDUROY_PASSWORD_FILE.")
     private Optional<String> password = Optional.empty();
 
     private final Map<String, String> environment = System.getenv();
@@ -52,6 +54,8 @@ final class ConnectionOptions {
 
     String password() {
         return password.or(() -> Optional.ofNullable(environment.get("CORDUROY_PASSWORD")))
+                .or(() -> Optional.ofNullable(environment.get("CORDUROY_PASSWORD_FILE"))
+                        .map(file -> Secrets.read(file, "CORDUROY_PASSWORD_FILE")))
                 .orElse("");
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import io.corduroy.server.config.NodeConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,7 @@ final class ServerCommand implements Runnable {
             name = "config",
             description = {
                 "Print the configuration as a commented YAML file.",
-                "Shows the values that \"server start\" would use with the same options and environment, including secrets."
+                "Shows the values that \"server start\" would use with the same options and environment. Secrets are masked."
             },
             mixinStandardHelpOptions = true,
             footerHeading = "%nExamples:%n",
@@ -79,9 +80,13 @@ final class ServerCommand implements Runnable {
         @Mixin
         private final ConfigOptions options = new ConfigOptions();
 
+        @Option(names = "--show-secrets", description = "Print passwords and secrets instead of masking them.")
+        private boolean showSecrets;
+
         @Override
         public void run() {
-            spec.commandLine().getOut().print(options.sources().read().toYaml());
+            NodeConfig config = options.sources().read();
+            spec.commandLine().getOut().print(showSecrets ? config.toYaml() : config.toMaskedYaml());
             spec.commandLine().getOut().flush();
         }
     }

@@ -89,10 +89,16 @@ final class ConfigFile {
             String key = section.isEmpty() ? keyOf(entry) : section + "." + keyOf(entry);
             rejectSecond(key, entry.getKeyNode());
             Optional<Setting<?>> setting = Settings.find(key);
+            Optional<Setting<?>> secret = Secrets.ofFileKey(key);
             if (setting.isPresent()) {
                 values.put(
                         setting.get(),
-                        setting.get().parse(valueOf(setting.get(), entry.getValueNode()), at(entry.getValueNode())));
+                        Secrets.parse(
+                                setting.get(), valueOf(setting.get(), entry.getValueNode()), at(entry.getValueNode())));
+            } else if (secret.isPresent()) {
+                rejectSecond(secret.get().key(), entry.getKeyNode());
+                Node path = entry.getValueNode();
+                values.put(secret.get(), Secrets.fromFile(secret.get(), scalar(key, path), at(path)));
             } else if (key.equals(Settings.DESTINATION_RULES)) {
                 readRules(entry.getValueNode());
             } else if (isSection(key)) {

@@ -15,9 +15,11 @@ final class ConfigPrinter {
     };
 
     private final NodeConfig config;
+    private final boolean masked;
     private final StringBuilder out = new StringBuilder();
 
-    ConfigPrinter(NodeConfig config) {
+    ConfigPrinter(NodeConfig config, boolean masked) {
+        this.masked = masked;
         this.config = config;
     }
 
@@ -56,7 +58,16 @@ final class ConfigPrinter {
             line(depth, "# " + comment);
         }
         line(depth, "# Allowed: " + setting.type().allowed());
-        line(depth, setting.name() + ": " + scalar(textOf(setting)));
+        if (Secrets.isSecret(setting)) {
+            line(depth, "# To read it from a file, replace it with " + setting.name() + Secrets.KEY_SUFFIX + ": PATH.");
+        }
+        Optional<String> file = config.fileOf(setting);
+        if (masked && file.isPresent()) {
+            line(depth, setting.name() + Secrets.KEY_SUFFIX + ": " + scalar(file.get()));
+        } else {
+            String text = textOf(setting);
+            line(depth, setting.name() + ": " + scalar(masked ? Secrets.mask(setting, text) : text));
+        }
     }
 
     private void printRules() {

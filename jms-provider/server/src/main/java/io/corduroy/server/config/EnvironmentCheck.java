@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds environment variables that look like misspelled settings. */
 final class EnvironmentCheck {
@@ -23,8 +24,12 @@ final class EnvironmentCheck {
 
     /** One warning per variable. Values are left out, because they may be secrets. */
     static List<String> warnings(Map<String, String> environment) {
-        List<String> known =
-                Settings.ALL.stream().map(Setting::environmentVariable).toList();
+        List<String> known = Stream.concat(
+                        Settings.ALL.stream().map(Setting::environmentVariable),
+                        Settings.ALL.stream()
+                                .filter(Secrets::isSecret)
+                                .map(secret -> secret.environmentVariable() + Secrets.VARIABLE_SUFFIX))
+                .toList();
         List<String> warnings = new ArrayList<>();
         new TreeMap<>(environment).forEach((variable, value) -> {
             String upper = variable.toUpperCase(Locale.ROOT);

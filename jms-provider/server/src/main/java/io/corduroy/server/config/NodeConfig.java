@@ -77,6 +77,12 @@ public final class NodeConfig {
     @SuppressWarnings("unchecked") // written by Setting.parse of the same setting or by with(setting, value)
     public <T> T get(Setting<T> setting) {
         Object value = values.get(setting);
+        if (value instanceof Secrets.Masked masked) {
+            throw masked.failure(setting);
+        }
+        if (value instanceof Secrets.FromFile file) {
+            return (T) file.value();
+        }
         return value == null ? setting.defaultValue() : (T) value;
     }
 
@@ -122,6 +128,10 @@ public final class NodeConfig {
      * @throws ConfigException if there is no such key, or the value is not allowed
      */
     public NodeConfig with(String key, String text, String where) {
+        Optional<Setting<?>> secret = Secrets.ofFileKey(key);
+        if (secret.isPresent()) {
+            return withValue(secret.get(), Secrets.fromFile(secret.get(), text, where));
+        }
         Setting<?> setting = Settings.find(key)
                 .orElseThrow(() -> new ConfigException(where + ": unknown key \"" + key + "\"" + Settings.hint(key)));
         return withParsed(setting, text, where);
@@ -153,7 +163,16 @@ public final class NodeConfig {
         NodeConfig result = this;
         for (Setting<?> setting : Settings.ALL) {
             String text = environment.get(setting.environmentVariable());
-            if (text != null) {
+            String fileVariable = setting.environmentVariable() + Secrets.VARIABLE_SUFFIX;
+            String path = environment.get(fileVariable);
+            if (path != null && Secrets.isSecret(setting)) {
+                if (text != null) {
+                    throw new ConfigException(
+                            "set only one of " + setting.environmentVariable() + " and " + fileVariable);
+                }
+                result = result.withValue(
+                        setting, Secrets.fromFile(setting, path, "environment variable " + fileVariable));
+            } else if (text != null) {
                 result = result.withParsed(setting, text, "environment variable " + setting.environmentVariable());
             }
         }
@@ -176,7 +195,29 @@ public final class NodeConfig {
 
     /** As a commented YAML file that {@link #read} reads back as the same configuration. */
     public String toYaml() {
-        return new ConfigPrinter(this).print();
+        return new ConfigPrinter(this, false).print();
+    }
+
+    /** Like {@link #toYaml}, with each secret replaced by the name of its file or by a mask. */
+    public String toMaskedYaml() {
+        return new ConfigPrinter(this, true).print();
+    }
+
+    /**
+     * Checks that no secret is the mask that {@link #toMaskedYaml} prints.
+     *
+     * @throws ConfigException if one is
+     */
+    public void requireUnmasked() {
+        for (Setting<?> setting : Settings.ALL) {
+            if (values.get(setting) instanceof Secrets.Masked masked) {
+                throw masked.failure(setting);
+            }
+        }
+    }
+
+    Optional<String> fileOf(Setting<?> setting) {
+        return values.get(setting) instanceof Secrets.FromFile file ? Optional.of(file.path()) : Optional.empty();
     }
 
     /** The directory for everything that must survive; empty for a node in memory. */
@@ -185,8 +226,12 @@ public final class NodeConfig {
     }
 
     private NodeConfig withParsed(Setting<?> setting, String text, String where) {
+        return withValue(setting, Secrets.parse(setting, text, where));
+    }
+
+    private NodeConfig withValue(Setting<?> setting, Object value) {
         Map<Setting<?>, Object> changed = new LinkedHashMap<>(values);
-        changed.put(setting, setting.parse(text, where));
+        changed.put(setting, value);
         return new NodeConfig(changed, rules);
     }
 }

@@ -214,7 +214,10 @@ public final class Settings {
 
     /** PEM key. */
     public static final Setting<Optional<Path>> TLS_PRIVATE_KEY = Setting.of(
-            "tls.private-key", ValueType.path(), Optional.empty(), "PEM file with the server's PKCS#8 private key.");
+            "tls.private-key",
+            ValueType.path(),
+            Optional.empty(),
+            "PEM file with the server's private key (PKCS#8, PKCS#1 or SEC1).");
 
     /** Key password. */
     public static final Setting<String> TLS_KEY_PASSWORD = Setting.of(
@@ -261,21 +264,21 @@ public final class Settings {
             ValueType.path(),
             Optional.empty(),
             "File with user names and password hashes, written by \"corduroy user add\". Changes apply without a restart.",
-            "Empty: authentication is off and any credentials are accepted.");
+            "Without it, login.jaas or login.certificate, authentication is off and any credentials are accepted.");
 
     /** Anonymous access. */
     public static final Setting<Boolean> LOGIN_ANONYMOUS = Setting.of(
             "login.anonymous",
             ValueType.flag(),
             false,
-            "With login.users: also accept connections without a user name.");
+            "With authentication: also accept connections without a user name.");
 
     /** Whose messages are. */
     public static final Setting<Boolean> LOGIN_POPULATE_USER_ID = Setting.of(
             "login.populate-user-id",
             ValueType.flag(),
             false,
-            "With login.users: set JMSXUserID on every message to the authenticated sender.",
+            "With authentication: set JMSXUserID on every message to the authenticated sender.",
             "If false, a client can request it with the URL option jmsxProperties=JMSXUserID.");
 
     /** Durability. */
@@ -453,6 +456,10 @@ public final class Settings {
             TLS_TRUSTED,
             TLS_CLIENT_AUTH,
             LOGIN_USERS,
+            LoginSettings.CERTIFICATE,
+            LoginSettings.JAAS,
+            LoginSettings.JAAS_ENTRY,
+            LoginSettings.JAAS_GROUP_CLASSES,
             LOGIN_ANONYMOUS,
             LOGIN_POPULATE_USER_ID,
             LOG_DURABILITY,

@@ -44,7 +44,7 @@ public record TlsSection(
                         section + ".private-key",
                         ValueType.path(),
                         Optional.empty(),
-                        "PEM file with this node's PKCS#8 key."),
+                        "PEM file with this node's private key (PKCS#8, PKCS#1 or SEC1)."),
                 Setting.of(
                         section + ".key-password",
                         ValueType.text("any text, empty for an unencrypted key"),

@@ -22,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.slf4j.Logger;
@@ -127,6 +128,35 @@ public final class FileAuthenticator implements Authenticator {
         CompletableFuture<Verdict> answer = new CompletableFuture<>();
         execute(looking, verdict -> answer.complete(verdict), () -> look(login, answer));
         return answer;
+    }
+
+    /** Checks the users of this file, and leaves all other names to another source. */
+    CompletionStage<Authentication> identifyOrElse(
+            Login login, Function<Login, CompletionStage<Authentication>> other) {
+        try {
+            return CompletableFuture.supplyAsync(
+                            () -> hasUser(login.user())
+                                    ? identify(login)
+                                    : other.apply(login).thenApply(result -> unlessLocal(login, result)),
+                            looking)
+                    .thenCompose(result -> result);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.completedFuture(Authentication.BUSY);
+        }
+    }
+
+    /** A directory may resolve "ADMIN" to "admin", who must not get the rights of the local user of that name. */
+    private Authentication unlessLocal(Login login, Authentication result) {
+        if (result.isAccepted() && hasUser(result.identity().user())) {
+            LOG.warn("authentication failed for {}: the name belongs to a user in login.users", login);
+            return Authentication.REJECTED;
+        }
+        return result;
+    }
+
+    private synchronized boolean hasUser(String name) {
+        refresh();
+        return users.hashOf(name).isPresent();
     }
 
     /** Where there is no room for a task, or it fails, nobody is let in, and nobody waits for ever. */

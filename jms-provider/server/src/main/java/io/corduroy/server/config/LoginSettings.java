@@ -1,0 +1,46 @@
+package io.corduroy.server.config;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** The settings for authentication by JAAS and by client certificates. */
+public final class LoginSettings {
+
+    /** The part of a client certificate that is the user name. */
+    public enum CertificateName {
+        /** Certificates do not identify users. */
+        NONE,
+        /** The subject's common name. */
+        CN,
+        /** The whole subject in RFC 2253 form. */
+        DN
+    }
+
+    /** Identity from client certificates. */
+    public static final Setting<CertificateName> CERTIFICATE = Setting.of(
+            "login.certificate",
+            ValueType.oneOf(CertificateName.class),
+            CertificateName.NONE,
+            "Identify a client that gives no user name by its certificate: the common name (cn) or the whole subject (dn).",
+            "Needs tls.client-auth.");
+
+    /** JAAS file. */
+    public static final Setting<Optional<Path>> JAAS = Setting.of(
+            "login.jaas",
+            ValueType.path(),
+            Optional.empty(),
+            "JAAS configuration file, for LDAP and other login modules. It checks the users that are not in login.users.");
+
+    /** JAAS entry. */
+    public static final Setting<String> JAAS_ENTRY =
+            Setting.of("login.jaas-entry", ValueType.text("any text"), "corduroy", "Name of the entry in login.jaas.");
+
+    /** Principals that are groups. */
+    public static final Setting<String> JAAS_GROUP_CLASSES = Setting.of(
+            "login.jaas-group-classes",
+            ValueType.text("class names separated by commas"),
+            "GroupPrincipal, RolePrincipal",
+            "Classes of the JAAS principals that are groups, with or without their package.");
+
+    private LoginSettings() {}
+}

@@ -1,0 +1,101 @@
+package io.corduroy.server.login;
+
+import io.corduroy.server.config.LoginSettings.CertificateName;
+import io.corduroy.server.text.Printable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import javax.naming.NamingException;
+import javax.naming.directory.Attribute;
+import javax.naming.ldap.LdapName;
+import javax.naming.ldap.Rdn;
+import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Picks exactly one source per login, so that a rejection by one source is never overruled by another. */
+final class CombinedAuthenticator implements Authenticator {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CombinedAuthenticator.class);
+
+    private final CertificateName certificateName;
+    private final @Nullable FileAuthenticator users;
+    private final @Nullable JaasLogins jaas;
+    private final boolean anonymous;
+
+    CombinedAuthenticator(
+            CertificateName certificateName,
+            @Nullable FileAuthenticator users,
+            @Nullable JaasLogins jaas,
+            boolean anonymous) {
+        this.certificateName = certificateName;
+        this.users = users;
+        this.jaas = jaas;
+        this.anonymous = anonymous;
+    }
+
+    @Override
+    public CompletionStage<Verdict> authenticate(Login login) {
+        return identify(login).thenApply(Authentication::verdict);
+    }
+
+    @Override
+    public CompletionStage<Authentication> identify(Login login) {
+        if (login.user().isEmpty()) {
+            return CompletableFuture.completedFuture(withoutName(login));
+        }
+        if (jaas != null) {
+            return users == null ? jaas.identify(login) : users.identifyOrElse(login, jaas::identify);
+        }
+        if (users != null) {
+            return users.identify(login);
+        }
+        LOG.warn("authentication failed for {}: only certificates are accepted; connect without a user name", login);
+        return CompletableFuture.completedFuture(Authentication.REJECTED);
+    }
+
+    private Authentication withoutName(Login login) {
+        if (certificateName == CertificateName.NONE || login.certificate().isEmpty()) {
+            return anonymous ? Authentication.accepted(Identity.ANONYMOUS) : Authentication.REJECTED;
+        }
+        X500Principal subject = login.certificate().get().getSubjectX500Principal();
+        Optional<String> user = userName(subject, certificateName);
+        if (user.isEmpty()) {
+            LOG.warn(
+                    "authentication failed for {}: the certificate has no single printable {}: subject={}",
+                    login,
+                    certificateName,
+                    Printable.line(subject.getName()));
+        }
+        return user.map(Identity::of).map(Authentication::accepted).orElse(Authentication.REJECTED);
+    }
+
+    static Optional<String> userName(X500Principal subject, CertificateName part) {
+        List<?> names = part == CertificateName.DN ? List.of(subject.getName()) : commonNames(subject);
+        return names.size() == 1
+                        && names.get(0) instanceof String name
+                        && !name.isEmpty()
+                        && name.chars().noneMatch(Character::isISOControl)
+                ? Optional.of(name)
+                : Optional.empty();
+    }
+
+    private static List<Object> commonNames(X500Principal subject) {
+        try {
+            List<Object> names = new ArrayList<>();
+            for (Rdn rdn : new LdapName(subject.getName()).getRdns()) {
+                Attribute common = rdn.toAttributes().get("CN");
+                if (common != null) {
+                    names.addAll(Collections.list(common.getAll()));
+                }
+            }
+            return names;
+        } catch (NamingException e) {
+            return List.of(); // the caller rejects and logs the subject
+        }
+    }
+}
