@@ -24,7 +24,7 @@ import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.link.LinkContext.ClusterDoor;
 import io.corduroy.server.login.Authenticator;
-import io.corduroy.server.login.FileAuthenticator;
+import io.corduroy.server.login.Authenticators;
 import io.corduroy.server.metrics.NodeMetrics;
 import io.corduroy.server.metrics.NodeSnapshot;
 import io.corduroy.server.metrics.PartitionSnapshot;
@@ -153,13 +153,7 @@ public final class Node implements AutoCloseable {
 
     /** Starts a node that reads the given wall clock if it is standalone; see {@link #onClockAdvanced}. */
     static Node startWithClock(NodeConfig config, LongSupplier clockMs) throws IOException {
-        Optional<Path> users = config.get(Settings.LOGIN_USERS);
-        return startWithClock(
-                config,
-                clockMs,
-                users.isEmpty()
-                        ? Authenticator.ANYBODY
-                        : FileAuthenticator.open(users.get(), config.get(Settings.LOGIN_ANONYMOUS)));
+        return startWithClock(config, clockMs, Authenticators.of(config));
     }
 
     /**
@@ -181,6 +175,7 @@ public final class Node implements AutoCloseable {
             throws IOException {
         NodeLogs.durableLog(config); // a configuration that cannot work is refused before anything is touched
         NodeLogs.requireReplicated(config);
+        config.requireUnmasked();
         return start(config, authenticator, NodeLogs.open(config, memoryName(config)), thisRelease(), clockMs);
     }
 
@@ -435,8 +430,7 @@ public final class Node implements AutoCloseable {
         if (socket.isUnresolved()) {
             throw new IOException("listen.address " + address + ": no such host");
         }
-        if (!socket.getAddress().isLoopbackAddress()
-                && config.get(Settings.LOGIN_USERS).isEmpty()) {
+        if (!socket.getAddress().isLoopbackAddress() && !Authenticators.isEnabled(config)) {
             LOG.warn("authentication is off: any client that reaches {} has full access; set login.users", address);
         }
         TcpListener opened = new TcpTransport<Frame>(codec, linkOptions(config)).listen(loops, socket, door::acceptTcp);
