@@ -92,7 +92,7 @@
                                 <examples.maven>${maven.home}</examples.maven>
                                 <examples.repository>${settings.localRepository}</examples.repository>
                                 <examples.settings>${session.request.userSettingsFile.path}</examples.settings>
-                                <examples.offline>${session.offline}</examples.offline>
+                                <examples.offline>offline=${session.offline}</examples.offline>
                             </systemPropertyVariables>
                         </configuration>
                     </execution>

@@ -9,6 +9,7 @@ module io.corduroy.server {
     requires io.corduroy.transport;
     requires java.management;
     requires java.naming;
+    requires java.sql;
     requires java.xml;
     requires jdk.httpserver;
     requires jdk.management;

@@ -33,15 +33,26 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * </pre>
  */
 public final class CorduroyExtension
-        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+        implements BeforeAllCallback, BeforeEachCallback, ParameterResolver {
 
     /** Small files make the start quick. */
     private final Map<String, String> settings = new HashMap<>(Map.of("log.segment-size", "8MiB"));
 
     private volatile @Nullable Running running;
 
-    /** A broker, and the ID of the test or class whose end stops it. */
-    private record Running(ControlledBroker broker, Path directory, String owner) {}
+    private record Running(ControlledBroker broker, Path directory) {}
+
+    /**
+     * JUnit closes stored resources after the callbacks of all extensions, so Spring can close its connections while the broker
+     * still runs.
+     */
+    @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource
+    private final class Shutdown implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+        @Override
+        public void close() throws IOException {
+            stop();
+        }
+    }
 
     /** Creates the extension; JUnit starts the broker. */
     public CorduroyExtension() {}
@@ -119,16 +130,6 @@ public final class CorduroyExtension
     }
 
     @Override
-    public void afterEach(ExtensionContext context) throws IOException {
-        stopIfOwnedBy(context);
-    }
-
-    @Override
-    public void afterAll(ExtensionContext context) throws IOException {
-        stopIfOwnedBy(context);
-    }
-
-    @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
         boolean factory =
@@ -150,16 +151,17 @@ public final class CorduroyExtension
         }
         Path directory = Files.createTempDirectory("corduroy-junit-");
         try {
-            running = new Running(ControlledBroker.start(directory, settings), directory, context.getUniqueId());
+            running = new Running(ControlledBroker.start(directory, settings), directory);
+            context.getStore(ExtensionContext.Namespace.create(this)).put(Shutdown.class, new Shutdown());
         } catch (IOException | RuntimeException e) {
             delete(directory);
             throw e;
         }
     }
 
-    private synchronized void stopIfOwnedBy(ExtensionContext context) throws IOException {
+    private synchronized void stop() throws IOException {
         Running present = running;
-        if (present != null && present.owner().equals(context.getUniqueId())) {
+        if (present != null) {
             running = null;
             present.broker().close();
             delete(present.directory());

@@ -3,6 +3,10 @@ package io.corduroy.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import java.util.ArrayList;
 import io.corduroy.client.CorduroyConnectionFactory;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
@@ -21,9 +25,20 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class CorduroyExtensionTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final List<Path> DIRECTORIES = new ArrayList<>();
 
     @RegisterExtension
     final CorduroyExtension broker = new CorduroyExtension().withSetting("node.partitions", "2");
+
+    @BeforeEach
+    void rememberTheDirectory() {
+        DIRECTORIES.add(Path.of(broker.url().substring("corduroy:embedded:".length())));
+    }
+
+    @AfterAll
+    static void everyDirectoryIsDeleted() {
+        assertThat(DIRECTORIES).isNotEmpty().allSatisfy(directory -> assertThat(directory).doesNotExist());
+    }
 
     private static String next(JMSConsumer consumer) {
         return consumer.receiveBody(String.class, 20_000);

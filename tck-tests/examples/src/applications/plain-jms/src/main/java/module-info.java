@@ -1,0 +1,4 @@
+module example {
+    requires io.corduroy.client;
+    requires jakarta.messaging;
+}
