@@ -22,6 +22,7 @@
     <jmsActivationSpec id="orders/OrderBean"><properties.corduroy/></jmsActivationSpec>
     <jmsActivationSpec id="orders/NewsBean"><properties.corduroy/></jmsActivationSpec>
     <jmsActivationSpec id="orders/ArchiveBean"><properties.corduroy/></jmsActivationSpec>
+    <jmsActivationSpec id="orders/AuditBean"><properties.corduroy/></jmsActivationSpec>
     <jmsActivationSpec id="orders/LooseBean"><properties.corduroy/></jmsActivationSpec>
     <jmsActivationSpec id="orders/OwnTransactionsBean"><properties.corduroy/></jmsActivationSpec>
     <jmsQueue id="orders" jndiName="orders"><properties.corduroy Name="orders"/></jmsQueue>

@@ -1,5 +1,7 @@
 package io.corduroy.servers;
 
+import io.corduroy.servers.definitions.LibertyDefinitions;
+import io.corduroy.servers.definitions.ArchiveNameDefinitions;
 import io.corduroy.servers.app.OrderBean;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -70,6 +72,7 @@ final class Application {
     static WebArchive archive(String build) {
         return ShrinkWrap.create(WebArchive.class, "orders.war")
                 .addPackage(OrderBean.class.getPackage())
+                .addClasses(definitions())
                 .addAsWebInfResource(new StringAsset("<beans bean-discovery-mode=\"all\"/>"), "beans.xml")
                 .addAsWebInfResource(new StringAsset(forGlassfish()), "glassfish-ejb-jar.xml")
                 .setManifest(new StringAsset(FOR_WILDFLY))
@@ -81,9 +84,17 @@ final class Application {
                         build)));
     }
 
+    private static Class<?>[] definitions() {
+        return switch (System.getProperty("resource.adapter")) {
+            case "none" -> new Class<?>[0];
+            case "corduroy" -> new Class<?>[] {LibertyDefinitions.class};
+            default -> new Class<?>[] {ArchiveNameDefinitions.class};
+        };
+    }
+
     private static String forGlassfish() {
         return FOR_GLASSFISH.formatted(
-                List.of("OrderBean", "NewsBean", "ArchiveBean", "LooseBean", "OwnTransactionsBean").stream()
+                List.of("OrderBean", "NewsBean", "ArchiveBean", "AuditBean", "LooseBean", "OwnTransactionsBean").stream()
                         .map(BEAN_FOR_GLASSFISH::formatted)
                         .collect(Collectors.joining()));
     }

@@ -2,6 +2,8 @@ package io.corduroy.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import jakarta.jms.Message;
 import io.corduroy.harness.BrokerProcess;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
@@ -99,6 +101,50 @@ class ApplicationServerTest {
     }
 
     @Test
+    @DisabledIfSystemProperty(named = "resource.adapter", matches = "none", disabledReason = "TomEE ignores the adapter of a definition")
+    void anAnnotatedFactoryIsTransactionalAndHasItsOwnUrlAndUser(@ArquillianResource URL application) throws Exception {
+        assertThat(answer(application, "defined?factory=annotated&text=first&commit=false")).isEqualTo("ok");
+        assertThat(answer(application, "defined?factory=annotated&text=second&commit=true")).isEqualTo("ok");
+
+        try (JMSContext context = Brokers.clients(BROKER.url()).createContext()) {
+            Message message = context.createConsumer(context.createQueue("defined")).receive(20_000);
+            assertThat(message.getBody(String.class)).isEqualTo("second");
+            assertThat(message.getStringProperty("JMSXUserID")).isEqualTo("test");
+        }
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "resource.adapter", matches = "none", disabledReason = "TomEE ignores the adapter of a definition")
+    void anAnnotatedFactoryCanStayOutOfTransactions(@ArquillianResource URL application) throws Exception {
+        assertThat(answer(application, "defined?factory=immediate&text=immediate&commit=false")).isEqualTo("ok");
+
+        assertThat(next("defined")).isEqualTo("immediate");
+    }
+
+    @Test
+    void aSessionIsTransactedOnlyInsideATransaction(@ArquillianResource URL application) throws Exception {
+        assertThat(answer(application, "mode")).isEqualTo("inside transacted=true mode=0, outside transacted=false mode=1");
+
+        assertThat(next("modes")).isEqualTo("outside");
+    }
+
+    @Test
+    @Timeout(120)
+    void aTimedOutTransactionNeitherSendsNorConsumes(@ArquillianResource URL application) throws Exception {
+        for (String state : List.of("used", "open", "absent")) {
+            try (JMSContext context = Brokers.clients(BROKER.url()).createContext()) {
+                context.createProducer().send(context.createQueue("timeout in"), "one");
+                context.createProducer().send(context.createQueue("timeout in"), "two");
+            }
+
+            assertThat(answer(application, "timeout?context=" + state)).as(state).isEqualTo("rolled back");
+
+            assertThat(next("timeout out")).as(state).isEqualTo("after the transaction");
+            assertThat(Arrays.asList(next("timeout in"), next("timeout in"))).as(state).containsExactly("one", "two");
+        }
+    }
+
+    @Test
     void anApplicationConnectsAsWhomItWantsIfTheBrokerKnowsHim(@ArquillianResource URL application) throws Exception {
         assertThat(order(application, "text=third&commit=true&user=test&password=wrong"))
                 .isEqualTo("refused");
@@ -117,6 +163,7 @@ class ApplicationServerTest {
         }
         assertThat(next("red news")).isEqualTo("red");
         assertThat(List.of(next("archived news"), next("archived news"))).containsExactlyInAnyOrder("blue", "red");
+        assertThat(List.of(next("audited news"), next("audited news"))).containsExactlyInAnyOrder("blue", "red");
     }
 
     @Test

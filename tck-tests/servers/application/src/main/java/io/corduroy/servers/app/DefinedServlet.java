@@ -12,7 +12,7 @@ import jakarta.transaction.UserTransaction;
 import java.io.IOException;
 import javax.naming.InitialContext;
 
-/** Sends with the connection factory and to the queue that web.xml defines. Looked up late, since not every server has them. */
+/** Sends with a connection factory and to the queue that the application defines. Looked up late, since not every server has them. */
 @WebServlet("/defined")
 public class DefinedServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
@@ -24,7 +24,11 @@ public class DefinedServlet extends HttpServlet {
     @SuppressWarnings("BanJNDI") // the names are its own
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         try {
-            ConnectionFactory connections = InitialContext.doLookup("java:app/jms/defined");
+            ConnectionFactory connections = InitialContext.doLookup(switch (String.valueOf(request.getParameter("factory"))) {
+ case "annotated" -> "java:app/jms/annotated";
+ case "immediate" -> "java:app/jms/immediate";
+ default -> "java:app/jms/defined";
+});
             Queue queue = InitialContext.doLookup("java:app/jms/queue");
             transaction.begin();
             try (JMSContext context = connections.createContext()) {
