@@ -50,6 +50,11 @@ public abstract class ForwardingResource implements BrokerResource {
 
     @Override
     public boolean setTransactionTimeout(int seconds) throws XAException {
+        if (seconds < 0) {
+            // TomEE passes the remaining time of an expired transaction after it has started the branch. On an
+            // exception it never ends that branch, which would then swallow the work of the session's next users.
+            return false;
+        }
         return ask(broker -> broker.setTransactionTimeout(seconds));
     }
 

@@ -190,6 +190,14 @@ class OutboundTest {
     }
 
     @Test
+    void declinesTheNegativeTimeoutOfAnExpiredTransactionWithoutFailing() throws Exception {
+        ManagedConnection managed = configuration.createManagedConnection(null, null);
+
+        assertThat(managed.getXAResource().setTransactionTimeout(-2)).isFalse();
+        managed.destroy();
+    }
+
+    @Test
     void transactionSupportIsXaUnlessConfigured() {
         assertThat(configuration.getTransactionSupport()).isEqualTo(TransactionSupportLevel.XATransaction);
 
