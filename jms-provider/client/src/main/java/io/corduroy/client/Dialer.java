@@ -119,7 +119,7 @@ interface Dialer extends AutoCloseable {
 
             @Override
             public long wallClockMs() {
-                return share.wallClockMs();
+                return System.currentTimeMillis() + share.clockOffsetMs();
             }
 
             @Override

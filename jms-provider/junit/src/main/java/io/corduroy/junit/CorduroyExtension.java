@@ -15,8 +15,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.AfterAllCallback;
-import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -32,8 +30,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * final CorduroyExtension broker = new CorduroyExtension();
  * </pre>
  */
-public final class CorduroyExtension
-        implements BeforeAllCallback, BeforeEachCallback, ParameterResolver {
+public final class CorduroyExtension implements BeforeAllCallback, BeforeEachCallback, ParameterResolver {
 
     /** Small files make the start quick. */
     private final Map<String, String> settings = new HashMap<>(Map.of("log.segment-size", "8MiB"));

@@ -3,19 +3,19 @@ package io.corduroy.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
 import io.corduroy.client.CorduroyConnectionFactory;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.DeliveryMode;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Queue;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,7 +37,9 @@ class CorduroyExtensionTest {
 
     @AfterAll
     static void everyDirectoryIsDeleted() {
-        assertThat(DIRECTORIES).isNotEmpty().allSatisfy(directory -> assertThat(directory).doesNotExist());
+        assertThat(DIRECTORIES)
+                .isNotEmpty()
+                .allSatisfy(directory -> assertThat(directory).doesNotExist());
     }
 
     private static String next(JMSConsumer consumer) {

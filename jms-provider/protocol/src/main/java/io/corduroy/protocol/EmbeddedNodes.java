@@ -41,9 +41,9 @@ public interface EmbeddedNodes {
          */
         Link<Frame> connect(Loop loop, LinkHandler<Frame> handler);
 
-        /** The node's time in milliseconds since the epoch. It is ahead of the system's if a test has advanced it. */
-        default long wallClockMs() {
-            return System.currentTimeMillis();
+        /** How far a test has advanced the node's clock beyond the system's, in milliseconds. */
+        default long clockOffsetMs() {
+            return 0;
         }
 
         /** Whether the node may restart while this share is open, so that a client should reconnect when its link closes. */

@@ -42,7 +42,7 @@ public final class ControlledBroker implements AutoCloseable {
 
     /** The broker's time: the system's plus all advances. */
     public Instant now() {
-        return Instant.ofEpochMilli(share.wallClockMs());
+        return Instant.ofEpochMilli(share.shared().wallClockMs());
     }
 
     /**

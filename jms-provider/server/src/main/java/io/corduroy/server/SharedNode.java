@@ -64,6 +64,10 @@ final class SharedNode {
         return config.get(Settings.NODE_KEEP_OPEN);
     }
 
+    long clockOffsetMs() {
+        return clockOffsetMs;
+    }
+
     long wallClockMs() {
         return System.currentTimeMillis() + clockOffsetMs;
     }

@@ -113,8 +113,8 @@ public final class SharedNodes implements EmbeddedNodes {
         }
 
         @Override
-        public long wallClockMs() {
-            return shared.wallClockMs();
+        public long clockOffsetMs() {
+            return shared.clockOffsetMs();
         }
 
         @Override

@@ -19,15 +19,21 @@ record Example(Path directory) {
 
     static Example build(String name, Path repository) throws IOException, InterruptedException {
         Path source = Path.of("src/applications", name);
-        Path copy = Files.createTempDirectory(Path.of("target").toAbsolutePath(), name + "-").resolve(name);
+        Path copy = Files.createTempDirectory(Path.of("target").toAbsolutePath(), name + "-")
+                .resolve(name);
         try (Stream<Path> files = Files.walk(source)) {
-            for (Path file : files.filter(each -> !each.startsWith(source.resolve("target"))).toList()) {
+            for (Path file : files.filter(each -> !each.startsWith(source.resolve("target")))
+                    .toList()) {
                 Files.copy(file, copy.resolve(source.relativize(file)));
             }
         }
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("examples.maven"), "bin", "mvn").toString(), "--batch-mode",
-                "-Dmaven.repo.local=" + repository, "-Dcorduroy.version=" + System.getProperty("examples.version"), "-Djvm=" + java(), "package"));
+                Path.of(System.getProperty("examples.maven"), "bin", "mvn").toString(),
+                "--batch-mode",
+                "-Dmaven.repo.local=" + repository,
+                "-Dcorduroy.version=" + System.getProperty("examples.version"),
+                "-Djvm=" + java(),
+                "package"));
         String settings = System.getProperty("examples.settings", "");
         if (Files.isRegularFile(Path.of(settings))) {
             command.addAll(List.of("--settings", settings));
@@ -42,7 +48,10 @@ record Example(Path directory) {
 
     /** Runs the selected JDK's {@code java}, which has to exit by itself with status 0, and returns its output. */
     String run(String... arguments) throws IOException, InterruptedException {
-        return execute(Stream.concat(Stream.of(java(), QUICK_START), Stream.of(arguments)).toList(), Duration.ofMinutes(3));
+        return execute(
+                Stream.concat(Stream.of(java(), QUICK_START), Stream.of(arguments))
+                        .toList(),
+                Duration.ofMinutes(3));
     }
 
     private static String java() {
@@ -51,14 +60,19 @@ record Example(Path directory) {
 
     private String execute(List<String> command, Duration timeout) throws IOException, InterruptedException {
         Path log = Files.createTempFile(directory, "output-", ".log");
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("CORDUROY_"));
         builder.environment().merge("MAVEN_OPTS", QUICK_START, (users, ours) -> users + " " + ours);
         Process process = builder.start();
         try {
             boolean exited = process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS);
             String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
-            assertThat(exited ? "status " + process.exitValue() : "timed out").as("%s%n%s", command, output).isEqualTo("status 0");
+            assertThat(exited ? "status " + process.exitValue() : "timed out")
+                    .as("%s%n%s", command, output)
+                    .isEqualTo("status 0");
             return output;
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -21,7 +21,9 @@ class ExamplesTest {
     private static final String CONFIRMED = "received: confirmed order 1";
     private static final String REDELIVERED = CONFIRMED + " on delivery 2";
     private static final String EMBEDDED = "io.corduroy.server.Node";
-    private static final String[] LINKAGE_PROBLEMS = {"NoSuchMethodError", "NoClassDefFoundError", "NoSuchFieldError", "AbstractMethodError"};
+    private static final String[] LINKAGE_PROBLEMS = {
+        "NoSuchMethodError", "NoClassDefFoundError", "NoSuchFieldError", "AbstractMethodError"
+    };
 
     @TempDir
     static Path repository;
@@ -31,8 +33,12 @@ class ExamplesTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        OverlayRepository.create(repository, Path.of("target/installed").toAbsolutePath(), Path.of(System.getProperty("examples.repository")));
-        BrokerProcess started = new BrokerProcess(directory.resolve("data"), List.of("-XX:TieredStopAtLevel=1"), List.of("--set", "node.partitions=3"));
+        OverlayRepository.create(
+                repository,
+                Path.of("target/installed").toAbsolutePath(),
+                Path.of(System.getProperty("examples.repository")));
+        BrokerProcess started = new BrokerProcess(
+                directory.resolve("data"), List.of("-XX:TieredStopAtLevel=1"), List.of("--set", "node.partitions=3"));
         server = started;
         started.start();
         url = started.url();
@@ -46,14 +52,25 @@ class ExamplesTest {
         OverlayRepository.unlink(repository);
     }
 
-    private static void assertRunsOnBoot(Example example, List<String> always, String... whenEmbedded) throws Exception {
-        assertThat(example.run("-jar", JAR)).contains(always).contains(whenEmbedded).doesNotContain(LINKAGE_PROBLEMS);
-        assertThat(example.run("-jar", JAR, "--corduroy.url=" + url)).contains(always).doesNotContain(whenEmbedded).doesNotContain(LINKAGE_PROBLEMS);
+    private static void assertRunsOnBoot(Example example, List<String> always, String... whenEmbedded)
+            throws Exception {
+        assertThat(example.run("-jar", JAR))
+                .contains(always)
+                .contains(whenEmbedded)
+                .doesNotContain(LINKAGE_PROBLEMS);
+        assertThat(example.run("-jar", JAR, "--corduroy.url=" + url))
+                .contains(always)
+                .doesNotContain(whenEmbedded)
+                .doesNotContain(LINKAGE_PROBLEMS);
     }
 
     @Test
     void springBoot3() throws Exception {
-        assertRunsOnBoot(Example.build("spring-boot-3", repository), List.of(REDELIVERED, "health: UP"), EMBEDDED, "broker metrics: true");
+        assertRunsOnBoot(
+                Example.build("spring-boot-3", repository),
+                List.of(REDELIVERED, "health: UP"),
+                EMBEDDED,
+                "broker metrics: true");
     }
 
     @Test
@@ -62,13 +79,18 @@ class ExamplesTest {
         Example example = Example.build("spring-boot-4", repository);
 
         assertRunsOnBoot(example, List.of(REDELIVERED, "health: UP"), EMBEDDED, "broker metrics: true");
-        assertThat(example.run("-jar", JAR, "--corduroy.pool.enabled=true", "--corduroy.embedded.data-directory=data")).contains(REDELIVERED);
+        assertThat(example.run("-jar", JAR, "--corduroy.pool.enabled=true", "--corduroy.embedded.data-directory=data"))
+                .contains(REDELIVERED);
     }
 
     @Test
     @Tag("full")
     void springBoot2WithJavax() throws Exception {
-        assertRunsOnBoot(Example.build("spring-boot-2-javax", repository), List.of(REDELIVERED), EMBEDDED, "broker metrics: true");
+        assertRunsOnBoot(
+                Example.build("spring-boot-2-javax", repository),
+                List.of(REDELIVERED),
+                EMBEDDED,
+                "broker metrics: true");
     }
 
     @Test
@@ -80,7 +102,10 @@ class ExamplesTest {
     @Test
     @Tag("full")
     void camelRequestReply() throws Exception {
-        assertRunsOnBoot(Example.build("camel", repository), List.of("temporary: confirmed order 1", "shared: confirmed order 2"), EMBEDDED);
+        assertRunsOnBoot(
+                Example.build("camel", repository),
+                List.of("temporary: confirmed order 1", "shared: confirmed order 2"),
+                EMBEDDED);
     }
 
     @Test
@@ -88,10 +113,14 @@ class ExamplesTest {
     void plainJmsOnTheClassPathAndTheModulePath() throws Exception {
         Example example = Example.build("plain-jms", repository);
 
-        assertThat(example.directory().resolve("target/surefire-reports/example.ReminderTest.txt")).content().contains("Tests run: 1, Failures: 0");
+        assertThat(example.directory().resolve("target/surefire-reports/example.ReminderTest.txt"))
+                .content()
+                .contains("Tests run: 1, Failures: 0");
         for (String broker : List.of("corduroy:embedded:data", url)) {
             assertThat(example.run("-jar", JAR, broker)).contains("received: order 1");
-            assertThat(example.run("-p", JAR + File.pathSeparator + "target/lib", "-m", "example/example.Orders", broker)).contains("received: order 1");
+            assertThat(example.run(
+                            "-p", JAR + File.pathSeparator + "target/lib", "-m", "example/example.Orders", broker))
+                    .contains("received: order 1");
         }
     }
 }

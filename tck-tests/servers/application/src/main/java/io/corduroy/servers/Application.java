@@ -1,8 +1,8 @@
 package io.corduroy.servers;
 
-import io.corduroy.servers.definitions.LibertyDefinitions;
-import io.corduroy.servers.definitions.ArchiveNameDefinitions;
 import io.corduroy.servers.app.OrderBean;
+import io.corduroy.servers.definitions.ArchiveNameDefinitions;
+import io.corduroy.servers.definitions.LibertyDefinitions;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
@@ -94,7 +94,8 @@ final class Application {
 
     private static String forGlassfish() {
         return FOR_GLASSFISH.formatted(
-                List.of("OrderBean", "NewsBean", "ArchiveBean", "AuditBean", "LooseBean", "OwnTransactionsBean").stream()
+                List.of("OrderBean", "NewsBean", "ArchiveBean", "AuditBean", "LooseBean", "OwnTransactionsBean")
+                        .stream()
                         .map(BEAN_FOR_GLASSFISH::formatted)
                         .collect(Collectors.joining()));
     }

@@ -2,17 +2,17 @@ package io.corduroy.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
-import jakarta.jms.Message;
 import io.corduroy.harness.BrokerProcess;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.Message;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -101,29 +101,40 @@ class ApplicationServerTest {
     }
 
     @Test
-    @DisabledIfSystemProperty(named = "resource.adapter", matches = "none", disabledReason = "TomEE ignores the adapter of a definition")
+    @DisabledIfSystemProperty(
+            named = "resource.adapter",
+            matches = "none",
+            disabledReason = "TomEE ignores the adapter of a definition")
     void anAnnotatedFactoryIsTransactionalAndHasItsOwnUrlAndUser(@ArquillianResource URL application) throws Exception {
-        assertThat(answer(application, "defined?factory=annotated&text=first&commit=false")).isEqualTo("ok");
-        assertThat(answer(application, "defined?factory=annotated&text=second&commit=true")).isEqualTo("ok");
+        assertThat(answer(application, "defined?factory=annotated&text=first&commit=false"))
+                .isEqualTo("ok");
+        assertThat(answer(application, "defined?factory=annotated&text=second&commit=true"))
+                .isEqualTo("ok");
 
         try (JMSContext context = Brokers.clients(BROKER.url()).createContext()) {
-            Message message = context.createConsumer(context.createQueue("defined")).receive(20_000);
+            Message message =
+                    context.createConsumer(context.createQueue("defined")).receive(20_000);
             assertThat(message.getBody(String.class)).isEqualTo("second");
             assertThat(message.getStringProperty("JMSXUserID")).isEqualTo("test");
         }
     }
 
     @Test
-    @DisabledIfSystemProperty(named = "resource.adapter", matches = "none", disabledReason = "TomEE ignores the adapter of a definition")
+    @DisabledIfSystemProperty(
+            named = "resource.adapter",
+            matches = "none",
+            disabledReason = "TomEE ignores the adapter of a definition")
     void anAnnotatedFactoryCanStayOutOfTransactions(@ArquillianResource URL application) throws Exception {
-        assertThat(answer(application, "defined?factory=immediate&text=immediate&commit=false")).isEqualTo("ok");
+        assertThat(answer(application, "defined?factory=immediate&text=immediate&commit=false"))
+                .isEqualTo("ok");
 
         assertThat(next("defined")).isEqualTo("immediate");
     }
 
     @Test
     void aSessionIsTransactedOnlyInsideATransaction(@ArquillianResource URL application) throws Exception {
-        assertThat(answer(application, "mode")).isEqualTo("inside transacted=true mode=0, outside transacted=false mode=1");
+        assertThat(answer(application, "mode"))
+                .isEqualTo("inside transacted=true mode=0, outside transacted=false mode=1");
 
         assertThat(next("modes")).isEqualTo("outside");
     }
@@ -137,10 +148,14 @@ class ApplicationServerTest {
                 context.createProducer().send(context.createQueue("timeout in"), "two");
             }
 
-            assertThat(answer(application, "timeout?context=" + state)).as(state).isEqualTo("rolled back");
+            assertThat(answer(application, "timeout?context=" + state))
+                    .as(state)
+                    .isEqualTo("rolled back");
 
             assertThat(next("timeout out")).as(state).isEqualTo("after the transaction");
-            assertThat(Arrays.asList(next("timeout in"), next("timeout in"))).as(state).containsExactly("one", "two");
+            assertThat(Arrays.asList(next("timeout in"), next("timeout in")))
+                    .as(state)
+                    .containsExactly("one", "two");
         }
     }
 

@@ -24,11 +24,12 @@ public class DefinedServlet extends HttpServlet {
     @SuppressWarnings("BanJNDI") // the names are its own
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         try {
-            ConnectionFactory connections = InitialContext.doLookup(switch (String.valueOf(request.getParameter("factory"))) {
- case "annotated" -> "java:app/jms/annotated";
- case "immediate" -> "java:app/jms/immediate";
- default -> "java:app/jms/defined";
-});
+            ConnectionFactory connections = InitialContext.doLookup(
+                    switch (String.valueOf(request.getParameter("factory"))) {
+                        case "annotated" -> "java:app/jms/annotated";
+                        case "immediate" -> "java:app/jms/immediate";
+                        default -> "java:app/jms/defined";
+                    });
             Queue queue = InitialContext.doLookup("java:app/jms/queue");
             transaction.begin();
             try (JMSContext context = connections.createContext()) {
