@@ -23,6 +23,8 @@ final class PartitionPort implements DeliveryPort {
     private final Journal journal;
     private final PartitionShell shell;
     private final Origins origins;
+    /** The longest of the batches that were used lately; a cautious guess at first. */
+    private int recentBatchBytes = 512 << 10;
     // Set once all are made: expiry needs dispatch, and dispatch needs this.
     private @Nullable Expiry expiry;
 
@@ -63,7 +65,17 @@ final class PartitionPort implements DeliveryPort {
 
     @Override
     public @Nullable RecordBatch cached(int lane, long batchPosition) {
-        return logs.of(Logs.nameOf(lane)).cached(batchPosition);
+        RecordBatch batch = logs.of(Logs.nameOf(lane)).cached(batchPosition);
+        if (batch != null) {
+            recentBatchBytes = Math.max(batch.lengthBytes(), recentBatchBytes - recentBatchBytes / 8);
+        }
+        return batch;
+    }
+
+    @Override
+    public int maxBatchesAhead(int lane) {
+        long fitting = logs.of(Logs.nameOf(lane)).config().readCacheBytes() / 2 / recentBatchBytes;
+        return (int) Math.max(1, Math.min(Integer.MAX_VALUE, fitting));
     }
 
     @Override

@@ -260,4 +260,21 @@ class QueueTest {
 
         assertThat(client.takeTexts()).containsExactly("b", "d");
     }
+
+    @Test
+    void dispatchComesToRestWithHundredsOfIdleConsumers() {
+        TestPartition idle = new TestPartition();
+        TestClient many = TestClient.attached(idle);
+        int empty = many.open(TestClient.ORDERS);
+        for (int consumer = 1; consumer <= 200; consumer++) {
+            many.tell(many.consumer(consumer, 1, empty, "", 1));
+        }
+        many.tell(new ClientFrame.Drain(1, many.nextRequest(), 200));
+
+        idle.engine.onTurnEnd(idle.nowMs);
+
+        assertThat(idle.again).as("asks for another turn").isFalse();
+        idle.settle();
+        assertThat(many.all(ServerFrame.Drained.class)).hasSize(1);
+    }
 }

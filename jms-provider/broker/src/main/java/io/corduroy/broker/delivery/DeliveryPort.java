@@ -54,4 +54,9 @@ public interface DeliveryPort {
 
     /** An available message that has expired: it is taken, and will be removed. */
     void expire(Subscription subscription, int lane, long sequence);
+
+    /** How many batches of a lane's log can be read ahead without evicting each other from the cache; 1 or more. */
+    default int maxBatchesAhead(int lane) {
+        return Integer.MAX_VALUE;
+    }
 }

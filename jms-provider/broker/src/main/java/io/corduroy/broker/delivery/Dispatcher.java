@@ -172,13 +172,15 @@ public final class Dispatcher {
 
     private long readMissing(int lane, Lookahead ahead) {
         boolean missing = false;
-        for (int i = 1; i < ahead.count() && waitingForReads.size() < MAX_READS; i++) {
+        int most = ahead.isDense() ? MAX_READS : Math.min(MAX_READS, port.maxBatchesAhead(lane));
+        int count = Math.min(ahead.count(), most);
+        for (int i = 1; i < count && waitingForReads.size() < most; i++) {
             if (!port.isCached(lane, ahead.position(i))) {
                 request(lane, ahead.position(i), ahead.isDense());
                 missing = true;
             }
         }
-        return missing ? ahead.position(ahead.count() / 2) : Long.MAX_VALUE;
+        return missing ? ahead.position(count / 2) : Long.MAX_VALUE;
     }
 
     /** Who waits for a read, which is asked for if it is not under way. */

@@ -434,9 +434,11 @@ public final class SubscriptionDelivery
                 consumers.passTurn();
                 continue; // the one that it waits for is in this round
             }
-            left = Math.max(0, left - 1 - lookedFor / LOOKS_FOR_OTHERS);
+            // An idle consumer costs no budget: with more of them than the budget, no round would ever finish.
+            boolean idle = step == Step.NOTHING || step == Step.HELD_UP;
+            left = Math.max(0, left - (idle ? 0 : 1) - lookedFor / LOOKS_FOR_OTHERS);
             lookedFor = 0;
-            if (step == Step.NOTHING || step == Step.HELD_UP) {
+            if (idle) {
                 consumer.exhausted = true;
                 misses++;
             } else {
