@@ -176,7 +176,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         try {
             loop.execute(change);
         } catch (RejectedExecutionException e) {
-            LOG.trace("asked on a stopped loop, whose links were told", e);
+            LOG.trace("task dropped: the event loop has stopped", e);
         }
     }
 

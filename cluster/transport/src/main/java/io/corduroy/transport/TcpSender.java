@@ -110,7 +110,7 @@ final class TcpSender<F> {
         try {
             loop.execute(onWake);
         } catch (RejectedExecutionException e) {
-            LOG.trace("sent on a stopped loop, whose links were told", e);
+            LOG.trace("frame dropped: the event loop has stopped", e);
         }
     }
 
@@ -163,7 +163,7 @@ final class TcpSender<F> {
                     socket.channel().remoteAddress(),
                     e);
             listener.onSendFailed(new CloseReason(
-                    CloseReason.Kind.HANDLER_ERROR, "a frame of ours could not be encoded: " + e.getMessage()));
+                    CloseReason.Kind.HANDLER_ERROR, "an outgoing frame could not be encoded: " + e.getMessage()));
             return;
         }
         write(socket, batch.pieces(), queuedBytes);

@@ -14,6 +14,7 @@ import io.corduroy.server.admin.AdminService;
 import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.Cluster;
+import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.Surroundings;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.Durability;
@@ -348,7 +349,9 @@ public final class Node implements AutoCloseable {
     }
 
     private static OpenedLog open(NodeConfig config, Storage storage, int number) throws IOException {
-        OpenedLog opened = PartitionLog.open(NodeLogs.durable(storage, number), NodeLogs.durableLog(config));
+        OpenedLog opened = config.get(Settings.CLUSTER_NODES).isEmpty()
+                ? PartitionLog.open(NodeLogs.durable(storage, number), NodeLogs.durableLog(config))
+                : PartitionLog.openReplica(NodeLogs.durable(storage, number), NodeLogs.durableLog(config));
         opened.cut()
                 .ifPresent(cut -> LOG.warn(
                         "truncated the torn tail of partition {}: file={} position={} found={} completeBatchesBehind={};"
@@ -408,6 +411,11 @@ public final class Node implements AutoCloseable {
         return config.dataDirectory()
                 .map(directory -> directory.toFile().getUsableSpace())
                 .orElse(-1L);
+    }
+
+    /** Offline and under-replicated partitions and replica lag; empty for a standalone node. Does not block. */
+    public Optional<ClusterHealth> clusterHealth() {
+        return cluster.map(Cluster::health);
     }
 
     /** What this node counts: snapshots, and a binder for the application's Micrometer registry. */

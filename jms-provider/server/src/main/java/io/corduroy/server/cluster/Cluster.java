@@ -220,7 +220,7 @@ public final class Cluster implements AutoCloseable {
             } else if (subject == DistantLogs.ANSWER) {
                 distantLogs.onAnswer(text);
             } else if (!monitor.onNote(from, subject, text)) {
-                LOG.debug("node {} says something of subject {}, which this version does not know", from, subject);
+                LOG.debug("ignoring a peer message of unknown type: node={} subject={}", from, subject);
             }
         }
 
@@ -297,12 +297,12 @@ public final class Cluster implements AutoCloseable {
     private static void noteLevels(ClusterImage before, ClusterImage newer) {
         int level = newer.releases().level();
         if (level != before.releases().level()) {
-            LOG.info("the cluster writes level {}", level);
+            LOG.info("cluster level is {}", level);
         }
         if (level > 0 && newer.possibleLevel() > Math.max(level, before.possibleLevel())) {
             LOG.info(
-                    "all nodes can read level {}: \"corduroy cluster upgrade\" makes the cluster write it, and the way back to"
-                            + " older releases ends there",
+                    "all nodes support cluster level {}: \"corduroy cluster upgrade\" enables it; a"
+                            + " downgrade is impossible afterwards",
                     newer.possibleLevel());
         }
     }
@@ -377,8 +377,8 @@ public final class Cluster implements AutoCloseable {
     public Optional<String> elsewhere() {
         return zero.leader() >= 0
                 ? Optional.empty()
-                : Optional.of("this node does not hear the others at the moment; name all nodes in the URL, and clients"
-                        + " find one that does. If none does, the server's log says what is missing");
+                : Optional.of("this node has no contact with the metadata leader; list all nodes in the URL so that"
+                        + " the client can try another one. If all reject it, see the server logs");
     }
 
     /** Why this node takes no part in what the cluster knows of itself any more; empty if it does. On the loop of partition 1. */
@@ -399,7 +399,10 @@ public final class Cluster implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.info("nobody takes over ({}); clients wait until a majority is there again", e.toString());
+            LOG.info(
+                    "leadership transfer did not finish before shutdown ({}); clients wait until a quorum"
+                            + " elects a leader",
+                    e.toString());
         }
         zero.leave(); // last: until then it says who takes over
     }

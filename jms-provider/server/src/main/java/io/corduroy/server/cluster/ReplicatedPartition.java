@@ -183,9 +183,9 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
                         batch -> found[0].add(batch),
                         around.nowMs());
         if (openedLog.endPosition() > 0 && found[0].membership().disks().isEmpty()) {
-            throw new IOException(
-                    "the log of partition " + number + " does not say who has it: it was written by a node"
-                            + " without a cluster, or is damaged; start this node with an empty directory");
+            throw new IOException("the log of partition " + number
+                    + " contains no replica membership: it was written by a standalone node, or is damaged;"
+                    + " start this node with an empty directory");
         }
         runner.loop().execute(() -> {
             log = openedLog;
@@ -258,7 +258,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     private void giveUp() {
         LOG.info(
-                "partition {}: other nodes have it, {}; this one deletes its copy",
+                "partition {} has moved to nodes {}; deleting the local replica",
                 number,
                 known.copies().voters());
         givenUp = true;
@@ -277,7 +277,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
             files.giveUp();
         } catch (IOException | RuntimeException e) {
             if (first) {
-                LOG.error("partition {}: the copy cannot be deleted; it is tried again every second", number, e);
+                LOG.error("partition {}: cannot delete the local replica; retrying every second", number, e);
             }
             disk.later(DELETE_AGAIN_MS, () -> disks.whenDone(() -> delete(null, false)));
             return;
@@ -461,7 +461,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     /** This node leads no more: everything is opened again, after what the disk still does. */
     private void resign(Replica former) {
-        LOG.info("partition {}: this node does not lead any more", number);
+        LOG.info("partition {}: this node is no longer the leader", number);
         int next = former.leader(nowNs());
         detach(next < 0 ? "the leader has stepped down" : "node " + next + " is the leader");
         if (!leaving) {
@@ -541,7 +541,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
                 }
                 open();
             } catch (RejectedExecutionException e) {
-                LOG.debug("partition {}: this node has been stopped meanwhile", number, e);
+                LOG.debug("partition {}: the node has stopped", number, e);
             } catch (IOException | RuntimeException e) {
                 disk.onLoop(() -> runner.failed(e));
             }
@@ -571,15 +571,14 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     @Override
     public void read(ReadTask task) {
         Replica mine = replica;
-        disk.read(
-                Objects.requireNonNull(log, "only a replica with a log asks"), task, repair::onReadFailed, outcome -> {
-                    if (mine == replica) {
-                        let(same -> {
-                            outcome.run();
-                            same.onRead(task, nowNs());
-                        });
-                    }
+        disk.read(Objects.requireNonNull(log, "the replica has no open log"), task, repair::onReadFailed, outcome -> {
+            if (mine == replica) {
+                let(same -> {
+                    outcome.run();
+                    same.onRead(task, nowNs());
                 });
+            }
+        });
     }
 
     @Override
@@ -609,7 +608,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     @Override
     public void onBetter(int who) {
         if (better == ClusterImage.NOBODY) { // several may have more, and say so as often as they are asked
-            LOG.info("partition {}: node {} should lead instead of this one", number, who);
+            LOG.info("partition {}: node {} is a better candidate for leader", number, who);
             better = who;
         }
     }
