@@ -13,10 +13,8 @@ import io.corduroy.protocol.frame.ClientFrame.Resumed;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +37,7 @@ final class Clients {
     /** Clients of the epoch before that did not say yet what they hold. */
     private final AwaitedClients awaited;
     /** Whose end is decided and not yet applied; for look-ups only. */
-    private final Set<ClientInstanceId> departing = new HashSet<>();
+    private final Map<ClientInstanceId, Integer> departing = new HashMap<>();
 
     // Set once all are made: sessions need clients and the other way round.
     private @Nullable Sessions sessions;
@@ -108,7 +106,7 @@ final class Clients {
                 return; // gone already
             }
             if (!client.resumable()) {
-                journal.append(journal.write.clientDetached(client.number()));
+                forgetUnlessConnected(client);
                 awaited.remove(client, false);
                 return;
             }
@@ -155,7 +153,7 @@ final class Clients {
         AttachedClient client = byInstance.get(instance);
         if (client == null) {
             client = add(instance, info);
-            client.client = departing.contains(instance) ? null : state.client(instance);
+            client.client = departing.containsKey(instance) ? null : state.client(instance);
         } else {
             client.info = info;
             client.link.close();
@@ -302,17 +300,29 @@ final class Clients {
         } else if (client.attaching) {
             journal.whenApplied(() -> {
                 Client attached = state.client(client.instance);
-                if (attached != null && byInstance.get(client.instance) == null) {
-                    journal.append(journal.write.clientDetached(attached.number()));
+                if (attached != null) {
+                    forgetUnlessConnected(attached);
                 }
             });
         }
         sessions().onGone(client.instance);
-        departing.add(client.instance);
-        journal.whenApplied(() -> departing.remove(client.instance));
+        markDeparting(client.instance);
         stopAwaiting(client, false);
         inOrder.remove(client);
         byInstance.remove(client.instance, client);
+    }
+
+    private void forgetUnlessConnected(Client client) {
+        if (!byInstance.containsKey(client.instance())) {
+            journal.append(journal.write.clientDetached(client.number()));
+            markDeparting(client.instance());
+        }
+    }
+
+    /** A client that connects before its detachment is applied has to attach as a new one. */
+    private void markDeparting(ClientInstanceId instance) {
+        departing.merge(instance, 1, Integer::sum);
+        journal.whenApplied(() -> departing.computeIfPresent(instance, (same, count) -> count == 1 ? null : count - 1));
     }
 
     void onTimer() {

@@ -64,6 +64,9 @@ public final class ClusterSimulation implements Run {
                 world.chance("backlogs"),
                 partitions,
                 longestRecord);
+        if (partitions > 1 && world.chance("dead letters").oneIn(3)) {
+            settings = RandomSettings.withManyDeadLetters(settings);
+        }
         newDestinations = settings.broker().newDestinations();
         long travelUs = chance.pick(List.of(50L, 500L, 5_000L));
         cluster = new SimulatedCluster(world, network, settings, ledger, nodes, travelUs, mutant);

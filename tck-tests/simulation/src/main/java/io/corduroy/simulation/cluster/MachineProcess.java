@@ -7,6 +7,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.replication.wire.PeerFrame.Hello;
+import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.cluster.Peers;
 import io.corduroy.server.cluster.Surroundings;
@@ -110,6 +111,7 @@ final class MachineProcess implements Surroundings {
                 NodeSettings.PIECE_BYTES,
                 0);
         FrontDoor opened = new FrontDoor(context, MOST_LINKS);
+        neighbours.forwardWith(new InternalClients(machine.number, loopFor(0), opened, this::newIdentity, joining));
         if (cluster.mutant.sendsClientsAway()) {
             joining.whenImageChanges(opened::tell);
         }

@@ -46,7 +46,7 @@ public final class SimulatedCluster implements NodeView {
     final Views views;
     final ClusterJudge judge;
     Optional<BitRot> bitRot = Optional.empty();
-    private final Ledger ledger;
+    final Ledger ledger;
     private final NodeConfig config;
     private final List<String> addresses;
     private final List<Machine> machines = new ArrayList<>();

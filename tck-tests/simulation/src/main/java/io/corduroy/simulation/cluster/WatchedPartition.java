@@ -1,5 +1,6 @@
 package io.corduroy.simulation.cluster;
 
+import io.corduroy.broker.Forwarder;
 import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
@@ -24,6 +25,7 @@ import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.server.partition.ClientPort;
 import io.corduroy.server.partition.PartitionDoor;
 import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.simulation.history.Letter;
 import io.corduroy.simulation.node.DispatchWatch;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionAtRest;
@@ -106,7 +108,7 @@ final class WatchedPartition implements PartitionDoor {
                     opened.log(),
                     transients.log(),
                     new Shell(),
-                    cluster.mutant.replication(replication, opened.log()));
+                    cluster.mutant.replication(new LevelLimit(replication, process.world), opened.log()));
             opening = new Opening(engine, opened.log(), replication);
             return new Cluster.Opened(opened, engine);
         } catch (IOException e) {
@@ -189,6 +191,12 @@ final class WatchedPartition implements PartitionDoor {
         DispatchWatch watch = watch();
         if (watch != null) {
             watch.onCommand(client, command);
+            if (command instanceof ClientFrame.Send send && send.isForwarded()) {
+                cluster.ledger.forwarded(
+                        Letter.numberOf(send.message()),
+                        number,
+                        Objects.requireNonNull(opening).engine.state().epoch());
+            }
             if (command instanceof ClientFrame.Prepare) {
                 cluster.totals().count("parts to prepare");
             }
@@ -287,6 +295,11 @@ final class WatchedPartition implements PartitionDoor {
 
     /** Passes on what the engine wants done; what it tells other partitions is looked at. */
     private final class Shell implements PartitionShell {
+        @Override
+        public Optional<Forwarder> forwarder() {
+            return runner.forwarder();
+        }
+
         @Override
         public void submitFlush(LogName log, FlushTask task) {
             runner.submitFlush(log, task);

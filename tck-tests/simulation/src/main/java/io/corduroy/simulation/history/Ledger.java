@@ -182,6 +182,15 @@ public final class Ledger {
         }
     }
 
+    /** A node forwards a message to a queue on another partition. */
+    public void forwarded(long number, int partition, long life) {
+        totals.count("forwarded messages");
+        SentMessage message = messages.get(number);
+        if (message != null) {
+            message.forwardedInLives.putIfAbsent(partition, life);
+        }
+    }
+
     /** Which messages moved between competing consumers. */
     public Reassignments reassignments() {
         return reassignments;

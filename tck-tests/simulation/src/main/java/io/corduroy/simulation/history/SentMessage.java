@@ -2,6 +2,8 @@ package io.corduroy.simulation.history;
 
 import io.corduroy.protocol.DestinationName;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
 
 /** A message as its sender knows it. */
 public final class SentMessage {
@@ -29,6 +31,9 @@ public final class SentMessage {
     final long sentAtMs;
     final int partition;
     final long sentInLife;
+
+    /** The partitions that it was forwarded to, each with its life at the time. */
+    final TreeMap<Integer, Long> forwardedInLives = new TreeMap<>();
 
     boolean handedOut;
     /** An application has received it at the destination that it was sent to. */
@@ -75,6 +80,12 @@ public final class SentMessage {
             return outcome;
         }
         return unit.get().outcome();
+    }
+
+    /** Whether no partition that held it has crashed since; otherwise it may be lost unless it is persistent (3.4.10). */
+    boolean sawNoCrash(IntToLongFunction life) {
+        return sentInLife == life.applyAsLong(partition)
+                && forwardedInLives.entrySet().stream().allMatch(to -> to.getValue() == life.applyAsLong(to.getKey()));
     }
 
     boolean wasConfirmedBefore(long tick) {

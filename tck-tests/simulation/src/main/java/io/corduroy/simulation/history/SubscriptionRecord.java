@@ -71,7 +71,6 @@ public final class SubscriptionRecord {
                 && !ended
                 && message.sentTick >= existsTick
                 && (message.facts.timeToLiveMs() == 0 || message.sentAtMs + message.facts.timeToLiveMs() > byMs)
-                && ((message.facts.persistent() && durable)
-                        || message.sentInLife == life.applyAsLong(message.partition));
+                && ((message.facts.persistent() && durable) || message.sawNoCrash(life));
     }
 }

@@ -192,6 +192,10 @@ public final class SimulatedPartition {
 
     /** The effects of the engine. */
     private final class Shell implements PartitionShell {
+        @Override
+        public int standaloneLevel() {
+            return process.world.clusterLevel();
+        }
 
         @Override
         public void submitFlush(LogName name, FlushTask task) {

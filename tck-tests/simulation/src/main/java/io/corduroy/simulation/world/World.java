@@ -1,5 +1,6 @@
 package io.corduroy.simulation.world;
 
+import io.corduroy.broker.record.ClusterLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -24,14 +25,22 @@ public final class World {
     private long scheduled;
     private long clockErrorMs;
     private long happened;
+    private final long upgradeAtUs;
 
     public World(long seed, boolean keepsTrace) {
         this.seed = seed;
+        Chance upgrade = new Chance(seed, "upgrade");
+        upgradeAtUs = upgrade.oneIn(4) ? upgrade.between(1L, 5_000_000L) : 0;
         this.trace = new Trace(keepsTrace);
     }
 
     public long seed() {
         return seed;
+    }
+
+    /** The highest cluster level allowed now: one run in four starts at level 1 and is upgraded on the way. */
+    public int clusterLevel() {
+        return nowUs < upgradeAtUs ? ClusterLevel.L1 : ClusterLevel.NEWEST;
     }
 
     public long nowUs() {

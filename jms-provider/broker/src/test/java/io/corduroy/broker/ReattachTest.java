@@ -1,0 +1,26 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import org.junit.jupiter.api.Test;
+
+class ReattachTest {
+    @Test
+    void aClientThatCannotResumeAttachesWhileTheNewLeaderForgetsIt() {
+        TestPartition partition = new TestPartition();
+        TestClient client = new TestClient(partition, ClientInstanceId.internal(1), "", false);
+        long before = client.attach().client();
+
+        partition.crash(() -> partition.engine.whenDone(
+                () -> partition.command(partition.connect(client), new ClientFrame.Attach(1, 9, before))));
+
+        assertThat(client.received)
+                .filteredOn(ServerFrame.Attached.class::isInstance)
+                .map(ServerFrame.Attached.class::cast)
+                .singleElement()
+                .matches(attached -> !attached.known() && attached.client() != before);
+    }
+}

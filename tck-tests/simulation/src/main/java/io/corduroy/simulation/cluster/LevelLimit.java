@@ -1,0 +1,29 @@
+package io.corduroy.simulation.cluster;
+
+import io.corduroy.broker.Replication;
+import io.corduroy.simulation.world.World;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** Holds a partition at the cluster level that the run allows. */
+record LevelLimit(Replication replica, World world) implements Replication {
+    @Override
+    public int level() {
+        return Math.min(replica.level(), world.clusterLevel());
+    }
+
+    @Override
+    public long commitPosition() {
+        return replica.commitPosition();
+    }
+
+    @Override
+    public boolean mayHandOut() {
+        return replica.mayHandOut();
+    }
+
+    @Override
+    public Optional<ByteBuffer> history(long appliedPosition, long firstPosition) {
+        return replica.history(appliedPosition, firstPosition);
+    }
+}
