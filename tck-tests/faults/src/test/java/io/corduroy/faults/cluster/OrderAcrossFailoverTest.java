@@ -1,0 +1,77 @@
+package io.corduroy.faults.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.CorduroyConnectionFactory;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.Queue;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One consumer drains a backlog while leaders are stopped, then killed. Prints how long each failover delays delivery. */
+@Tag("full")
+class OrderAcrossFailoverTest {
+    private static final int ROUNDS = 6;
+    private static final int PER_ROUND = 50;
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void orderHoldsAndAPlannedStopFlagsNothing(@TempDir Path directory) throws Exception {
+        try (Servers servers = Servers.onLoopback(directory, 3, List.of("-Xmx256m"), "node.partitions=1")) {
+            servers.start();
+            try (JMSContext context = new CorduroyConnectionFactory(servers.url() + "?prefetch=8").createContext()) {
+                JMSConsumer consumer = context.createConsumer(fill(context));
+                receive(consumer, 0, true);
+                for (int round = 1; round <= ROUNDS; round++) {
+                    boolean planned = round <= ROUNDS / 2;
+                    int leader = servers.anyLeader(new Random(round));
+                    long beginNs = System.nanoTime();
+                    if (planned) {
+                        servers.stop(leader);
+                    } else {
+                        servers.kill(leader);
+                    }
+                    receive(consumer, round * PER_ROUND, planned);
+                    System.out.println("failover after " + (planned ? "SIGTERM" : "SIGKILL") + ": " + PER_ROUND
+                            + " messages in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs) + " ms");
+                    servers.start(leader);
+                    while (!servers.areTogether()) {
+                        Thread.sleep(100);
+                    }
+                }
+            }
+        }
+    }
+
+    private static Queue fill(JMSContext context) {
+        try (JMSContext sender = context.createContext(JMSContext.SESSION_TRANSACTED)) {
+            Queue queue = sender.createQueue("orders");
+            for (int i = 0; i < 20_000; i++) {
+                sender.createProducer().send(queue, String.valueOf(i));
+            }
+            sender.commit();
+            return queue;
+        }
+    }
+
+    private static void receive(JMSConsumer consumer, int first, boolean unflagged) throws JMSException {
+        for (int i = first; i < first + PER_ROUND; i++) {
+            Message message = consumer.receive(60_000);
+            assertThat(message.getBody(String.class)).isEqualTo(String.valueOf(i));
+            if (unflagged) {
+                assertThat(message.getJMSRedelivered())
+                        .as("JMSRedelivered of message %d", i)
+                        .isFalse();
+            }
+        }
+    }
+}
