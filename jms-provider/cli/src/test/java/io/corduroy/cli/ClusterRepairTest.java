@@ -1,0 +1,288 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.server.Node;
+import io.corduroy.server.cluster.ClusterHealth;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
+import io.corduroy.server.config.NodeConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes in this process, with real files and sockets, report and repair damage without an operator. */
+@Timeout(value = 4, unit = TimeUnit.MINUTES)
+class ClusterRepairTest {
+    private static final List<Integer> NODES = List.of(1, 2, 3);
+    /** Three for each node, and three for a duplicate. */
+    private static final int PORTS = 12;
+
+    @TempDir
+    private Path directory;
+
+    private final int firstPort = freePorts();
+    private final Map<Integer, Node> running = new TreeMap<>();
+    private final List<String> settings =
+            new ArrayList<>(List.of("node.partitions=1", "log.segment-size=8MiB", "cluster.scrub-interval=100ms"));
+    private final List<String> sent = new ArrayList<>();
+
+    @AfterEach
+    void stopAll() {
+        NODES.forEach(this::stop);
+    }
+
+    @Test
+    void flippedBitsAreRestoredInPlaceOnLeaderAndFollowers() throws Exception {
+        startAndSend();
+
+        for (int node : NODES) { // a different message on each, so that no replica is intact
+            flipBit(node, sent.get(node - 1));
+        }
+
+        for (int node : NODES) {
+            await(() -> offsetOf(node, sent.get(node - 1)) >= 0);
+        }
+        awaitHealthy();
+        stop(leader());
+        await(() -> check().err().contains("offline partitions: [], under-replicated partitions: [0, 1]"));
+        assertThat(check().status()).isEqualTo(ExitCode.FAILED);
+        assertAllAreDelivered();
+    }
+
+    @Test
+    @Tag("full")
+    void aLeaderThatReadsDamageRepairsItWithoutTheScrub() throws Exception {
+        settings.add("cluster.scrub-rate=0");
+        startAndSend();
+        stopAll();
+        startAll(); // with empty caches
+        int leader = leader();
+
+        flipBit(leader, sent.get(1));
+
+        assertAllAreDelivered();
+        await(() -> offsetOf(leader, sent.get(1)) >= 0);
+        awaitHealthy();
+    }
+
+    @Test
+    @Tag("full")
+    void aReplicaThatCannotOpenIsRebuiltOnlyWhenTheOthersHaveAQuorum() throws Exception {
+        startAndSend();
+        stopAll();
+        Files.write(file(1, 1, "promise"), new byte[28]);
+        start(1);
+        start(2);
+
+        await(() -> state(2, 1).equals(Optional.of(ReplicaState.REPAIRING)));
+        await(() -> check().err().contains("offline partitions: [1]"));
+        TimeUnit.SECONDS.sleep(5);
+        assertThat(offsetOf(1, sent.get(0))).as("the log stays in place").isPositive();
+
+        start(3);
+        awaitRebuilt(1, 1);
+        stop(2);
+        assertAllAreDelivered();
+    }
+
+    @Test
+    @Tag("full")
+    void aLeadersMissingSegmentAndDamagedMetadataAreRebuilt() throws Exception {
+        startAndSend();
+        int victim = leader();
+
+        Files.delete(file(victim, 1, ".log"));
+        await(() -> !files(victim, 1, ".log").isEmpty());
+        awaitRebuilt(victim, 1);
+        stop(victim);
+        Files.delete(file(victim, 0, ".log"));
+        start(victim);
+        awaitRebuilt(victim, 0);
+
+        stop(victim % 3 + 1);
+        assertAllAreDelivered();
+    }
+
+    @Test
+    @Tag("full")
+    void aSecondProcessWithTheSameNodeIdStops() throws Exception {
+        startAndSend();
+
+        try (Node duplicate = Node.start(config(3, 4))) {
+            assertThat(duplicate.whenAllPartitionsFailed().get(60, TimeUnit.SECONDS))
+                    .hasMessageContaining("another process is running with node.id 3");
+        }
+
+        awaitHealthy();
+        assertAllAreDelivered();
+    }
+
+    // Nodes
+
+    private static int freePorts() {
+        while (true) {
+            int first = ThreadLocalRandom.current().nextInt(10_000, 32_000);
+            if (IntStream.range(first, first + PORTS).allMatch(ClusterRepairTest::isFree)) {
+                return first;
+            }
+        }
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private String address(int slot, int offset) {
+        return "127.0.0.1:" + (firstPort + 3 * (slot - 1) + offset);
+    }
+
+    /** The slot chooses the directory and the ports. */
+    private NodeConfig config(int node, int slot) {
+        NodeConfig config = NodeConfig.defaults()
+                .withAssignment("node.id=" + node)
+                .withAssignment("node.data=" + directory.resolve("node-" + slot))
+                .withAssignment("listen.address=" + address(slot, 0))
+                .withAssignment("cluster.nodes="
+                        + NODES.stream()
+                                .map(each -> each + "=" + address(each == node ? slot : each, 1))
+                                .collect(Collectors.joining(",")));
+        for (String setting : settings) {
+            config = config.withAssignment(setting);
+        }
+        return config;
+    }
+
+    private void start(int number) throws IOException {
+        Node node = Node.start(config(number, number));
+        running.put(number, node);
+        node.listen();
+    }
+
+    private void stop(int node) {
+        Optional.ofNullable(running.remove(node)).ifPresent(Node::close);
+    }
+
+    private void startAll() throws Exception {
+        for (int node : NODES) {
+            start(node);
+        }
+        awaitHealthy();
+    }
+
+    private void startAndSend() throws Exception {
+        startAll();
+        for (int node : NODES) {
+            String body = "payload-" + node;
+            assertThat(ask("message", "send", "orders", "--text", body).status())
+                    .isZero();
+            sent.add(body);
+        }
+        for (int node : NODES) {
+            await(() -> offsetOf(node, sent.get(2)) >= 0);
+        }
+    }
+
+    private CommandRun ask(String... words) {
+        String url = running.keySet().stream()
+                .map(node -> address(node, 0))
+                .collect(Collectors.joining(",", "corduroy://", ""));
+        return CommandRun.of(
+                Stream.concat(Stream.of(words), Stream.of("--url", url)).toArray(String[]::new));
+    }
+
+    private CommandRun check() {
+        return ask("cluster", "status", "--check");
+    }
+
+    private void assertAllAreDelivered() {
+        CommandRun consumed = ask("message", "consume", "orders", "--count", "3", "--wait", "60s", "--body-only");
+        assertThat(consumed.out().lines()).as(consumed.err()).containsExactlyElementsOf(sent);
+    }
+
+    private ClusterHealth health(int node) {
+        return Objects.requireNonNull(running.get(node)).clusterHealth().orElseThrow();
+    }
+
+    private Optional<ReplicaState> state(int observer, int node) {
+        return health(observer).partitions().get(1).replicaOn(node).map(ReplicaHealth::state);
+    }
+
+    private int leader() throws Exception {
+        await(() -> health(1).isHealthy());
+        return health(1).partitions().get(1).leader().orElseThrow();
+    }
+
+    private void awaitHealthy() throws Exception {
+        await(() -> NODES.stream().allMatch(node -> health(node).isHealthy()) && check().status() == ExitCode.OK);
+    }
+
+    private void awaitRebuilt(int node, int partition) throws Exception {
+        awaitHealthy();
+        await(() -> files(node, partition, ".damaged").isEmpty());
+        assertThat(offsetOf(node, sent.get(0))).isPositive();
+    }
+
+    private void await(Callable<Boolean> condition) throws Exception {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (!condition.call()) {
+            assertThat(deadlineNs - System.nanoTime())
+                    .as(() ->
+                            running.keySet().stream().map(this::health).toList().toString())
+                    .isPositive();
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+    }
+
+    // Files
+
+    private List<Path> files(int node, int partition, String suffix) throws IOException {
+        try (Stream<Path> all = Files.list(directory.resolve("node-" + node).resolve("partition-" + partition))) {
+            return all.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
+        }
+    }
+
+    private Path file(int node, int partition, String suffix) throws IOException {
+        return files(node, partition, suffix).get(0);
+    }
+
+    private int offsetOf(int node, String body) throws IOException {
+        try (InputStream in = Files.newInputStream(file(node, 1, ".log"))) {
+            return new String(in.readNBytes(1 << 20), StandardCharsets.ISO_8859_1).indexOf(body);
+        }
+    }
+
+    private void flipBit(int node, String body) throws IOException {
+        try (RandomAccessFile segment =
+                new RandomAccessFile(file(node, 1, ".log").toFile(), "rw")) {
+            segment.seek(offsetOf(node, body));
+            segment.write(body.charAt(0) ^ 1);
+        }
+    }
+}
