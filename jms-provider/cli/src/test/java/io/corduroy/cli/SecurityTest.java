@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +10,8 @@ import io.corduroy.server.config.NodeConfig;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSSecurityRuntimeException;
 import jakarta.jms.Queue;
+import io.corduroy.server.login.Users;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +33,21 @@ class SecurityTest {
         Queue queue = context.createTemporaryQueue();
         context.createProducer().send(queue, "text");
         return context.createConsumer(queue).receive(30_000).getStringProperty("JMSXUserID");
+    }
+
+    @Test
+    void editingUsersKeepsTheServersAccessToTheFile(@TempDir Path directory) throws IOException {
+        Path file = Files.createFile(directory.resolve("users"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        if (Files.getAttribute(file, "unix:uid").equals(0)) {
+            Files.setAttribute(file, "unix:uid", 65_534);
+            Files.setAttribute(file, "unix:gid", 65_534);
+        }
+        Map<String, Object> before = Files.readAttributes(file, "unix:uid,gid,mode");
+
+        Users.none().write(file);
+
+        assertThat(Files.readAttributes(file, "unix:uid,gid,mode")).isEqualTo(before);
     }
 
     @Test

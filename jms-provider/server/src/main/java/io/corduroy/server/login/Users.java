@@ -1,6 +1,10 @@
 package io.corduroy.server.login;
 
+import org.slf4j.LoggerFactory;
 import io.corduroy.server.text.TextLines;
+import java.nio.file.FileSystemException;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -73,7 +77,7 @@ public final class Users {
         return new Users(byName);
     }
 
-    /** Replaces the file as a whole, so that who reads meanwhile sees the old or the new one; only its owner may read it. */
+    /** Replaces the file atomically, keeping its owner and permissions. A new file is readable by its owner only. */
     public void write(Path file) throws IOException {
         StringBuilder text = new StringBuilder(HEAD).append('\n');
         byName.forEach((name, hash) ->
@@ -82,10 +86,29 @@ public final class Users {
         Path next = Files.createTempFile(target.getParent(), target.getFileName() + ".", ".new", ownersOnly());
         try {
             Files.writeString(next, text);
+            copyAccess(target, next);
             Files.move(next, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(next);
         }
+    }
+
+    /** After an edit by root the server must still read the file, or it would keep accepting a removed user. */
+    private static void copyAccess(Path from, Path to) throws IOException {
+        PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
+        if (view == null || Files.notExists(from)) {
+            return;
+        }
+        PosixFileAttributes before = Files.readAttributes(from, PosixFileAttributes.class);
+        Set<PosixFilePermission> permissions = new TreeSet<>(OWNERS_ONLY);
+        try {
+            view.setOwner(before.owner());
+            view.setGroup(before.group());
+            permissions.addAll(before.permissions());
+        } catch (FileSystemException e) {
+            LoggerFactory.getLogger(Users.class).warn("cannot keep the owner and group of {}; check that the server can read it", from);
+        }
+        view.setPermissions(permissions);
     }
 
     private static FileAttribute<?>[] ownersOnly() {
