@@ -23,5 +23,6 @@
         <module>cli</module>
         <module>spring-boot-starter</module>
         <module>junit</module>
+        <module>distribution</module>
     </modules>
 </project>

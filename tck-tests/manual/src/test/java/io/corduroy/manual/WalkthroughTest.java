@@ -11,19 +11,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the manual's {@code console} blocks unchanged in a shell. The environment supplies a free port. */
+/** Runs the manual's {@code console} blocks in a shell, with a free port in place of the default one. */
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class WalkthroughTest {
-    private final Path folder;
+    private Path folder;
     private final Path logs;
     private final List<Process> processes = new ArrayList<>();
+    private Path bin = Checkout.ROOT.resolve("jms-provider/cli/target");
+    private String asUser = "";
 
     WalkthroughTest(@TempDir Path folder, @TempDir Path logs) {
         this.folder = folder;
@@ -57,15 +65,76 @@ class WalkthroughTest {
 
     @Test
     void gettingStartedRunsAsWritten() throws Exception {
-        List<Step> steps = steps(Page.named("docs/getting-started.md"));
-        assertThat(steps).hasSizeGreaterThan(1);
-
-        String url = startServer(steps.get(0));
-        for (Step step : steps.subList(1, steps.size())) {
-            run(step, Map.of("CORDUROY_URL", url));
-        }
+        String url = follow("docs/getting-started.md");
         Step hello = saveSnippet();
         run(new Step(hello.command() + " " + url, hello.output()), Map.of());
+    }
+
+    @Test
+    void theSecurityStepsRunAsWritten() throws Exception {
+        assertThat(follow("docs/security.md")).startsWith("corduroy+ssl:");
+    }
+
+    @Tag("full")
+    @ParameterizedTest
+    @CsvSource({"tar.gz, tar -xzf", "zip, unzip -q"})
+    void gettingStartedRunsFromAReadOnlyArchiveWithoutRoot(
+            String format, String unpack, @TempDir(factory = OutsideCheckout.class) Path outside) throws Exception {
+        String name = "corduroy-" + System.getProperty("corduroy.version");
+        folder = outside;
+        shell(unpack + " \"$CHECKOUT\"/jms-provider/distribution/target/" + name + "." + format);
+        shell("chmod 755 .");
+        shell("chmod -R a-w " + name);
+        shell("mkdir -m 777 work");
+        Files.createSymbolicLink(outside.resolve("corduroy"), Path.of(name, "bin", "corduroy"));
+        bin = outside;
+        folder = outside.resolve("work");
+        if (Files.getAttribute(outside, "unix:uid").equals(0)) {
+            asUser = "setpriv --reuid=65534 --regid=65534 --clear-groups ";
+        }
+
+        follow("docs/getting-started.md");
+        shell("env CORDUROY_CLASSPATH=. corduroy server config --config ../" + name + "/etc/corduroy.yaml");
+
+        assertThat(Files.getAttribute(folder.resolve("data"), "unix:uid")).isNotEqualTo(0);
+        Path home = outside.resolve(name);
+        assertThat(List.of(
+                        "ra/corduroy-ra.rar", "ra/corduroy-ra-javax.rar", "docs/security.md", "licenses", "monitoring"))
+                .allSatisfy(file -> assertThat(home.resolve(file)).exists());
+        assertThat(home.resolve("sbom.cdx.json"))
+                .content()
+                .contains("pkg:maven/io.netty/", "slf4j-jdk14")
+                .doesNotContain("junit");
+        assertThat(home.resolve("THIRD-PARTY.txt")).content().contains("org.jgroups:jgroups");
+    }
+
+    /** The build points java.io.tmpdir into the checkout, which another user may be unable to enter. */
+    static final class OutsideCheckout implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            return Files.createTempDirectory(Path.of("/tmp"), "corduroy install ");
+        }
+    }
+
+    /** Runs a page's commands and returns the URL of the server that they start. */
+    private String follow(String page) throws IOException, InterruptedException {
+        List<Step> steps = steps(Page.named(page));
+        assertThat(steps).hasSizeGreaterThan(1);
+        String url = "";
+        for (Step step : steps) {
+            if (step.command().startsWith("corduroy server start")) {
+                url = startServer(step);
+            } else {
+                String command = step.command().replaceAll("corduroy(\\+ssl)?://127.0.0.1:9750", url);
+                run(new Step(command, step.output()), Map.of("CORDUROY_URL", url));
+            }
+        }
+        return url;
+    }
+
+    private void shell(String command) throws IOException, InterruptedException {
+        run(new Step(command, List.of()), Map.of());
     }
 
     private Step saveSnippet() throws IOException {
@@ -111,7 +180,7 @@ class WalkthroughTest {
     private Running start(Step step, Map<String, String> variables) throws IOException {
         Path output = logs.resolve(processes.size() + ".out");
         Path errors = logs.resolve(processes.size() + ".err");
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "exec " + step.command())
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "exec " + asUser + step.command())
                 .directory(folder.toFile())
                 .redirectOutput(output.toFile())
                 .redirectError(errors.toFile());
@@ -126,7 +195,7 @@ class WalkthroughTest {
                 "PATH",
                 String.join(
                         File.pathSeparator,
-                        Checkout.ROOT.resolve("jms-provider/cli/target").toString(),
+                        bin.toString(),
                         Path.of(javaHome, "bin").toString(),
                         System.getenv("PATH")));
         Process process = shell.start();

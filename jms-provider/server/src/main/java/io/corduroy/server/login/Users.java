@@ -1,17 +1,16 @@
 package io.corduroy.server.login;
 
-import org.slf4j.LoggerFactory;
 import io.corduroy.server.text.TextLines;
-import java.nio.file.FileSystemException;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
@@ -22,6 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.slf4j.LoggerFactory;
 
 /** The users of a file: a line {@code NAME:HASH} each, empty lines and lines that begin with # aside. Immutable. */
 public final class Users {
@@ -106,7 +106,8 @@ public final class Users {
             view.setGroup(before.group());
             permissions.addAll(before.permissions());
         } catch (FileSystemException e) {
-            LoggerFactory.getLogger(Users.class).warn("cannot keep the owner and group of {}; check that the server can read it", from);
+            LoggerFactory.getLogger(Users.class)
+                    .warn("cannot keep the owner and group of {}; check that the server can read it", from);
         }
         view.setPermissions(permissions);
     }

@@ -1,0 +1,127 @@
+# Three nodes on Kubernetes 1.28 or later. Create the Secret "corduroy" first; see docs/installation.md.
+apiVersion: v1
+kind: Service
+metadata:
+  name: corduroy-nodes
+spec:
+  clusterIP: None
+  # The nodes must resolve each other before any of them is ready.
+  publishNotReadyAddresses: true
+  selector: {app: corduroy}
+  ports:
+    - {name: client, port: 9750}
+    - {name: replication, port: 9760}
+    - {name: membership, port: 9761}
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: corduroy
+spec:
+  selector: {app: corduroy}
+  ports:
+    - {name: client, port: 9750}
+    - {name: http, port: 9780}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: corduroy
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: corduroy}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: corduroy
+spec:
+  serviceName: corduroy-nodes
+  replicas: 3
+  # A pod's ordinal is its node ID.
+  ordinals: {start: 1}
+  # The first start waits for all nodes.
+  podManagementPolicy: Parallel
+  minReadySeconds: 30
+  selector:
+    matchLabels: {app: corduroy}
+  template:
+    metadata:
+      labels: {app: corduroy}
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      terminationGracePeriodSeconds: 45
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          nodeTaintsPolicy: Honor
+          labelSelector:
+            matchLabels: {app: corduroy}
+      containers:
+        - name: corduroy
+          image: corduroy:local
+          env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
+            - name: CORDUROY_NODE_ID
+              valueFrom:
+                fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}
+            - {name: DOMAIN, value: "corduroy-nodes.$(NAMESPACE).svc"}
+            - {name: CORDUROY_NODE_PARTITIONS, value: "6"}
+            - name: CORDUROY_CLUSTER_NODES
+              value: 1=corduroy-1.$(DOMAIN):9760, 2=corduroy-2.$(DOMAIN):9760, 3=corduroy-3.$(DOMAIN):9760
+            - {name: CORDUROY_CLUSTER_BIND, value: "0.0.0.0:9760"}
+            - {name: CORDUROY_CLUSTER_SECRET_FILE, value: /etc/corduroy/cluster-secret}
+            - {name: CORDUROY_LISTEN_ADVERTISED, value: "corduroy-$(CORDUROY_NODE_ID).$(DOMAIN):9750"}
+            - {name: CORDUROY_LOGIN_USERS, value: /etc/corduroy/users}
+            - {name: CORDUROY_HTTP_ADDRESS, value: "0.0.0.0:9780"}
+          ports:
+            - {name: client, containerPort: 9750}
+            - {name: replication, containerPort: 9760}
+            - {name: membership, containerPort: 9761}
+            - {name: http, containerPort: 9780}
+          startupProbe:
+            httpGet: {path: /health/live, port: http}
+            periodSeconds: 5
+            failureThreshold: 120
+          livenessProbe:
+            httpGet: {path: /health/live, port: http}
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /health/ready, port: http}
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            requests: {cpu: "1", memory: 3Gi}
+            limits: {memory: 3Gi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/corduroy}
+            - {name: secrets, mountPath: /etc/corduroy, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: secrets
+          secret: {secretName: corduroy}
+        - name: tmp
+          emptyDir: {}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 20Gi}
