@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.state.Footprint;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateSnapshot;
 import io.corduroy.log.Admission;
@@ -23,6 +24,9 @@ final class Checkpointing {
     /** Under steady traffic two distances' worth of segments wait for their checkpoints anyway. */
     private static final int DISTANCES_OF_DEAD_SEGMENTS = 4;
 
+    /** Pageable state grows by this part of the heap share before a checkpoint begins, and by as much while it runs. */
+    private static final int PAGING_PART = 64;
+
     private static final long PAUSE_AFTER_FAILURE_MS = 5_000;
 
     private final BrokerConfig config;
@@ -30,8 +34,11 @@ final class Checkpointing {
     private final PartitionState state;
     private final PartitionShell shell;
     private final Replication replication;
+    private final Footprint footprint;
+    private final long pagingStepBytes;
     private @Nullable StateSnapshot underWay;
     private long lastStateBytes;
+    private long excessBytesAtBegin;
     private boolean failedBefore;
     private long notBeforeMs = Long.MIN_VALUE;
 
@@ -46,6 +53,8 @@ final class Checkpointing {
         this.state = state;
         this.shell = shell;
         this.replication = replication;
+        this.footprint = new Footprint(state);
+        this.pagingStepBytes = config.memoryBytes() / PAGING_PART;
     }
 
     /** Begins a checkpoint if one is worth it. */
@@ -53,6 +62,26 @@ final class Checkpointing {
         if (underWay == null && nowMs >= notBeforeMs && isWorthwhile()) {
             begin();
         }
+    }
+
+    /** Begins a checkpoint if memory cannot wait for the next round of maintenance; cheap enough for every turn. */
+    void considerPaging(long nowMs) {
+        boolean needed = footprint.pageableDelayedBytes() > pagingStepBytes
+                || (state.laneMemory().wantsCheckpoint() && excessBytes() > pagingStepBytes);
+        if (needed && nowMs >= notBeforeMs && log.appliedPosition() > log.checkpointPosition()) {
+            begin();
+        }
+    }
+
+    /** Whether pageable state grows faster than the disk takes it. */
+    boolean isPagingBehind() {
+        return underWay != null && excessBytes() - excessBytesAtBegin > pagingStepBytes;
+    }
+
+    /** Heap that waits for a checkpoint to be freed. */
+    private long excessBytes() {
+        return footprint.pageableDelayedBytes()
+                + Math.max(0, state.laneMemory().usedBytes() - config.laneMemoryBytes());
     }
 
     private boolean isWorthwhile() {
@@ -74,6 +103,7 @@ final class Checkpointing {
         CheckpointTask task = log.checkpoint(withHistory(snapshot));
         if (task != null) {
             underWay = snapshot;
+            excessBytesAtBegin = excessBytes();
             shell.submitCheckpoint(task);
         }
     }

@@ -20,6 +20,7 @@ final class CommandRouter implements ClientFrame.CommandHandler {
     private final Journal journal;
     private final Clients clients;
     private final Sends sends;
+    private final RequestLimits limits;
     private final Transactions transactions;
     private final GlobalBranches branches;
     private final Deliveries deliveries;
@@ -35,6 +36,7 @@ final class CommandRouter implements ClientFrame.CommandHandler {
             Journal journal,
             Clients clients,
             Sends sends,
+            RequestLimits limits,
             Transactions transactions,
             GlobalBranches branches,
             Deliveries deliveries,
@@ -47,6 +49,7 @@ final class CommandRouter implements ClientFrame.CommandHandler {
         this.journal = journal;
         this.clients = clients;
         this.sends = sends;
+        this.limits = limits;
         this.transactions = transactions;
         this.branches = branches;
         this.deliveries = deliveries;
@@ -64,6 +67,11 @@ final class CommandRouter implements ClientFrame.CommandHandler {
             } else {
                 refuse(client, command, ErrorCode.PROTOCOL, "attach to partition " + partition + " first");
             }
+            return;
+        }
+        String refusal = limits.admit(client, command);
+        if (refusal != null) {
+            refuse(client, command, ErrorCode.RESOURCE_EXHAUSTED, refusal);
             return;
         }
         current = client;

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.Send;
@@ -21,12 +22,14 @@ final class LargeSends {
     private final BrokerConfig config;
     private final Journal journal;
     private final Clients clients;
+    private final MemoryLimits limits;
     private final List<ProducerSide> toConfirm = new ArrayList<>();
 
     /** Why a piece is not taken. */
     private record Refusal(ErrorCode code, String text) {}
 
-    LargeSends(int partition, BrokerConfig config, Journal journal, Clients clients) {
+    LargeSends(int partition, BrokerConfig config, Journal journal, Clients clients, MemoryLimits limits) {
+        this.limits = limits;
         this.partition = partition;
         this.config = config;
         this.journal = journal;
@@ -47,7 +50,7 @@ final class LargeSends {
             drop(side);
             body = null;
         }
-        Refusal refusal = refusal(body, command);
+        Refusal refusal = refusal(client, body, command);
         if (refusal != null) {
             refuse(side, command.sequence(), refusal.code());
             reject(client, command, refusal);
@@ -71,7 +74,7 @@ final class LargeSends {
         }
     }
 
-    private @Nullable Refusal refusal(@Nullable OpenBody body, SendPiece command) {
+    private @Nullable Refusal refusal(AttachedClient client, @Nullable OpenBody body, SendPiece command) {
         int length = command.bytes().remaining();
         int next = body == null ? 0 : body.pieces;
         long before = body == null ? 0 : body.bytes;
@@ -108,7 +111,8 @@ final class LargeSends {
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "the body has more than " + before + " bytes, the limit is " + config.maxBodyBytes());
         }
-        return null;
+        String noMemory = client.instance.isInternal() ? null : limits.admitPiece(command.piece());
+        return noMemory == null ? null : new Refusal(ErrorCode.RESOURCE_EXHAUSTED, noMemory);
     }
 
     private void append(ProducerSide side, @Nullable OpenBody begun, SendPiece command) {

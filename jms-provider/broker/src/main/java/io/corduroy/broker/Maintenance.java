@@ -63,6 +63,7 @@ final class Maintenance {
 
     /** Begins what is worth it, if a round is due or a log waits for its next segment. */
     void consider(boolean urgent) {
+        checkpointing.considerPaging(journal.nowMs());
         if (journal.nowMs() < nextRoundMs && !urgent) {
             return;
         }
@@ -72,6 +73,11 @@ final class Maintenance {
         begin(LogName.TRANSIENT);
         relocation.consider();
         transientRelocation.consider();
+    }
+
+    /** Whether clients have to wait for the running checkpoint to free memory. */
+    boolean isPagingBehind() {
+        return checkpointing.isPagingBehind();
     }
 
     private void begin(LogName name) {

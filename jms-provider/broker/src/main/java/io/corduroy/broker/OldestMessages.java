@@ -6,6 +6,7 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
@@ -24,6 +25,7 @@ final class OldestMessages {
 
     private static final int MAX_READS = 4;
 
+    private final PartitionState state;
     private final DeliveryPort port;
     private final Dispatcher dispatcher;
     /** Of destinations that hold something. */
@@ -37,7 +39,8 @@ final class OldestMessages {
         long toldMs = NONE;
     }
 
-    OldestMessages(DeliveryPort port, Dispatcher dispatcher) {
+    OldestMessages(PartitionState state, DeliveryPort port, Dispatcher dispatcher) {
+        this.state = state;
         this.port = port;
         this.dispatcher = dispatcher;
     }
@@ -50,6 +53,7 @@ final class OldestMessages {
     long cameMs(Destination destination) {
         Heads heads = headsByDestination.get(destination.id());
         if (heads == null) {
+            DeletedDestinations.dropFrom(headsByDestination, state);
             heads = new Heads();
             headsByDestination.put(destination.id(), heads);
         }

@@ -52,6 +52,7 @@ public final class PartitionEngine {
     private final InDoubt inDoubt;
     private final Agreement agreement;
     private final Sends sends;
+    private final RequestLimits limits;
     private final Deliveries deliveries;
     private final CommandRouter router;
     private final HeldBack heldBack;
@@ -106,7 +107,7 @@ public final class PartitionEngine {
         PartitionPort port = new PartitionPort(partition, config, logs, state, journal, shell);
         dispatcher = new Dispatcher(port, config.memoryBytes());
         awaited = new AwaitedClients(state, journal, dispatcher);
-        oldest = new OldestMessages(port, dispatcher);
+        oldest = new OldestMessages(state, port, dispatcher);
         Placement placement = new Placement(partition, shell);
         Deletions deletions = new Deletions(state, journal, dispatcher);
         outboxes = new Outboxes(partition, state, journal, placement, deletions, shell);
@@ -119,7 +120,8 @@ public final class PartitionEngine {
         GlobalBranches branches =
                 new GlobalBranches(partition, state, journal, clients, transactions, inDoubt, decider);
         agreement = new Agreement(partition, state, journal, clients, transactions, inDoubt, decider);
-        sends = new Sends(partition, config, state, journal, deletions, transactions, clients);
+        limits = new RequestLimits(partition, config, state, journal, clients);
+        sends = new Sends(partition, config, state, journal, deletions, transactions, clients, limits.memory);
         Expiry expiry = new Expiry(state, journal, dispatcher, removals);
         port.use(expiry);
         deliveries = new Deliveries(state, journal, dispatcher, transactions, redelivery, clients);
@@ -151,6 +153,7 @@ public final class PartitionEngine {
                 journal,
                 clients,
                 sends,
+                limits,
                 transactions,
                 branches,
                 deliveries,
@@ -357,6 +360,7 @@ public final class PartitionEngine {
         }
         heldBack.release(this::execute);
         journal.applyTransient();
+        limits.onTurnEnd();
         sends.flushConfirmations();
         if (started && !journal.isStuck()) {
             journal.raiseLevel();
@@ -377,6 +381,7 @@ public final class PartitionEngine {
         pause(journal.isStuck()
                 || heldBack.isBusy()
                 || !heldBack.isEmpty()
+                || maintenance.isPagingBehind()
                 || journal.pendingBytes() > config.maxPendingBytes());
     }
 

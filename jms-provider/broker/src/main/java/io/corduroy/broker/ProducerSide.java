@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import io.corduroy.broker.state.CountMap;
 import io.corduroy.broker.state.LargeMessage;
+import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,8 @@ final class ProducerSide {
     private CountMap refused = new CountMap();
     /** Topics that it has sent to by the log: what follows must not overtake. */
     private final CountMap topicsInLog = new CountMap();
+    /** At this size the deleted topics are dropped from it. */
+    private int sweepAtSize = 64;
 
     @Nullable
     OpenBody openBody;
@@ -45,8 +48,16 @@ final class ProducerSide {
         }
     }
 
-    void usesLogFor(int topic) {
+    void usesLogFor(int topic, PartitionState state) {
         topicsInLog.put(topic, 1);
+        if (topicsInLog.size() >= sweepAtSize) {
+            for (long each : topicsInLog.sortedKeys()) {
+                if (state.destination(each) == null) {
+                    topicsInLog.put(each, 0);
+                }
+            }
+            sweepAtSize = Math.max(sweepAtSize, 2 * topicsInLog.size());
+        }
     }
 
     boolean hasUsedLogFor(int topic) {

@@ -2,6 +2,7 @@ package io.corduroy.broker;
 
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ final class Quotas {
     /** How many messages the average is about. */
     private static final double LATELY = 1_000;
 
+    private final PartitionState state;
     private final Journal journal;
     private final NumberMap<Use> uses = new NumberMap<>();
 
@@ -31,7 +33,8 @@ final class Quotas {
         }
     }
 
-    Quotas(Journal journal) {
+    Quotas(PartitionState state, Journal journal) {
+        this.state = state;
         this.journal = journal;
     }
 
@@ -72,6 +75,7 @@ final class Quotas {
         }
         Use use = uses.get(destination.id());
         if (use == null) {
+            DeletedDestinations.dropFrom(uses, state);
             use = new Use();
             uses.put(destination.id(), use);
         }

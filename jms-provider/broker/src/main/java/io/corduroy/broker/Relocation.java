@@ -132,6 +132,7 @@ final class Relocation {
     private void begin(SegmentInfo segment) {
         base = segment.basePosition();
         end = segment.endPosition();
+        notBeforeMs.values().removeIf(timeMs -> timeMs <= journal.nowMs());
         notBeforeMs.put(base, journal.nowMs() + RETRY_MS);
         destinations = state.destinations().sortedKeys();
         destinationIndex = 0;

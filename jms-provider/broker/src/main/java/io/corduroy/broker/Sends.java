@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Client;
@@ -10,6 +11,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.OpenProducer;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
@@ -30,6 +32,7 @@ final class Sends {
     private final Deletions deletions;
     private final Transactions transactions;
     private final Quotas quotas;
+    private final MemoryLimits limits;
     private final NumberMap<ProducerSide> sides = new NumberMap<>();
     private final Confirmations confirmations;
     private final LargeSends large;
@@ -41,15 +44,17 @@ final class Sends {
             Journal journal,
             Deletions deletions,
             Transactions transactions,
-            Clients clients) {
+            Clients clients,
+            MemoryLimits limits) {
+        this.limits = limits;
         this.partition = partition;
         this.config = config;
         this.state = state;
         this.journal = journal;
         this.deletions = deletions;
         this.transactions = transactions;
-        this.quotas = new Quotas(journal);
-        this.large = new LargeSends(partition, config, journal, clients);
+        this.quotas = new Quotas(state, journal);
+        this.large = new LargeSends(partition, config, journal, clients, limits);
         this.confirmations = new Confirmations((side, first, last) -> {
             AttachedClient client = clients.find(side.producer.client().instance());
             if (client != null) {
@@ -141,6 +146,9 @@ final class Sends {
             return;
         }
         Refusal full = noRoom(side, send, destination);
+        if (full == null && !client.instance.isInternal()) {
+            full = noMemory(client, side, send, destination, name != null);
+        }
         if (full != null) {
             refuse(client, side, send, full.code, full.text);
             return;
@@ -200,7 +208,7 @@ final class Sends {
         if (logFor(side, send, destination) == LogName.DURABLE) {
             journal.appendMessage(send, transaction, repeated, hasDuplicateId, destination);
             if (!destination.isQueue()) {
-                side.usesLogFor(destination.id());
+                side.usesLogFor(destination.id(), state);
             }
         } else {
             journal.appendTransientMessage(send, transaction, repeated, hasDuplicateId);
@@ -301,6 +309,19 @@ final class Sends {
         // Like a move within the partition, a forwarded message is not subject to the queue's limits.
         String overQuota = send.isForwarded() ? null : quotas.refusal(destination, large.bytesOf(side, send));
         return overQuota == null ? null : new Refusal(ErrorCode.RESOURCE_EXHAUSTED, overQuota);
+    }
+
+    private @Nullable Refusal noMemory(
+            AttachedClient client, ProducerSide side, Send send, Destination destination, boolean hasDuplicateId) {
+        int lane = send.priority();
+        if (logFor(side, send, destination) == LogName.TRANSIENT) {
+            lane += send.persistent() ? LaneRange.FIRST_PERSISTENT_FOR_NOBODY : LaneRange.FIRST_VOLATILE;
+        }
+        TransactionDraft draft = send.transaction() == 0
+                ? null
+                : transactions.find(client, client.session(side.producer.session()), send.transaction());
+        String text = limits.admitSend(send, destination, lane, draft == null ? 0 : draft.sends, hasDuplicateId);
+        return text == null ? null : new Refusal(ErrorCode.RESOURCE_EXHAUSTED, text);
     }
 
     private static Refusal unknown(Send send) {

@@ -104,4 +104,16 @@ public final class Client {
     public String clientId() {
         return clientId;
     }
+
+    /** How many of its sessions have a producer. */
+    public int producerCount() {
+        return producersBySession.size();
+    }
+
+    /** Heap that its producers take to remember skipped sequences. */
+    public long gapBytes() {
+        long[] bytes = {0};
+        producersBySession.forEach(producer -> bytes[0] += (long) Long.BYTES * producer.gaps().length);
+        return bytes[0];
+    }
 }

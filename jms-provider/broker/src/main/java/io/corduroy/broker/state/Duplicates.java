@@ -36,4 +36,13 @@ final class Duplicates {
         durable.forget(destination.id());
         transientToo.forget(destination.id());
     }
+
+    int count() {
+        return durable.count() + transientToo.count();
+    }
+
+    boolean wouldGrow(Destination destination, int lane) {
+        return (Lanes.isTransient(lane) ? transientToo : durable)
+                .wouldGrow(destination.id(), destination.settings().duplicateIds());
+    }
 }

@@ -1,0 +1,171 @@
+package io.corduroy.broker.limit;
+
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.limit.MemoryPool.Admits;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.Footprint.Usage;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.frame.ClientFrame.Send;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides on the leader, before anything is appended, whether a request may grow the state. Each {@code admit} method
+ * returns the text of the refusal, or null after charging the request. Applying a record is never refused, so
+ * replicas with different heaps stay equal.
+ */
+public final class MemoryLimits {
+    private static final Logger LOG = LoggerFactory.getLogger(MemoryLimits.class);
+
+    /** A transaction, destination or connection with fewer messages or consumers than this may use a pool's reserve. */
+    private static final int SMALL = 100;
+    /** State version 1 holds a transaction in one checkpoint entry of at most 16 MiB. */
+    private static final int MAX_LEVEL_1_SENDS = 500_000;
+
+    private static final int ENTRY_BYTES = 16;
+    private static final int CHUNK_BYTES = 300;
+    private static final long WARNING_INTERVAL_MS = 60_000;
+
+    private final int partition;
+    private final PartitionState state;
+    private final Footprint footprint;
+    private final LongSupplier nowMs;
+    private final Map<Limit, MemoryPool> pools = new EnumMap<>(Limit.class);
+    private final List<MemoryPool> all;
+    private long nextWarningMs = Long.MIN_VALUE;
+
+    /**
+     * Limits for a partition.
+     *
+     * @param memoryBytes its share of the heap
+     * @param sessions measures clients, producers and consumers
+     */
+    public MemoryLimits(
+            int partition, long memoryBytes, PartitionState state, Supplier<Usage> sessions, LongSupplier nowMs) {
+        this.partition = partition;
+        this.state = state;
+        this.footprint = new Footprint(state);
+        this.nowMs = nowMs;
+        for (Limit limit : Limit.values()) {
+            Supplier<Usage> measurement = switch (limit) {
+                case DESTINATIONS -> footprint::destinations;
+                case SESSIONS -> sessions;
+                case MESSAGE_INDEX -> footprint::messageIndex;
+                case TRANSACTIONS -> footprint::transactions;
+                case DELAYED -> footprint::delayed;
+                case DUPLICATE_IDS -> footprint::duplicateIds;
+            };
+            pools.put(limit, new MemoryPool(limit.bytesOf(memoryBytes), measurement));
+        }
+        all = List.copyOf(pools.values());
+    }
+
+    /** A destination or subscription; temporary ones and those that an operator creates may use the reserve. */
+    public @Nullable String admitDestination(long bytes, boolean mayUseReserve) {
+        return admit(Limit.DESTINATIONS, bytes, mayUseReserve);
+    }
+
+    /** A producer or consumer of a connection that has so many open. */
+    public @Nullable String admitEndpoint(long bytes, int openCount) {
+        return admit(Limit.SESSIONS, bytes, openCount < SMALL);
+    }
+
+    /** A chunk of a large message. */
+    public @Nullable String admitPiece(int piece) {
+        return admit(
+                Limit.MESSAGE_INDEX, Footprint.PIECE_BYTES + (piece == 0 ? Footprint.LARGE_MESSAGE_BYTES : 0), false);
+    }
+
+    /**
+     * A message.
+     *
+     * @param laneNumber the lane that it will enter
+     * @param sendsBefore in its transaction, if it has one
+     */
+    public @Nullable String admitSend(
+            Send send, Destination destination, int laneNumber, long sendsBefore, boolean hasDuplicateId) {
+        String refusal = admitToLane(destination, laneNumber);
+        if (refusal == null && send.deliveryDelayMs() > 0) {
+            refusal = admit(Limit.DELAYED, ENTRY_BYTES, destination.scheduledCount() < SMALL);
+        }
+        if (refusal == null && hasDuplicateId && footprint.growsWithDuplicateId(destination, laneNumber)) {
+            refusal = admit(Limit.DUPLICATE_IDS, Footprint.DUPLICATE_ID_BYTES, true);
+        }
+        return refusal == null && send.transaction() != 0 ? admitToTransaction(sendsBefore, hasDuplicateId) : refusal;
+    }
+
+    private @Nullable String admitToLane(Destination destination, int number) {
+        Lane lane = destination.laneIfPresent(number);
+        if (lane == null && Footprint.laneCount(destination) > 0) { // the first one was charged with the destination
+            String refusal = admit(Limit.DESTINATIONS, 0, true);
+            if (refusal != null) {
+                return refusal;
+            }
+            pool(Limit.DESTINATIONS).expect(Footprint.laneBytes(destination));
+        }
+        long depth = lane == null ? 0 : lane.waitingCount();
+        String refusal = admit(Limit.MESSAGE_INDEX, ENTRY_BYTES, depth < SMALL);
+        if (refusal == null) { // each subscription has two bits for it
+            pool(Limit.MESSAGE_INDEX)
+                    .expect((depth == 0 ? CHUNK_BYTES : ENTRY_BYTES)
+                            + destination.subscriptions().size() / 4L);
+        }
+        return refusal;
+    }
+
+    private @Nullable String admitToTransaction(long sendsBefore, boolean hasDuplicateId) {
+        if (sendsBefore >= MAX_LEVEL_1_SENDS && state.level() < ClusterLevel.L2) {
+            return "a transaction holds at most " + MAX_LEVEL_1_SENDS
+                    + " sends per partition at cluster level 1; commit in smaller transactions";
+        }
+        long bytes = Footprint.sendBytes(hasDuplicateId) + (sendsBefore == 0 ? Footprint.TRANSACTION_BYTES : 0);
+        return admit(Limit.TRANSACTIONS, bytes, sendsBefore < SMALL);
+    }
+
+    private @Nullable String admit(Limit limit, long bytes, boolean mayUseReserve) {
+        MemoryPool pool = pool(limit);
+        long now = nowMs.getAsLong();
+        Admits admits = pool.admits(now);
+        if (admits == Admits.ALL || (admits == Admits.SMALL_USERS && mayUseReserve)) {
+            pool.charge(bytes);
+            return null;
+        }
+        String refusal = "partition " + partition + " has reached its memory limit for " + limit.subject + " ("
+                + (pool.usedBytes() >> 10) + " of " + (pool.limitBytes() >> 10) + " KiB used"
+                + (admits == Admits.NONE ? "" : ", the rest is reserved") + "); " + limit.remedy
+                + ", or give the broker more heap (-Xmx, node.partition-memory)";
+        if (now >= nextWarningMs) {
+            nextWarningMs = now + WARNING_INTERVAL_MS;
+            LOG.warn("rejecting requests: {}", refusal);
+        }
+        return refusal;
+    }
+
+    private MemoryPool pool(Limit limit) {
+        return Objects.requireNonNull(pools.get(limit));
+    }
+
+    /**
+     * Everything admitted so far is appended.
+     *
+     * @param onceApplied runs an action when that is applied, from when on measurements see it
+     */
+    public void onTurnEnd(Consumer<Runnable> onceApplied) {
+        for (MemoryPool pool : all) {
+            long bytes = pool.endTurn();
+            if (bytes > 0) {
+                onceApplied.accept(() -> pool.onApplied(bytes));
+            }
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.schedule.Schedule;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.SubscriptionSpec;
+
+/**
+ * Estimates the heap that a state takes, by kind. The figures include the leader's dispatch state and the frozen
+ * copies that exist while a checkpoint is written.
+ */
+public final class Footprint {
+    public static final int TRANSACTION_BYTES = 2_000;
+    public static final int LARGE_MESSAGE_BYTES = 600;
+    public static final int PIECE_BYTES = 24;
+    public static final int DUPLICATE_ID_BYTES = 40;
+
+    /** With its first lane and, for a queue, its subscription. */
+    private static final int DESTINATION_BYTES = 2_000;
+
+    private static final int SUBSCRIPTION_BYTES = 1_000;
+    private static final int LANE_BYTES = 400;
+    private static final int PROGRESS_BYTES = 150;
+    private static final int NAME_BYTES_PER_CHAR = 4;
+    private static final int SELECTOR_BYTES_PER_CHAR = 24;
+    private static final int SEND_BYTES = 56;
+    private static final int RANGE_BYTES = 100;
+    private static final int DELIVERY_COUNT_BYTES = 56;
+    private static final int REDELIVERY_DELAY_BYTES = 150;
+
+    private final PartitionState state;
+
+    /** A sum of bytes, and how many objects were visited for it. */
+    public static final class Usage {
+        private long bytes;
+        private long objects;
+
+        /** Nothing yet. */
+        public Usage() {}
+
+        /** Counts one object. */
+        public void add(long objectBytes) {
+            bytes += objectBytes;
+            objects++;
+        }
+
+        public long bytes() {
+            return bytes;
+        }
+
+        public long objects() {
+            return objects;
+        }
+    }
+
+    /** Estimates for a state, as it is when asked. */
+    public Footprint(PartitionState state) {
+        this.state = state;
+    }
+
+    /** What a destination of this name takes. */
+    public static long destinationBytes(String name) {
+        return DESTINATION_BYTES + (long) NAME_BYTES_PER_CHAR * name.length();
+    }
+
+    /** What a subscription of a topic takes. */
+    public static long subscriptionBytes(SubscriptionSpec spec, String selector) {
+        long characters = (long) spec.name().length() + spec.clientId().length();
+        return SUBSCRIPTION_BYTES + NAME_BYTES_PER_CHAR * characters + selectorBytes(selector);
+    }
+
+    /** What a parsed selector takes. */
+    public static long selectorBytes(String selector) {
+        return (long) SELECTOR_BYTES_PER_CHAR * selector.length();
+    }
+
+    /** What a further, empty lane of a destination takes. */
+    public static long laneBytes(Destination destination) {
+        return LANE_BYTES + (long) PROGRESS_BYTES * destination.subscriptions().size();
+    }
+
+    /** What a send of an open transaction takes. */
+    public static long sendBytes(boolean hasDuplicateId) {
+        return SEND_BYTES + (hasDuplicateId ? DUPLICATE_ID_BYTES : 0L);
+    }
+
+    /** How many lanes a destination has used. */
+    public static int laneCount(Destination destination) {
+        int count = 0;
+        for (int number = 0; number < LaneRange.LANES; number++) {
+            count += destination.laneIfPresent(number) == null ? 0 : 1;
+        }
+        return count;
+    }
+
+    /** Destinations, subscriptions and lanes, without their messages. */
+    public Usage destinations() {
+        Usage usage = new Usage();
+        state.destinations.all.forEach(destination -> {
+            usage.add(destinationBytes(destination.name().name())
+                    + Math.max(0, laneCount(destination) - 1) * laneBytes(destination));
+            if (!destination.isQueue()) {
+                destination
+                        .subscriptions()
+                        .forEach(each -> usage.add(subscriptionBytes(each.spec(), each.selectorText())));
+            }
+        });
+        return usage;
+    }
+
+    /** What is known about queued messages, beyond the chunks that the backlog memory covers. */
+    public Usage messageIndex() {
+        Usage usage = new Usage();
+        state.destinations.all.forEach(destination -> {
+            for (int number = 0; number < LaneRange.LANES; number++) {
+                Lane lane = destination.laneIfPresent(number);
+                if (lane != null && lane.liveCount() > 0) {
+                    usage.add(lane.footprintBytes());
+                }
+            }
+            for (Subscription each : destination.subscriptions()) {
+                usage.add((long) DELIVERY_COUNT_BYTES * each.deliveryCounts().size()
+                        + (long) REDELIVERY_DELAY_BYTES * each.restingCount());
+            }
+        });
+        LaneMemory memory = state.laneMemory; // it exceeds its allowance until a checkpoint is complete
+        usage.add(-2 * Math.min(memory.usedBytes() / 2, memory.allowedBytes()));
+        state.largeMessages(false).forEach(message -> usage.add(bytesOf(message)));
+        state.largeMessages(true).forEach(message -> usage.add(bytesOf(message)));
+        return usage;
+    }
+
+    private static long bytesOf(LargeMessage message) {
+        return LARGE_MESSAGE_BYTES + (long) PIECE_BYTES * message.pieces();
+    }
+
+    /** Open and prepared transactions. */
+    public Usage transactions() {
+        Usage usage = new Usage();
+        state.transactions.open.forEach(transaction -> {
+            usage.add(TRANSACTION_BYTES + bytesOf(transaction.durableSends()));
+            transaction
+                    .acknowledgments()
+                    .forEach(each -> usage.add(RANGE_BYTES * (1L + each.ranges().size())));
+        });
+        state.transactions.transientSends.forEach(sends -> usage.add(bytesOf(sends)));
+        return usage;
+    }
+
+    private static long bytesOf(Transaction.Sends sends) {
+        return sends.count * sendBytes(sends.hasDuplicateIds());
+    }
+
+    /** Delayed messages, beyond the two buffers of fixed size. */
+    public Usage delayed() {
+        Usage usage = new Usage();
+        state.schedules.of(false).forEachRunFootprint(usage::add);
+        state.schedules.of(true).forEachRunFootprint(usage::add);
+        return usage;
+    }
+
+    /** The part of that which the next checkpoint frees. */
+    public long pageableDelayedBytes() {
+        Schedule schedule = state.schedules.of(false);
+        return state.level >= ClusterLevel.L2 ? schedule.unkeptBytes() : 0;
+    }
+
+    /** The duplicate detection caches. */
+    public Usage duplicateIds() {
+        Usage usage = new Usage();
+        usage.add((long) DUPLICATE_ID_BYTES * state.duplicates.count());
+        return usage;
+    }
+
+    /** Whether a new duplicate ID takes more memory, instead of replacing an old one. */
+    public boolean growsWithDuplicateId(Destination destination, int lane) {
+        return state.duplicates.wouldGrow(destination, lane);
+    }
+}

@@ -1,0 +1,107 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.state.Liveness;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.StateReader;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.Transaction;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.frame.ClientFrame;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+
+/** A large state is written in short entries, and the items that make this possible stay readable. */
+class StreamedCheckpointTest {
+    private static final int RELEASED = 4_100;
+    private static final int DELAYED = 40;
+    private static final long DELAY_MS = 60_000;
+
+    @Test
+    void noEntryGrowsWithATransaction() throws IOException {
+        TestPartition partition = loaded(50_000);
+        List<Integer> lengths = new ArrayList<>();
+
+        partition.engine.state().snapshot().writeTo(entry -> lengths.add(entry.remaining()));
+
+        assertThat(lengths).allMatch(length -> length <= 256 << 10);
+        partition.assertRebuilt();
+        assertLoaded(partition.rebuilt(partition.disk.copy(1)), 50_000);
+    }
+
+    /** The file holds the length of the kept pages, those pages, and the items of a checkpoint of {@code loaded(4_100)}. */
+    @Test
+    void readsTheGoldenStateOfVersionTwo() throws IOException {
+        ByteBuffer file;
+        try (InputStream in = new GZIPInputStream(getClass().getResourceAsStream("state-v2-paged.gz"))) {
+            file = ByteBuffer.wrap(in.readAllBytes());
+        }
+        ByteBuffer pages = file.slice(Integer.BYTES, file.getInt());
+        Liveness uncounted = new Liveness() {
+            @Override
+            public void addLive(long batchPosition) {}
+
+            @Override
+            public void removeLive(long batchPosition) {}
+        };
+        PartitionState state = new PartitionState(
+                uncounted,
+                uncounted,
+                new LaneMemory(1 << 20, 4, place -> pages.slice((int) place.offset(), place.lengthBytes())));
+
+        new StateReader(state).accept(file.position(file.position() + pages.remaining()));
+
+        assertLoaded(state, 4_100);
+    }
+
+    private static TestPartition loaded(int sends) {
+        TestPartition partition =
+                new TestPartition(BrokerConfig.builder().entriesPerChunk(4).build());
+        partition.checking = false;
+        TestClient client = TestClient.attached(partition);
+        int queue = client.open(TestClient.ORDERS);
+        long producer = client.producer(1);
+        for (int i = 0; i < DELAYED; i++) {
+            client.tell(client.draft(producer, queue, "later")
+                    .deliveryDelayMs(DELAY_MS + i)
+                    .frame());
+        }
+        for (int i = 0; i <= RELEASED; i++) {
+            client.tell(client.message(producer, queue, "now"));
+        }
+        client.consume(1, queue, RELEASED + 1);
+        client.done(client.acknowledgment(1, 1, client.deliveries().subList(0, 1)));
+        client.done(
+                new ClientFrame.Release(1, client.nextRequest(), 1, 1, true, List.of(new LaneRange(4, 1, RELEASED))));
+        for (int i = 0; i < sends; i++) {
+            client.tell(
+                    client.message(producer, client.nextSequence(producer), queue, 1, true, 4, TestClient.text("")));
+        }
+        partition.settle();
+        return partition;
+    }
+
+    private static void assertLoaded(PartitionState state, int sends) {
+        Transaction transaction = Objects.requireNonNull(state.transactions().get(1));
+        Subscription subscription = Objects.requireNonNull(state.subscription(1));
+        List<Long> delayed = new ArrayList<>();
+        state.holders()
+                .visitScheduled(
+                        false, 0, 0, 1 << 20, 100, (holder, owner, part, item, position, index) -> delayed.add(owner));
+
+        assertThat(transaction.sendCount()).isEqualTo(sends);
+        assertThat(transaction.acknowledgmentCount()).isOne();
+        assertThat(subscription.releasedCount(4, RELEASED)).isOne();
+        assertThat(subscription.destination().scheduledCount()).isEqualTo(DELAYED);
+        assertThat(delayed).hasSize(DELAYED).containsOnly(1L);
+        assertThat(state.nextDueMs()).isEqualTo(1_000_000 + DELAY_MS);
+    }
+}
