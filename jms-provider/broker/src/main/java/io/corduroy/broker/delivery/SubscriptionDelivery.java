@@ -15,8 +15,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Delivers the messages of one subscription to its consumers: highest priority first, in order within a lane, one
@@ -26,7 +24,6 @@ public final class SubscriptionDelivery
         implements Subscription.Watcher, Dispatcher.Turn, Dispatcher.ReadWaiter, Holdings.Listener {
     static final int FIRST_TRANSIENT = LaneRange.FIRST_VOLATILE;
     static final int PRIORITIES = 10;
-    private static final Logger LOG = LoggerFactory.getLogger(SubscriptionDelivery.class);
     /** The lanes of the lowest priority; shifted by a priority, those of that one. */
     private static final int LANES_OF_A_PRIORITY =
             1 | 1 << FIRST_TRANSIENT | 1 << LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
@@ -54,6 +51,7 @@ public final class SubscriptionDelivery
     private final Scan scan = new Scan(consumers);
     private final Holdings holdings;
     private final Suspects suspects;
+    private final DispatchTimers timers;
     /** Lanes that may have something available. */
     private int availableLanes = -1;
 
@@ -67,12 +65,6 @@ public final class SubscriptionDelivery
     private long readAheadAt = Long.MAX_VALUE;
 
     private int readAheadLane;
-    /** When the next alarm is due. */
-    private long alarmMs = Recalls.NEVER;
-    /** Whether a consumer skipped a message that is reserved for another. */
-    private boolean skippedReserved;
-    /** Whether a consumer waits for a message to be settled. */
-    private boolean waitsForSettlement;
     /** How many lost consumers' messages are on their way back. */
     private int abandoning;
 
@@ -84,6 +76,7 @@ public final class SubscriptionDelivery
         this.marks = new DispatchMarks(dispatcher.port, subscription);
         this.suspects = new Suspects(subscription);
         this.holdings = new Holdings(dispatcher, subscription, this);
+        this.timers = new DispatchTimers(dispatcher, this, holdings, suspects);
     }
 
     public Subscription subscription() {
@@ -118,7 +111,7 @@ public final class SubscriptionDelivery
         consumer.markClosed(dispatcher.port.partition());
         holdings.onConsumerClosed();
         forgetIfIdle(consumer);
-        reviewReserved();
+        timers.reviewReserved();
         signal();
     }
 
@@ -191,7 +184,7 @@ public final class SubscriptionDelivery
         }
         consumer.progressMs = dispatcher.port.nowMs();
         consumer.activeMs = consumer.progressMs;
-        onRoom();
+        timers.onRoom();
         if (!consumer.isRecalled()) {
             consumer.patienceMs = Recalls.FIRST_PATIENCE_MS;
         }
@@ -247,25 +240,11 @@ public final class SubscriptionDelivery
         consumer.order.onGaveBack(unseen);
         if (consumer.isRecalledAsStalled()) {
             consumer.order.endReservation();
-            reviewReserved();
+            timers.reviewReserved();
             return;
         }
         unseen.forEach(
                 range -> consumer.order.reserve(range.lane(), range.lastSequence() + 1, dispatcher.port.nowMs()));
-    }
-
-    private void reviewReserved() {
-        if (skippedReserved) {
-            skippedReserved = false;
-            onFreed();
-        }
-    }
-
-    private void onRoom() {
-        if (waitsForSettlement) {
-            waitsForSettlement = false;
-            signal();
-        }
     }
 
     /** A message that came back rests. */
@@ -281,7 +260,7 @@ public final class SubscriptionDelivery
     private void settle(int lane, long sequence) {
         if (!(holdings.holder(lane, sequence) instanceof Consumer)) { // which lets go by itself
             holdings.settle(lane, sequence);
-            onRoom();
+            timers.onRoom();
         }
     }
 
@@ -449,34 +428,11 @@ public final class SubscriptionDelivery
             }
         }
         consumers.answerDrains(dispatcher.port.partition());
-        recall(consumers.all().size() > 1 && exclusive == null);
-    }
-
-    private void recall(boolean competing) {
-        long nowMs = dispatcher.port.nowMs();
-        int partition = dispatcher.port.partition();
-        alarmAt(Recalls.considerPriority(consumers.all(), subscription, partition, nowMs));
-        if (competing) {
-            alarmAt(Recalls.considerStalled(consumers.all(), partition, nowMs));
-        }
-        if (competing && !holdings.areGroupsUsed()) {
-            alarmAt(Recalls.consider(consumers.all(), subscription, partition, nowMs));
-        }
-    }
-
-    private void alarmAt(long dueMs) {
-        if (dueMs < alarmMs) {
-            alarmMs = dueMs;
-            dispatcher.signalAt(dueMs, this);
-        }
+        timers.recall(consumers.all().size() > 1 && exclusive == null);
     }
 
     void onAlarm(long dueMs) {
-        if (dueMs == alarmMs) {
-            alarmMs = Recalls.NEVER;
-            reviewReserved();
-            signal();
-        }
+        timers.onAlarm(dueMs);
     }
 
     /** Finds the next message for a consumer and delivers it. */
@@ -575,12 +531,14 @@ public final class SubscriptionDelivery
             reading = true;
             return Step.BLOCKED;
         }
-        if (group == Groups.NONE ? isReserved(consumer, lane, sequence, origin) : !holdings.mayTake(consumer, group)) {
+        if (group == Groups.NONE
+                ? timers.isReserved(consumer, lane, sequence, other -> matches(other.selector(), origin))
+                : !holdings.mayTake(consumer, group)) {
             consumer.skipped(lane, sequence);
             return Step.LOOKED;
         }
-        if (mustSettleFirst(consumer, lane, sequence)) {
-            waitsForSettlement = true;
+        if (timers.mustSettleFirst(consumer, lane, sequence)) {
+
             return Step.HELD_UP;
         }
         if (selects) {
@@ -593,41 +551,6 @@ public final class SubscriptionDelivery
     private boolean matches(@Nullable Selector selector, Origin origin) {
         return selector == null
                 || selector.matches(view.of(message, dispatcher.port.logId()).movedFrom(origin));
-    }
-
-    /** Whether the current message would be out of order for a consumer, and is kept for one that would see it in order. */
-    private boolean isReserved(Consumer consumer, int lane, long sequence, Origin origin) {
-        if (!consumer.order.hasHadAfter(lane, sequence) || consumer.mode() == Mode.EXCLUSIVE) {
-            return false;
-        }
-        long untilMs = consumers.reservedUntilMs(lane, sequence, other -> matches(other.selector(), origin));
-        if (untilMs <= dispatcher.port.nowMs()) {
-            return false;
-        }
-        skippedReserved = true;
-        alarmAt(untilMs);
-        return true;
-    }
-
-    private boolean mustSettleFirst(Consumer consumer, int lane, long sequence) {
-        long nowMs = dispatcher.port.nowMs();
-        long untilMs = suspects.waitsUntilMs(consumer, lane, sequence, nowMs);
-        if (!holdings.hasRoomFor(consumer)) {
-            untilMs = nowMs + DeliveryBudget.RETRY_MS;
-            if (!consumer.warnedOfLimit) {
-                consumer.warnedOfLimit = true;
-                LOG.warn(
-                        "dispatch paused at the memory limit for unsettled messages; acknowledge or commit more often,"
-                                + " or increase the heap: partition={} destination={} heldByConsumer={}",
-                        dispatcher.port.partition(),
-                        subscription.destination().name(),
-                        consumer.heldCount());
-            }
-        }
-        if (untilMs != 0) {
-            alarmAt(untilMs);
-        }
-        return untilMs != 0;
     }
 
     private void deliver(Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {

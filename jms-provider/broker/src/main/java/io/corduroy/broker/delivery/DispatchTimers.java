@@ -1,0 +1,112 @@
+package io.corduroy.broker.delivery;
+
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The timed waits of one subscription, on one alarm: reservations, suspects, the memory limit and recalls. */
+final class DispatchTimers {
+    private static final Logger LOG = LoggerFactory.getLogger(DispatchTimers.class);
+
+    private final Dispatcher dispatcher;
+    private final SubscriptionDelivery delivery;
+    private final Subscription subscription;
+    private final Consumers consumers;
+    private final Holdings holdings;
+    private final Suspects suspects;
+
+    /** When the next alarm is due. */
+    private long alarmMs = Recalls.NEVER;
+    /** Whether a consumer skipped a message that is reserved for another. */
+    private boolean skippedReserved;
+    /** Whether a consumer waits for a message to be settled. */
+    private boolean waitsForSettlement;
+
+    DispatchTimers(Dispatcher dispatcher, SubscriptionDelivery delivery, Holdings holdings, Suspects suspects) {
+        this.dispatcher = dispatcher;
+        this.delivery = delivery;
+        this.subscription = delivery.subscription();
+        this.consumers = delivery.consumers();
+        this.holdings = holdings;
+        this.suspects = suspects;
+    }
+
+    /** Whether a message would be out of order for a consumer, and is kept for one that would see it in order. */
+    boolean isReserved(Consumer consumer, int lane, long sequence, Predicate<Consumer> selects) {
+        if (!consumer.order.hasHadAfter(lane, sequence) || consumer.mode() == Mode.EXCLUSIVE) {
+            return false;
+        }
+        long untilMs = consumers.reservedUntilMs(lane, sequence, selects);
+        if (untilMs <= dispatcher.port.nowMs()) {
+            return false;
+        }
+        skippedReserved = true;
+        alarmAt(untilMs);
+        return true;
+    }
+
+    boolean mustSettleFirst(Consumer consumer, int lane, long sequence) {
+        long nowMs = dispatcher.port.nowMs();
+        long untilMs = suspects.waitsUntilMs(consumer, lane, sequence, nowMs);
+        if (!holdings.hasRoomFor(consumer)) {
+            untilMs = nowMs + DeliveryBudget.RETRY_MS;
+            if (!consumer.warnedOfLimit) {
+                consumer.warnedOfLimit = true;
+                LOG.warn(
+                        "dispatch paused at the memory limit for unsettled messages; acknowledge or commit more often,"
+                                + " or increase the heap: partition={} destination={} heldByConsumer={}",
+                        dispatcher.port.partition(),
+                        subscription.destination().name(),
+                        consumer.heldCount());
+            }
+        }
+        if (untilMs != 0) {
+            waitsForSettlement = true;
+            alarmAt(untilMs);
+        }
+        return untilMs != 0;
+    }
+
+    void reviewReserved() {
+        if (skippedReserved) {
+            skippedReserved = false;
+            delivery.onFreed();
+        }
+    }
+
+    void onRoom() {
+        if (waitsForSettlement) {
+            waitsForSettlement = false;
+            delivery.signal();
+        }
+    }
+
+    void recall(boolean competing) {
+        long nowMs = dispatcher.port.nowMs();
+        int partition = dispatcher.port.partition();
+        alarmAt(Recalls.considerPriority(consumers.all(), subscription, partition, nowMs));
+        if (competing) {
+            alarmAt(Recalls.considerStalled(consumers.all(), partition, nowMs));
+        }
+        if (competing && !holdings.areGroupsUsed()) {
+            alarmAt(Recalls.consider(consumers.all(), subscription, partition, nowMs));
+        }
+    }
+
+    void onAlarm(long dueMs) {
+        if (dueMs == alarmMs) {
+            alarmMs = Recalls.NEVER;
+            reviewReserved();
+            delivery.signal();
+        }
+    }
+
+    private void alarmAt(long dueMs) {
+        if (dueMs < alarmMs) {
+            alarmMs = dueMs;
+            dispatcher.signalAt(dueMs, delivery);
+        }
+    }
+}
