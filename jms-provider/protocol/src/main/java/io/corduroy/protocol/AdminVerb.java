@@ -131,7 +131,7 @@ public enum AdminVerb {
             List.of(NAME),
             List.of(SELECTOR, LIMIT),
             List.of(AdminColumn.AFFECTED)),
-    /** Moves messages that are not in flight, oldest first, to a queue on the same partitions. One row. */
+    /** Moves messages that are not in flight, oldest first, to another queue. One row. */
     MESSAGE_MOVE(
             "message.move",
             "Move messages from one queue to another.",

@@ -180,7 +180,7 @@ class SeveralPartitionsTest {
     }
 
     @Test
-    void movingToAQueueOnAnotherPartitionIsRefusedWithTheReason() throws JMSException {
+    void movesToAQueueOnAnotherPartition() throws JMSException {
         Connection connection = broker.connect();
         Session session = connection.createSession();
         List<String> names = namesOnEach("orders");
@@ -188,10 +188,10 @@ class SeveralPartitionsTest {
             send(session, session.createQueue(name), "a");
         }
 
-        assertThatThrownBy(() -> administer(
-                        connection, AdminVerb.MESSAGE_MOVE, Map.of("from", names.get(0), "to", names.get(1))))
-                .isInstanceOf(JMSException.class)
-                .hasMessageContaining("lives on partition 2");
+        administer(connection, AdminVerb.MESSAGE_MOVE, Map.of("from", names.get(0), "to", names.get(1)));
+
+        assertThat(Broker.browse(session, session.createQueue(names.get(0)))).isEmpty();
+        assertThat(Broker.browse(session, session.createQueue(names.get(1)))).containsExactly("a", "a");
     }
 
     @Test
@@ -212,10 +212,9 @@ class SeveralPartitionsTest {
         }
 
         TreeSet<String> dead = new TreeSet<>();
-        for (Map<String, String> row : administer(connection, AdminVerb.QUEUE_LIST, Map.of("pattern", "DLQ*"))) {
-            assertThat(row.get("partition")).isEqualTo(String.valueOf(partitionOf(row.getOrDefault("name", ""))));
-            Message letter =
-                    session.createConsumer(session.createQueue(row.get("name"))).receive(5_000);
+        MessageConsumer deadLetters = session.createConsumer(session.createQueue("DLQ"));
+        for (int i = 0; i < names.size(); i++) {
+            Message letter = deadLetters.receive(15_000);
             dead.add(text(letter));
             assertThat("poison of " + letter.getStringProperty("JMS_CORDUROY_OriginalDestination"))
                     .isEqualTo(String.valueOf(text(letter)).replace("poison of ", "poison of queue://"));

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -124,8 +125,12 @@ class RollingUpgradeTest {
             replace(2, OLD); // there is a way back until somebody ends it
             work(history);
             replace(2, NEW);
+            fillSourceOfMove();
+            assertThatThrownBy(this::moveAcrossPartitions).hasMessageContaining("moved within a partition only");
             assertThat(corduroy(AdminVerb.CLUSTER_UPGRADE)).containsExactly(Map.of(AdminColumn.LEVEL.key(), "2"));
             work(history);
+            assertThat(moveAcrossPartitions()).containsExactly(Map.of("affected", "1"));
+            assertThat(corduroy(AdminVerb.QUEUE_STAT, "name", "q0").get(0)).containsEntry("messages", "1");
 
             work.stopProducing();
             await(() -> history.outstanding() == 0);
@@ -151,6 +156,21 @@ class RollingUpgradeTest {
     private boolean isRelieved(int node) {
         Map<Integer, Integer> leaders = Leaders.byPartition(List.of(url()));
         return leaders.size() == PARTITIONS && !leaders.containsValue(node);
+    }
+
+    /** The queues q1 and q0 are on partitions 2 and 3. */
+    private void fillSourceOfMove() throws JMSException {
+        try (Connection connection = new CorduroyConnectionFactory(url()).createConnection()) {
+            Session session = connection.createSession();
+            session.createConsumer(session.createQueue("q0")).close();
+            session.createProducer(session.createQueue("q1")).send(session.createMessage());
+        }
+        await(() ->
+                Set.copyOf(Leaders.byPartition(List.of(url())).values()).containsAll(NODES)); // leaders have settled
+    }
+
+    private List<Map<String, String>> moveAcrossPartitions() throws JMSException {
+        return corduroy(AdminVerb.MESSAGE_MOVE, "from", "q1", "to", "q0");
     }
 
     private void refuseTheOldRelease() throws IOException {

@@ -39,7 +39,8 @@ public final class AdminClient {
     private static void whenConnected(
             ClientEngine engine, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         int version = engine.protocolVersion();
-        if (version >= ProtocolVersion.V2) {
+        // The "clients" column of node.stat includes the caller, which therefore attaches to the partitions itself.
+        if (version >= ProtocolVersion.V2 && request.verb() != AdminVerb.NODE_STAT) {
             askService(engine, request, completion);
         } else if (version > 0) {
             new AdminOperation(engine, false, completion).execute(request);
