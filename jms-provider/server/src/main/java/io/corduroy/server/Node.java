@@ -213,14 +213,15 @@ public final class Node implements AutoCloseable {
     }
 
     private static Node start(
-            NodeConfig config, Authenticator authenticator, Storage storage, Release release, LongSupplier clockMs)
+            NodeConfig given, Authenticator authenticator, Storage storage, Release release, LongSupplier clockMs)
             throws IOException {
-        warnOfWeakDurability(config);
+        warnOfWeakDurability(given);
         DiskThreads disks = DiskThreads.start("corduroy");
-        Loops loops = Loops.start("corduroy", loopCount(config));
+        Loops loops = Loops.start("corduroy", loopCount(given));
         try {
-            NodeIdentity identity = NodeIdentity.establish(storage, config);
-            NodeAtRest.requireKind(config, identity, storage);
+            NodeIdentity identity = NodeIdentity.establish(storage, given);
+            NodeConfig config = HeapShares.fit(given, identity.partitions(), Runtime.getRuntime().maxMemory());
+NodeAtRest.requireKind(config, identity, storage);
             Neighbours neighbours = new Neighbours(identity.partitions(), NodeLogs.backups(config, storage, identity));
             if (!config.get(Settings.CLUSTER_NODES).isEmpty()) {
                 return startInCluster(config, identity, storage, loops, disks, neighbours, authenticator, release);

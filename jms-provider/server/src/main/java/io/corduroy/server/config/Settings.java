@@ -58,6 +58,14 @@ public final class Settings {
             1,
             "Number of partitions. Fixed when the data directory is created, because it determines destination placement.");
 
+    /** Heap per partition. */
+    public static final Setting<Long> NODE_PARTITION_MEMORY = Setting.of(
+            "node.partition-memory",
+            ValueType.bytes(0, 1_024 * GIB),
+            0L,
+            "Heap per partition, 32MiB or more. 0 divides the maximum heap by the number of partitions.",
+            "The memory limits derive from it. Below 1GiB it also lowers the log caches and buffers that are at their default values.");
+
     /** Event loops. */
     public static final Setting<Integer> NODE_LOOPS = Setting.of(
             "node.loops",
@@ -425,7 +433,7 @@ public final class Settings {
             NODE_BACKUPS,
             NODE_MEMORY,
             NODE_KEEP_OPEN,
-            NODE_PARTITIONS,
+            NODE_PARTITIONS, NODE_PARTITION_MEMORY,
             NODE_LOOPS,
             NODE_SHUTDOWN_TIMEOUT,
             CLUSTER_NODES,
