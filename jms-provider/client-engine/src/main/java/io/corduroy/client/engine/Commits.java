@@ -193,7 +193,7 @@ final class Commits {
 
     private static Failure rolledBack(Failure why) {
         return why.kind() == Failure.Kind.REFUSED
-                ? Failure.refused(ErrorCode.TRANSACTION_ROLLED_BACK, "the transaction was rolled back: " + why.text())
+                ? new Failure(Failure.Kind.REFUSED, ErrorCode.TRANSACTION_ROLLED_BACK, "the transaction was rolled back: " + why.text(), why.cause())
                 : why;
     }
 

@@ -8,8 +8,12 @@ import io.corduroy.protocol.ErrorCode;
  * @param kind who says so
  * @param code the broker's reason; {@link ErrorCode#INTERNAL} where the broker did not speak
  * @param text for people: what happened and what to do
+ * @param cause the rejection that led to this one, such as that of a send to a rollback; otherwise the code itself
  */
-public record Failure(Kind kind, ErrorCode code, String text) {
+public record Failure(Kind kind, ErrorCode code, String text, ErrorCode cause) {
+    /** A failure that no other has led to. */
+    public Failure(Kind kind, ErrorCode code, String text) { this(kind, code, text, code); }
+
 
     /** Who says that it failed. */
     public enum Kind {
