@@ -30,6 +30,9 @@
         <drain.drained>3</drain.drained>
         <selected.backlog>60000</selected.backlog>
         <selected.large>24</selected.large>
+        <growth>2000</growth>
+        <delayed>40000</delayed>
+        <delayed.seconds>2</delayed.seconds>
         <!-- Where the data goes; the directory is deleted again. -->
         <scale.dir>${project.build.directory}</scale.dir>
     </properties>
@@ -72,6 +75,9 @@
                         <drain.drained>${drain.drained}</drain.drained>
                         <selected.backlog>${selected.backlog}</selected.backlog>
                         <selected.large>${selected.large}</selected.large>
+                        <growth>${growth}</growth>
+                        <delayed>${delayed}</delayed>
+                        <delayed.seconds>${delayed.seconds}</delayed.seconds>
                         <scale.dir>${scale.dir}</scale.dir>
                     </systemPropertyVariables>
                 </configuration>
@@ -100,6 +106,9 @@
                 <drain.drained>20</drain.drained>
                 <selected.backlog>1000000</selected.backlog>
                 <selected.large>250</selected.large>
+                <growth>1000000</growth>
+                <delayed>10000000</delayed>
+                <delayed.seconds>240</delayed.seconds>
             </properties>
         </profile>
     </profiles>

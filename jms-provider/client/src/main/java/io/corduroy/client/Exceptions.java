@@ -28,7 +28,12 @@ final class Exceptions {
             case CLOSED -> new IllegalStateException(failure.text(), CLOSED);
             case CONNECTION_LOST -> new JMSException(failure.text(), "CONNECTION_LOST");
             case OUTCOME_UNKNOWN -> new JMSException(failure.text(), OUTCOME_UNKNOWN);
-            case REFUSED -> failure.cause() == failure.code() ? ofRefusal(failure) : withCause(ofRefusal(failure), ofRefusal(new Failure(failure.kind(), failure.cause(), failure.text())));
+            case REFUSED ->
+                failure.cause() == failure.code()
+                        ? ofRefusal(failure)
+                        : withCause(
+                                ofRefusal(failure),
+                                ofRefusal(new Failure(failure.kind(), failure.cause(), failure.text())));
         };
     }
 

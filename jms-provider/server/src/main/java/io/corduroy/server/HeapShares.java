@@ -21,27 +21,39 @@ final class HeapShares {
         if (share == 0) {
             share = Math.min(1L << 40, Math.max(MIN_PARTITION_BYTES, heapBytes / partitions));
         } else if (share < MIN_PARTITION_BYTES) {
-            throw new ConfigException("node.partition-memory is " + Settings.NODE_PARTITION_MEMORY.type().format(share) + "; allowed: 0, or 32MiB or more");
+            throw new ConfigException("node.partition-memory is "
+                    + Settings.NODE_PARTITION_MEMORY.type().format(share) + "; allowed: 0, or 32MiB or more");
         }
         if (share * partitions > heapBytes) {
-            LOG.warn("the memory limits of all partitions together exceed the heap; raise -Xmx: partitions={} partitionMiB={} heapMiB={}",
-                    partitions, share / MIB, heapBytes / MIB);
+            LOG.warn(
+                    "the memory limits of all partitions together exceed the heap; raise -Xmx: partitions={} partitionMiB={} heapMiB={}",
+                    partitions,
+                    share / MIB,
+                    heapBytes / MIB);
         }
         NodeConfig config = given.with(Settings.NODE_PARTITION_MEMORY, share);
         config = atMost(config, Settings.LOG_TAIL_CACHE, wholeMib(share / 64));
         config = atMost(config, Settings.LOG_READ_CACHE, wholeMib(share / 32));
         config = atMost(config, Settings.LOG_MAX_PENDING, wholeMib(share / 32));
         config = atMost(config, Settings.BACKLOG_MEMORY, wholeMib(share / 32));
-return atMost(config, Settings.LISTEN_MAX_CONNECTIONS, (int) Math.min(Integer.MAX_VALUE, heapBytes / HEAP_BYTES_PER_CONNECTION));
+        return atMost(config, Settings.LISTEN_MAX_CONNECTIONS, (int)
+                Math.min(Integer.MAX_VALUE, heapBytes / HEAP_BYTES_PER_CONNECTION));
     }
 
     /** Goes by the value and not by whether it was set, since a generated configuration file sets every default. */
     private static <T extends Comparable<T>> NodeConfig atMost(NodeConfig config, Setting<T> setting, T most) {
         T value = config.get(setting);
-        if (!value.equals(setting.defaultValue()) || value.compareTo(most) <= 0) { return config; }
-        LOG.info("default lowered to fit the heap: {}={}", setting.key(), setting.type().format(most));
+        if (!value.equals(setting.defaultValue()) || value.compareTo(most) <= 0) {
+            return config;
+        }
+        LOG.info(
+                "default lowered to fit the heap: {}={}",
+                setting.key(),
+                setting.type().format(most));
         return config.with(setting, most);
     }
 
-    private static long wholeMib(long bytes) { return Math.max(1, (bytes + MIB / 2) / MIB) * MIB; }
+    private static long wholeMib(long bytes) {
+        return Math.max(1, (bytes + MIB / 2) / MIB) * MIB;
+    }
 }

@@ -220,8 +220,9 @@ public final class Node implements AutoCloseable {
         Loops loops = Loops.start("corduroy", loopCount(given));
         try {
             NodeIdentity identity = NodeIdentity.establish(storage, given);
-            NodeConfig config = HeapShares.fit(given, identity.partitions(), Runtime.getRuntime().maxMemory());
-NodeAtRest.requireKind(config, identity, storage);
+            NodeConfig config = HeapShares.fit(
+                    given, identity.partitions(), Runtime.getRuntime().maxMemory());
+            NodeAtRest.requireKind(config, identity, storage);
             Neighbours neighbours = new Neighbours(identity.partitions(), NodeLogs.backups(config, storage, identity));
             if (!config.get(Settings.CLUSTER_NODES).isEmpty()) {
                 return startInCluster(config, identity, storage, loops, disks, neighbours, authenticator, release);

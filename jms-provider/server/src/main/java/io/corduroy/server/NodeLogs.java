@@ -102,7 +102,8 @@ final class NodeLogs {
                 .graceMs(config.get(Settings.GRACE_PERIOD))
                 .checkpointBytes(config.get(Settings.LOG_CHECKPOINT_BYTES))
                 .laneMemoryBytes(config.get(Settings.BACKLOG_MEMORY))
-                .memoryBytes(config.get(Settings.NODE_PARTITION_MEMORY)).newDestinations(config::settingsOf)
+                .memoryBytes(config.get(Settings.NODE_PARTITION_MEMORY))
+                .newDestinations(config::settingsOf)
                 .build();
     }
 

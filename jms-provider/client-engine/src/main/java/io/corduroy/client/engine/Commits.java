@@ -193,7 +193,11 @@ final class Commits {
 
     private static Failure rolledBack(Failure why) {
         return why.kind() == Failure.Kind.REFUSED
-                ? new Failure(Failure.Kind.REFUSED, ErrorCode.TRANSACTION_ROLLED_BACK, "the transaction was rolled back: " + why.text(), why.cause())
+                ? new Failure(
+                        Failure.Kind.REFUSED,
+                        ErrorCode.TRANSACTION_ROLLED_BACK,
+                        "the transaction was rolled back: " + why.text(),
+                        why.cause())
                 : why;
     }
 

@@ -12,8 +12,9 @@ import io.corduroy.protocol.ErrorCode;
  */
 public record Failure(Kind kind, ErrorCode code, String text, ErrorCode cause) {
     /** A failure that no other has led to. */
-    public Failure(Kind kind, ErrorCode code, String text) { this(kind, code, text, code); }
-
+    public Failure(Kind kind, ErrorCode code, String text) {
+        this(kind, code, text, code);
+    }
 
     /** Who says that it failed. */
     public enum Kind {

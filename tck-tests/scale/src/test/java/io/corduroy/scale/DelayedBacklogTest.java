@@ -1,0 +1,109 @@
+package io.corduroy.scale;
+
+import static io.corduroy.scale.Stage.mib;
+import static io.corduroy.scale.Stage.say;
+import static io.corduroy.scale.Stage.size;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import java.nio.file.Files;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Delayed messages on a 256 MiB heap survive a kill, and arrive once each, by due time and not before it. */
+@Timeout(value = 2, unit = TimeUnit.HOURS)
+class DelayedBacklogTest {
+    private static final int COUNT = size("delayed", 40_000);
+    /** At full size, long enough for none to be due before the restart. */
+    private static final int DELAY_MS = 1_000 * size("delayed.seconds", 2);
+
+    @Test
+    void withOneDelay() throws Exception {
+        run(1);
+    }
+
+    @Test
+    @Tag("full")
+    void withRandomDelays() throws Exception {
+        run(DELAY_MS / 2);
+    }
+
+    private static void run(int spreadMs) throws Exception {
+        try (Stage stage = new Stage("delayed", List.of("-Xmx256m", "-XX:+UseSerialGC"))) {
+            stage.server.start();
+            long beginMs = System.currentTimeMillis();
+            send(stage, spreadMs);
+            if (COUNT >= 1_000_000) {
+                say(
+                        "%d sent in %d ms, heap %d MiB",
+                        COUNT, System.currentTimeMillis() - beginMs, mib(stage.heapBytes()));
+            }
+
+            stage.server.kill();
+            say("restarted in %d ms", stage.server.start());
+
+            receive(stage);
+            assertThat(Files.readString(stage.server.log())).doesNotContain("OutOfMemoryError");
+            stage.passed();
+        }
+    }
+
+    private static void send(Stage stage, int spreadMs) throws JMSException {
+        Random random = new Random(1);
+        try (Connection connection = stage.factory().createConnection()) {
+            Session session = connection.createSession(Session.SESSION_TRANSACTED);
+            MessageProducer producer = session.createProducer(session.createQueue("delayed"));
+            Letters letters = new Letters(session, producer, 100);
+            for (int number = 0; number < COUNT; number++) {
+                producer.setDeliveryDelay((long) DELAY_MS + random.nextInt(spreadMs));
+                producer.send(letters.letter(number));
+                if (number % 1_000 == 999) {
+                    session.commit();
+                }
+            }
+            session.commit();
+        }
+    }
+
+    private static void receive(Stage stage) throws JMSException {
+        try (Connection connection = stage.factory().createConnection()) {
+            connection.start();
+            Session session = connection.createSession(Session.DUPS_OK_ACKNOWLEDGE);
+            MessageConsumer consumer = session.createConsumer(session.createQueue("delayed"));
+            BitSet seen = new BitSet(COUNT);
+            long lastDueMs = 0;
+            long lastNumber = -1;
+            long latestMs = 0;
+            for (int i = 0; i < COUNT; i++) {
+                Message letter = consumer.receive(2L * DELAY_MS + 60_000);
+                if (letter == null) {
+                    throw new AssertionError("only " + i + " of " + COUNT + " messages arrived");
+                }
+                long number = Letters.numberOf(letter);
+                long dueMs = letter.getJMSDeliveryTime();
+                long lateMs = System.currentTimeMillis() - dueMs;
+                if (lateMs < 0 || dueMs < lastDueMs || (dueMs == lastDueMs && number < lastNumber)) {
+                    throw new AssertionError("message " + number + ", due at " + dueMs + ", came " + lateMs
+                            + " ms late, after " + lastNumber + ", due at " + lastDueMs);
+                }
+                seen.set((int) number);
+                lastDueMs = dueMs;
+                lastNumber = number;
+                latestMs = Math.max(latestMs, lateMs);
+            }
+            say("%d received in order, at most %d ms after they were due", COUNT, latestMs);
+            assertThat(seen.cardinality()).isEqualTo(COUNT);
+            assertThat(consumer.receiveNoWait()).isNull();
+        }
+    }
+}
