@@ -25,6 +25,12 @@ public class SessionResource extends ForwardingResource {
         return question.ask(session);
     }
 
+    /** TomEE sets the timeout after the start, when it would limit the next transaction of this pooled session instead. */
+    @Override
+    public boolean setTransactionTimeout(int seconds) throws XAException {
+        return !inTransaction && super.setTransactionTimeout(seconds);
+    }
+
     @Override
     public void start(Xid xid, int flags) throws XAException {
         super.start(xid, flags);

@@ -198,6 +198,21 @@ class OutboundTest {
     }
 
     @Test
+    void aTimeoutSetAfterTheStartDoesNotLimitTheNextTransaction() throws Exception {
+        ManagedConnection managed = configuration.createManagedConnection(null, null);
+        XAResource resource = managed.getXAResource();
+        TestServer.TestXid xid = TestServer.TestXid.next();
+
+        resource.start(xid, XAResource.TMNOFLAGS);
+        resource.setTransactionTimeout(1);
+        resource.end(xid, XAResource.TMSUCCESS);
+        resource.rollback(xid);
+
+        assertThat(resource.getTransactionTimeout()).isZero();
+        managed.destroy();
+    }
+
+    @Test
     void transactionSupportIsXaUnlessConfigured() {
         assertThat(configuration.getTransactionSupport()).isEqualTo(TransactionSupportLevel.XATransaction);
 
