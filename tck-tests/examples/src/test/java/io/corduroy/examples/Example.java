@@ -64,6 +64,7 @@ record Example(Path directory) {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
+        builder.environment().remove("CLASSPATH"); // Surefire passes the class path of this test there
         builder.environment().keySet().removeIf(name -> name.startsWith("CORDUROY_"));
         builder.environment().merge("MAVEN_OPTS", QUICK_START, (users, ours) -> users + " " + ours);
         Process process = builder.start();
