@@ -1,5 +1,7 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.access.Permissions;
+import io.corduroy.broker.access.VerbRules;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.record.ClusterLevel;
@@ -27,10 +29,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Does what administrators ask for. Who may ask is the server's decision. */
+/** Carries out administrative requests on one partition. */
 final class Administration {
     private final int partition;
     private final PartitionState state;
@@ -45,6 +49,7 @@ final class Administration {
     private final Placement placement;
     private final Deletions deletions;
     private final Outboxes outboxes;
+    private final PolicyReplication policies;
     private final PartitionShell shell;
 
     Administration(
@@ -61,6 +66,7 @@ final class Administration {
             Placement placement,
             Deletions deletions,
             Outboxes outboxes,
+            PolicyReplication policies,
             PartitionShell shell) {
         this.partition = partition;
         this.state = state;
@@ -75,6 +81,7 @@ final class Administration {
         this.placement = placement;
         this.deletions = deletions;
         this.outboxes = outboxes;
+        this.policies = policies;
         this.shell = shell;
     }
 
@@ -90,7 +97,11 @@ final class Administration {
     }
 
     /** Whom to answer what. */
-    private record Asked(AttachedClient.LinkSide link, long requestId, AdminRequest request) {
+    private record Asked(
+            AttachedClient.LinkSide link,
+            long requestId,
+            AdminRequest request,
+            UnaryOperator<List<Map<String, String>>> filter) {
         AdminVerb verb() {
             return request.verb();
         }
@@ -99,7 +110,16 @@ final class Administration {
     void onAdmin(AttachedClient client, ClientFrame.Admin command) {
         try {
             AdminRequest request = AdminVerb.named(command.verb()).parse(command.arguments());
-            execute(new Asked(client.link, command.requestId(), request));
+            Optional<String> denial = AdminAccess.denial(state, client, request, journal.nowMs());
+            if (denial.isPresent()) {
+                throw new Refused(ErrorCode.NOT_AUTHORIZED, denial.get());
+            }
+            Permissions user = client.access.permissions(state);
+            execute(new Asked(
+                    client.link,
+                    command.requestId(),
+                    VerbRules.beforeFilter(user, request),
+                    rows -> VerbRules.filter(user, request, rows)));
         } catch (InvalidArgumentException e) {
             client.link.failed(command.requestId(), ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
         } catch (Refused e) {
@@ -107,7 +127,7 @@ final class Administration {
         }
     }
 
-    private void execute(Asked asked) throws Refused {
+    private void execute(Asked asked) throws Refused, InvalidArgumentException {
         switch (asked.verb()) {
             case QUEUE_CREATE -> createDestination(asked, DestinationName.Kind.QUEUE);
             case TOPIC_CREATE -> createDestination(asked, DestinationName.Kind.TOPIC);
@@ -126,6 +146,15 @@ final class Administration {
             case TRANSACTION_FORGET -> forget(asked);
             case NODE_STAT -> answer(asked, List.of(tables.partition(asked.verb())));
             case NODE_BACKUP -> backUp(asked);
+            case ACL_STATUS,
+                    ACL_LIST,
+                    ACL_GRANT,
+                    ACL_REVOKE,
+                    ACL_ASSIGN,
+                    ACL_UNASSIGN,
+                    ACL_LIMIT,
+                    ACL_ENABLE,
+                    ACL_DISABLE -> policies.onRequest(asked.request(), asked.link(), asked.requestId());
             case CLUSTER_STATUS,
                     CLUSTER_PARTITIONS,
                     CLUSTER_DRAIN,
@@ -141,7 +170,9 @@ final class Administration {
     }
 
     private void answer(Asked asked, List<Map<String, String>> rows) {
-        asked.link().send(new ServerFrame.Rows(partition, asked.requestId(), rows));
+        asked.link()
+                .send(new ServerFrame.Rows(
+                        partition, asked.requestId(), asked.filter().apply(rows)));
     }
 
     /** All partitions are asked, and copied at one moment: the first one answers for all. */

@@ -19,6 +19,7 @@ final class AttachedClient {
     /** As it came last: after a restart nothing is known of it before it comes. */
     ClientInfo info;
 
+    final ClientAccess access = new ClientAccess(this);
     final NumberMap<Consumer> consumers = new NumberMap<>();
     final NumberMap<SessionSide> sessions = new NumberMap<>();
     /** Commands that came before the attachment was durable. */

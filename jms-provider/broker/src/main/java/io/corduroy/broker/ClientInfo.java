@@ -1,6 +1,8 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.access.Subject;
 import io.corduroy.protocol.ProtocolVersion;
+import java.util.Set;
 
 /**
  * What the server knows of a client instance when its link is up.
@@ -10,8 +12,15 @@ import io.corduroy.protocol.ProtocolVersion;
  * @param user who it is, as was checked; empty for anonymous
  * @param userIdRequired whether its messages have to say so (JMSXUserID)
  * @param protocolVersion negotiated for its link
+ * @param subject whose permissions apply
  */
-public record ClientInfo(boolean resumable, String clientId, String user, boolean userIdRequired, int protocolVersion) {
+public record ClientInfo(
+        boolean resumable, String clientId, String user, boolean userIdRequired, int protocolVersion, Subject subject) {
+    /** Of an ordinary user without groups. */
+    public ClientInfo(boolean resumable, String clientId, String user, boolean userIdRequired, int protocolVersion) {
+        this(resumable, clientId, user, userIdRequired, protocolVersion, new Subject(user, Set.of(), false));
+    }
+
     /** Of a client that speaks the newest protocol version. */
     public ClientInfo(boolean resumable, String clientId, String user, boolean userIdRequired) {
         this(resumable, clientId, user, userIdRequired, ProtocolVersion.NEWEST);

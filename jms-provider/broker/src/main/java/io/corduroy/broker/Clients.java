@@ -1,6 +1,7 @@
 package io.corduroy.broker;
 
 import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
@@ -149,6 +150,15 @@ final class Clients {
         client.graceEndMs = journal.nowMs() + config.graceMs();
     }
 
+    /** Whether a user may connect with an instance ID, and so resume whatever that instance has left here. */
+    boolean admits(ClientInstanceId instance, String user) {
+        AttachedClient present = byInstance.get(instance);
+        Client durable = state.client(instance);
+        String recorded = durable == null ? "" : durable.user();
+        String owner = recorded.isEmpty() && present != null ? present.info.user() : recorded;
+        return !state.access().policy().enforced() || owner.isEmpty() || owner.equals(user);
+    }
+
     void onConnected(ClientInstanceId instance, ClientInfo info) {
         AttachedClient client = byInstance.get(instance);
         if (client == null) {
@@ -186,6 +196,9 @@ final class Clients {
         if (durable == null) {
             journal.append(
                     journal.write.clientAttached(client.instance, client.info.resumable(), client.info.clientId()));
+        }
+        if (journal.level() >= ClusterLevel.L2 && !client.info.user().equals(durable == null ? "" : durable.user())) {
+            journal.append(journal.write.clientOwner(client.instance, client.info.user()));
         }
         AttachedClient.LinkSide link = client.link;
         journal.whenApplied(() -> {

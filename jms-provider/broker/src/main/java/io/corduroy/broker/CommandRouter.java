@@ -10,6 +10,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Brings each command to who decides about it, in the name of the client that it came from. */
@@ -27,6 +28,7 @@ final class CommandRouter implements ClientFrame.CommandHandler {
     private final Subscriptions subscriptions;
     private final Administration administration;
     private final Placement placement;
+    private final FrameRules rules;
     private @Nullable AttachedClient current;
 
     CommandRouter(
@@ -42,7 +44,8 @@ final class CommandRouter implements ClientFrame.CommandHandler {
             Deliveries deliveries,
             Subscriptions subscriptions,
             Administration administration,
-            Placement placement) {
+            Placement placement,
+            FrameRules rules) {
         this.partition = partition;
         this.config = config;
         this.state = state;
@@ -56,6 +59,7 @@ final class CommandRouter implements ClientFrame.CommandHandler {
         this.subscriptions = subscriptions;
         this.administration = administration;
         this.placement = placement;
+        this.rules = rules;
     }
 
     void route(AttachedClient client, ClientFrame.Command command) {
@@ -67,6 +71,12 @@ final class CommandRouter implements ClientFrame.CommandHandler {
             } else {
                 refuse(client, command, ErrorCode.PROTOCOL, "attach to partition " + partition + " first");
             }
+            return;
+        }
+        Optional<String> denial = rules.denial(client, command);
+        if (denial.isPresent()) {
+            client.access.auditDenial(command.getClass().getSimpleName(), denial.get(), journal.nowMs());
+            refuse(client, command, ErrorCode.NOT_AUTHORIZED, denial.get());
             return;
         }
         String refusal = limits.admit(client, command);

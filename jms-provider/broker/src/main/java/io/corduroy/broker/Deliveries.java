@@ -275,6 +275,14 @@ final class Deliveries {
         returnCounted(consumer, held, consumer.redelivery());
     }
 
+    /** The application may have seen the messages of a consumer that lost its right, but none of them has failed. */
+    void returnRevoked(Consumer consumer) {
+        returnCounted(
+                consumer,
+                consumer.heldRanges(),
+                consumer.redelivery().withoutDelay().withoutLimit());
+    }
+
     private void returnCounted(Consumer consumer, List<LaneRange> held, RedeliveryPolicy policy) {
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery == null || held.isEmpty() || delivery.subscription().isDeleted()) {

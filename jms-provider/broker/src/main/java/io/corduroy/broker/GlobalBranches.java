@@ -78,6 +78,14 @@ final class GlobalBranches {
         return deciding.getOrDefault(branch, known().state(branch));
     }
 
+    /** The user who prepared a branch, even if that is not applied yet; empty if none is known. */
+    String ownerOf(BranchId branch) {
+        List<InDoubt.Part> parts = known().prepared(branch).isEmpty() ? inDoubt.of(branch) : List.of();
+        AttachedClient preparing =
+                parts.isEmpty() ? null : clients.find(parts.get(0).draft.name.instance());
+        return preparing == null ? known().owner(branch) : preparing.info.user();
+    }
+
     private boolean isDecided(BranchId branch) {
         BranchState found = stateOf(branch);
         return found != BranchState.UNKNOWN && found != BranchState.PREPARED;
@@ -270,7 +278,8 @@ final class GlobalBranches {
             }
         });
         known().forEachHeuristic(all::add);
-        all.removeIf(each -> each.number() <= command.after());
+        all.removeIf(
+                each -> each.number() <= command.after() || !client.access.mayDecide(state, ownerOf(each.branch())));
         all.sort(Comparator.comparingLong(Branches.Outcome::number));
         boolean more = all.size() > LISTED_AT_ONCE;
         List<Branches.Outcome> page = more ? all.subList(0, LISTED_AT_ONCE) : all;

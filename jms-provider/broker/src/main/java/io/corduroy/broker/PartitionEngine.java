@@ -60,6 +60,7 @@ public final class PartitionEngine {
     private final AdminTables tables;
     private final Clockwork clockwork;
     private final Outboxes outboxes;
+    private final PolicyReplication policies;
     private final Redelivery redelivery;
     private final OldestMessages oldest;
     private final Flushes flushes;
@@ -131,6 +132,9 @@ public final class PartitionEngine {
         clockwork = new Clockwork(state, journal, redelivery, expiry, retention, measure);
         tables = new AdminTables(partition, state, dispatcher, log);
         TransactionTable transactionTable = new TransactionTable(partition, state, inDoubt);
+        FrameRules rules = new FrameRules(config, state, placement, branches);
+        Revocations revocations = new Revocations(partition, journal, clients, deliveries, rules);
+        policies = new PolicyReplication(partition, config, state, journal, shell, revocations::onPolicyApplied);
         Administration administration = new Administration(
                 partition,
                 state,
@@ -145,6 +149,7 @@ public final class PartitionEngine {
                 placement,
                 deletions,
                 outboxes,
+                policies,
                 shell);
         router = new CommandRouter(
                 partition,
@@ -159,7 +164,8 @@ public final class PartitionEngine {
                 deliveries,
                 subscriptions,
                 administration,
-                placement);
+                placement,
+                rules);
         clients.use(new SessionEnds(sends, transactions, inDoubt, deliveries, subscriptions));
         boolean replicated = !(replication instanceof Alone);
         flushes = new Flushes(logs, journal, shell, replicated, replicated && config.durability() == Durability.FORCED);
@@ -272,6 +278,11 @@ public final class PartitionEngine {
 
     // Clients
 
+    /** False if the instance belongs to another user; then {@link #onConnected} must not be called. */
+    public boolean admits(ClientInstanceId client, String user) {
+        return clients.admits(client, user);
+    }
+
     /** A link of a client is up; a second one of the same instance takes the first one's place. */
     public void onConnected(ClientInstanceId client, ClientInfo info) {
         clients.onConnected(client, info);
@@ -281,8 +292,8 @@ public final class PartitionEngine {
     public void onCommand(ClientInstanceId instance, ClientFrame.Command command, long nowMs) {
         journal.setNow(nowMs);
         AttachedClient client = clients.find(instance);
-        if (client == null) {
-            return; // it is gone already: the link will notice
+        if (client == null || !client.connected) {
+            return; // it is gone already, or was not admitted
         }
         if (failure != null) {
             router.refuse(
@@ -333,7 +344,11 @@ public final class PartitionEngine {
     public void onPartitionMessage(PartitionMessage message, long nowMs) {
         journal.setNow(nowMs);
         if (started && failure == null && !journal.isStuck()) {
-            agreement.onMessage(message);
+            if (message instanceof PartitionMessage.Policy policy) {
+                policies.onMessage(policy);
+            } else {
+                agreement.onMessage(message);
+            }
         }
     }
 
@@ -365,6 +380,7 @@ public final class PartitionEngine {
         if (started && !journal.isStuck()) {
             journal.raiseLevel();
             agreement.run();
+            policies.run();
             outboxes.run();
             boolean more = clockwork.run();
             more |= chores.run();
@@ -423,7 +439,7 @@ public final class PartitionEngine {
         if (!started || journal.isStuck()) { // whatever else is due waits as well
             return started ? Math.min(maintenance.nextRoundMs(), clients.nextDueMs()) : maintenance.nextRoundMs();
         }
-        long othersMs = Math.min(clients.nextDueMs(), agreement.nextDueMs());
+        long othersMs = Math.min(Math.min(clients.nextDueMs(), agreement.nextDueMs()), policies.nextDueMs());
         return Math.min(Math.min(maintenance.nextRoundMs(), othersMs), maintenance.nextRelocationMs());
     }
 

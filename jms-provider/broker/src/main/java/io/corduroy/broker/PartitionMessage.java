@@ -3,7 +3,7 @@ package io.corduroy.broker;
 import io.corduroy.broker.state.TransactionName;
 
 /**
- * What one partition says to another about a transaction that both have a part in. Any of them may be lost, repeated or
+ * What one partition says to another about a shared transaction or the access policy. Any of them may be lost, repeated or
  * overtaken: who needs an answer asks again, and hearing something twice changes nothing.
  */
 public sealed interface PartitionMessage {
@@ -11,7 +11,7 @@ public sealed interface PartitionMessage {
     /** Who says it. */
     int from();
 
-    /** What it is about. */
+    /** The transaction that it is about; a {@link Policy} has none. */
     TransactionName transaction();
 
     /** Calls the method of this kind. */
@@ -24,6 +24,8 @@ public sealed interface PartitionMessage {
         void onTellOutcome(TellOutcome message);
 
         void onConfirmOutcome(ConfirmOutcome message);
+
+        default void onPolicy(Policy message) {}
     }
 
     /**
@@ -50,6 +52,23 @@ public sealed interface PartitionMessage {
         @Override
         public void dispatch(Handler handler) {
             handler.onConfirmOutcome(this);
+        }
+    }
+
+    /**
+     * The access policy that the sender has applied. From cluster level 2.
+     *
+     * @param text empty in a confirmation, which is not answered
+     */
+    record Policy(int from, long version, String text) implements PartitionMessage {
+        @Override
+        public TransactionName transaction() {
+            throw new IllegalStateException("a policy message has no transaction");
+        }
+
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onPolicy(this);
         }
     }
 }

@@ -3,16 +3,19 @@ package io.corduroy.broker;
 import io.corduroy.broker.PartitionMessage.AskOutcome;
 import io.corduroy.broker.PartitionMessage.ConfirmOutcome;
 import io.corduroy.broker.PartitionMessage.TellOutcome;
+import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.broker.state.TransactionName;
 import io.corduroy.protocol.ClientInstanceId;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /**
  * What partitions say to each other as bytes, for partitions that are led by different nodes:
  *
  * <pre>
  * kind:1 (1 ask, 2 tell "rolled back", 3 tell "committed", 4 confirm)  from:4  instance:16  session:4  number:8
+ * kind:1 (5 policy)  from:4  version:8  text (UTF-8, to the end)
  * </pre>
  */
 public final class PartitionMessageCodec {
@@ -21,11 +24,21 @@ public final class PartitionMessageCodec {
     private static final int ROLLED_BACK = 2;
     private static final int COMMITTED = 3;
     private static final int CONFIRM = 4;
+    private static final int POLICY = 5;
 
     private PartitionMessageCodec() {}
 
     /** Writes a message. */
     public static ByteBuffer encode(PartitionMessage message) {
+        if (message instanceof PartitionMessage.Policy policy) {
+            byte[] text = policy.text().getBytes(StandardCharsets.UTF_8);
+            return ByteBuffer.allocate(BYTES + text.length)
+                    .put((byte) POLICY)
+                    .putInt(policy.from())
+                    .putLong(policy.version())
+                    .put(text)
+                    .flip();
+        }
         int kind = message instanceof AskOutcome
                 ? ASK
                 : message instanceof TellOutcome told ? (told.committed() ? COMMITTED : ROLLED_BACK) : CONFIRM;
@@ -49,6 +62,18 @@ public final class PartitionMessageCodec {
         try {
             int kind = in.get();
             int from = in.getInt();
+            if (kind == POLICY) {
+                long version = in.getLong();
+                byte[] text = new byte[in.remaining()];
+                in.get(text);
+                String policy = new String(text, StandardCharsets.UTF_8);
+                return new PartitionMessage.Policy(
+                        from,
+                        version,
+                        policy.isEmpty()
+                                ? ""
+                                : AccessPolicy.parse(version, policy).text());
+            }
             ClientInstanceId instance = new ClientInstanceId(in.getLong(), in.getLong());
             TransactionName transaction = new TransactionName(instance, in.getInt(), in.getLong());
             return switch (kind) {

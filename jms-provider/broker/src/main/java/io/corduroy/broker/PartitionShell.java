@@ -41,6 +41,11 @@ public interface PartitionShell {
     /** The partition that a destination is placed on; never changes. */
     int partitionOf(DestinationName destination);
 
+    /** The number of partitions that must store a change of the access policy. */
+    default int partitionCount() {
+        return 1;
+    }
+
     /** Carries messages to other partitions; empty if this shell cannot. */
     default Optional<Forwarder> forwarder() {
         return Optional.empty();

@@ -17,6 +17,7 @@ import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.DuplicateDetection;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Producers and what they send: checks, finds repetitions, appends, confirms. */
@@ -277,6 +278,10 @@ final class Sends {
         }
         if (destination.name().isOutbox() || (send.isForwarded() && !client.instance.isInternal())) {
             return new Refusal(ErrorCode.NOT_AUTHORIZED, "only the server can forward messages or fill an outbox");
+        }
+        Optional<String> denial = client.access.sendDenial(state, destination, journal.nowMs());
+        if (denial.isPresent()) {
+            return new Refusal(ErrorCode.NOT_AUTHORIZED, denial.get());
         }
         if (send.isForwarded() && journal.level() < ClusterLevel.L2) {
             return new Refusal(ErrorCode.UNSUPPORTED_VERSION, ClusterLevel.required("forwarding", ClusterLevel.L2));

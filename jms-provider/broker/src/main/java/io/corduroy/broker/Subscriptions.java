@@ -1,9 +1,11 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.access.Right;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -96,16 +98,25 @@ final class Subscriptions {
                 redelivery);
         client.consumers.put(consumer.id(), consumer);
         if (existing != null) {
+            // A subscription without an owner goes to its first consumer, unless that one may use all of them anyway.
+            if (!ofQueue
+                    && existing.isDurable()
+                    && existing.user().isEmpty()
+                    && !client.access.permissions(state).has(Right.MANAGE, destination.name())) {
+                recordOwner(client, spec);
+            }
             finish(client, command, consumer, existing);
             return;
         }
         if (!spec.kind().isDurable()) {
             Subscription made =
                     state.volatileChanges().subscribe(destination, spec, command.selector(), client.instance);
+            state.access().ownVolatile(made, client.info.user());
             finish(client, command, consumer, made);
             return;
         }
         journal.append(journal.write.subscriptionCreated(destination.id(), spec, command.selector()));
+        recordOwner(client, spec);
         AttachedClient.LinkSide link = client.link;
         journal.whenApplied(() -> {
             Subscription created = state.subscription(spec);
@@ -113,8 +124,22 @@ final class Subscriptions {
                 link.failed(command.requestId(), ErrorCode.SUBSCRIPTION_CONFLICT, describe(spec) + " was changed");
                 return;
             }
+            if (!client.access.isOwner(created.user())
+                    && !client.access.permissions(state).has(Right.MANAGE, destination.name())) {
+                link.failed(
+                        command.requestId(),
+                        ErrorCode.NOT_AUTHORIZED,
+                        describe(spec) + " was just created by another user");
+                return;
+            }
             finish(client, command, consumer, created);
         });
+    }
+
+    private void recordOwner(AttachedClient client, SubscriptionSpec spec) {
+        if (!client.info.user().isEmpty() && journal.level() >= ClusterLevel.L2) {
+            journal.append(journal.write.subscriptionOwner(spec.clientId(), spec.name(), client.info.user()));
+        }
     }
 
     /** After a reconnection a browser begins anew: there is nothing that it holds. */

@@ -19,11 +19,18 @@ import picocli.CommandLine.ParameterException;
 final class AdminCommands {
 
     private static final Map<String, String> GROUPS = Map.of(
-            "queue", "List, create, alter, delete and inspect queues.",
-            "topic", "List, create, alter, delete and inspect topics.",
-            "subscription", "List, create, delete and inspect topic subscriptions.",
-            "transaction", "List transactions and resolve in-doubt XA branches.",
-            "node", "Inspect and back up the server.");
+            "queue",
+            "List, create, alter, delete and inspect queues.",
+            "topic",
+            "List, create, alter, delete and inspect topics.",
+            "subscription",
+            "List, create, delete and inspect topic subscriptions.",
+            "transaction",
+            "List transactions and resolve in-doubt XA branches.",
+            "acl",
+            "Manage access rights, roles and per-user limits.",
+            "node",
+            "Inspect and back up the server.");
 
     private static final Map<AdminVerb, List<String>> EXAMPLES = Map.ofEntries(
             Map.entry(
@@ -32,6 +39,12 @@ final class AdminCommands {
             Map.entry(
                     AdminVerb.QUEUE_CREATE,
                     List.of("corduroy queue create orders --max-deliveries 3 --redelivery-delay 5s")),
+            Map.entry(
+                    AdminVerb.ACL_GRANT,
+                    List.of(
+                            "corduroy acl grant user:ada admin",
+                            "corduroy acl grant role:shop send,consume --on 'queue:orders.*'")),
+            Map.entry(AdminVerb.ACL_ASSIGN, List.of("corduroy acl assign group:developers shop")),
             Map.entry(AdminVerb.QUEUE_STAT, List.of("corduroy queue stat orders")),
             Map.entry(AdminVerb.QUEUE_DELETE, List.of("corduroy queue delete orders --force")),
             Map.entry(AdminVerb.MESSAGE_MOVE, List.of("corduroy message move DLQ orders --limit 100")),

@@ -41,7 +41,25 @@ public enum AdminArgument {
     /** Fewer copies. */
     FEWER("force", Type.FLAG, "Proceed even if this lowers the replication factor."),
     /** What a backup is called. */
-    LABEL("label", Type.FILE_NAME, "Name of the backup directory to create under node.backups.");
+    LABEL("label", Type.FILE_NAME, "Name of the backup directory to create under node.backups."),
+    /** Whom an access rule applies to. */
+    PRINCIPAL(
+            "principal",
+            Type.TEXT,
+            "user:NAME, group:NAME, role:NAME, user:* (every authenticated user) or anonymous."),
+    /** What is granted. */
+    RIGHTS(
+            "rights",
+            Type.TEXT,
+            "Comma-separated: send, consume, browse, create, manage (with --on), or monitor, recover, admin."),
+    /** Where it is granted. */
+    ON("on", Type.TEXT, "queue:NAME, topic:NAME, NAME (both) or temporary:*, where * matches any characters."),
+    /** A role. */
+    ROLE("role", Type.TEXT, "Name of the role."),
+    /** A user's limit. */
+    MAX_CONNECTIONS("connections", Type.TEXT, "Connections per user and node; none removes the limit."),
+    /** A user's limit. */
+    MAX_RATE("rate", Type.TEXT, "Messages sent per second, user and node; none removes the limit.");
 
     private enum Type {
         TEXT,

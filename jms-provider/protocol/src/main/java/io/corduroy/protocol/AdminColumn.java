@@ -124,7 +124,17 @@ public enum AdminColumn {
     OUT_OF_SYNC(
             "out-of-sync", "Replicas that are not in sync, as NODE:STATE; lagging, unreachable, damaged or stopped."),
     /** A partition. */
-    LAG_BYTES("lag-bytes", "Committed bytes that the slowest replica has not acknowledged; empty if unknown.");
+    LAG_BYTES("lag-bytes", "Committed bytes that the slowest replica has not acknowledged; empty if unknown."),
+    /** An access rule. */
+    PRINCIPAL("principal", "User, group or role that the rule applies to."),
+    /** An access rule. */
+    RULE("rule", "A right, role, connections or rate."),
+    /** An access rule. */
+    RULE_VALUE("value", "Destination pattern, role name or limit."),
+    /** The access policy. */
+    ENFORCEMENT("enforcement", "on, or off if everything is permitted."),
+    /** The access policy. */
+    RULES("rules", "Number of access rules.");
 
     private final String key;
     private final String description;

@@ -296,7 +296,80 @@ public enum AdminVerb {
             Settings.NONE,
             List.of(),
             List.of(),
-            List.of(AdminColumn.MOVE, AdminColumn.PROGRESS));
+            List.of(AdminColumn.MOVE, AdminColumn.PROGRESS)),
+
+    /** One row. */
+    ACL_STATUS(
+            "acl.status",
+            "Show whether the access rules are enforced.",
+            Settings.NONE,
+            List.of(),
+            List.of(),
+            List.of(AdminColumn.ENFORCEMENT, AdminColumn.RULES)),
+    /** A row per rule. */
+    ACL_LIST(
+            "acl.list",
+            "List grants, role assignments and limits.",
+            Settings.NONE,
+            List.of(),
+            List.of(),
+            List.of(AdminColumn.PRINCIPAL, AdminColumn.RULE, AdminColumn.RULE_VALUE)),
+    /** Returns the status when every partition has applied the change. */
+    ACL_GRANT(
+            "acl.grant",
+            "Grant rights to a user, group or role.",
+            Settings.NONE,
+            List.of(AdminArgument.PRINCIPAL, AdminArgument.RIGHTS),
+            List.of(AdminArgument.ON),
+            List.of(AdminColumn.ENFORCEMENT, AdminColumn.RULES)),
+    /** Returns the status when every partition has applied the change. */
+    ACL_REVOKE(
+            "acl.revoke",
+            "Remove a grant, also from open connections.",
+            Settings.NONE,
+            List.of(AdminArgument.PRINCIPAL, AdminArgument.RIGHTS),
+            List.of(AdminArgument.ON),
+            List.of(AdminColumn.ENFORCEMENT, AdminColumn.RULES)),
+    /** Returns the status when every partition has applied the change. */
+    ACL_ASSIGN(
+            "acl.assign",
+            "Give a role to a user or group.",
+            Settings.NONE,
+            List.of(AdminArgument.PRINCIPAL, AdminArgument.ROLE),
+            List.of(),
+            List.of(AdminColumn.ENFORCEMENT, AdminColumn.RULES)),
+    /** Returns the status when every partition has applied the change. */
+    ACL_UNASSIGN(
+            "acl.unassign",
+            "Take a role from a user or group.",
+            Settings.NONE,
+            List.of(AdminArgument.PRINCIPAL, AdminArgument.ROLE),
+            List.of(),
+            List.of(AdminColumn.ENFORCEMENT, AdminColumn.RULES)),
+    /** Returns the status when every partition has applied the change. */
+    ACL_LIMIT(
+            "acl.limit",
+            "Limit the connections and the send rate of each matching user.",
+            Settings.NONE,
+            List.of(AdminArgument.PRINCIPAL),
+            List.of(AdminArgument.MAX_CONNECTIONS, AdminArgument.MAX_RATE),
+            List.of(AdminColumn.ENFORCEMENT, AdminColumn.RULES)),
+    /** Returns the status when every partition has applied the change. */
+    ACL_ENABLE(
+            "acl.enable",
+            "Enforce the rules: deny everything that is not granted.",
+            Settings.NONE,
+            List.of(),
+            List.of(),
+            List.of(AdminColumn.ENFORCEMENT, AdminColumn.RULES)),
+    /** Returns the status when every partition has applied the change. */
+    ACL_DISABLE(
+            "acl.disable",
+            "Stop enforcing the rules, and keep them.",
+            Settings.NONE,
+            List.of(),
+            List.of(),
+            List.of(AdminColumn.ENFORCEMENT, AdminColumn.RULES));
 
     private enum Settings {
         NONE,
@@ -452,6 +525,11 @@ public enum AdminVerb {
     /** Whether it is about one queue, which may be on several partitions. */
     public boolean isOfOneQueue() {
         return destinationArgument().isPresent() && (key.startsWith("queue.") || key.startsWith("message."));
+    }
+
+    /** Whether it reads or changes the access rules. */
+    public boolean isOfAccessRules() {
+        return key.startsWith("acl.");
     }
 
     /** Whether it is the cluster that is asked, in the form of partition 0, over any node. */

@@ -65,7 +65,7 @@ class AdminVerbTest {
     void saysWhichArgumentIsMissing() {
         assertThatThrownBy(() -> AdminVerb.MESSAGE_MOVE.parse(Map.of("from", "DLQ")))
                 .isInstanceOf(InvalidArgumentException.class)
-                .hasMessage("message.move needs the argument \"to\": Name of the queue that they go to, at its end.");
+                .hasMessage("message.move needs the argument \"to\": Target queue; messages are appended to it.");
     }
 
     @Test

@@ -10,15 +10,18 @@ import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.replication.Release;
+import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.admin.AdminService;
 import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.admin.InternalClients;
+import io.corduroy.server.admin.PolicySource;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.Surroundings;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.Durability;
 import io.corduroy.server.config.ListenAddress;
+import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.FrontDoor;
@@ -109,7 +112,8 @@ public final class Node implements AutoCloseable {
             List<PartitionRunner> partitions,
             Supplier<MetadataImage> image,
             Optional<Cluster> cluster,
-            Authenticator authenticator) {
+            Authenticator authenticator,
+            NodeAccess access) {
         this.cluster = cluster;
         this.config = config;
         this.identity = identity;
@@ -138,7 +142,12 @@ public final class Node implements AutoCloseable {
         this.internalClients = cluster.isPresent()
                 ? new InternalClients(identity.node(), loop, door, Node::newLogId, cluster.get())
                 : new InternalClients(identity.node(), loop, door, Node::newLogId);
-        this.administration = new AdminService(context.cluster(), internalClients);
+        access.exempt(config.get(LoginSettings.SUPERUSERS));
+        door.limitWith(access);
+        this.administration = new AdminService(
+                context.cluster(),
+                internalClients,
+                new PolicySource(access, this.partitions, image, internalClients, authenticator.vouches()));
     }
 
     /**
@@ -246,7 +255,8 @@ public final class Node implements AutoCloseable {
                             runners,
                             () -> image,
                             Optional.empty(),
-                            authenticator)
+                            authenticator,
+                            neighbours.access())
                     .open(neighbours, clockMs);
         } catch (IOException | RuntimeException | Error e) {
             loops.close();
@@ -290,7 +300,16 @@ public final class Node implements AutoCloseable {
                 Node::openReplica,
                 Surroundings.real(config, loops, release));
         Node node = new Node(
-                config, identity, storage, loops, disks, runners, cluster::image, Optional.of(cluster), authenticator);
+                config,
+                identity,
+                storage,
+                loops,
+                disks,
+                runners,
+                cluster::image,
+                Optional.of(cluster),
+                authenticator,
+                neighbours.access());
         if (countsOnPower) {
             node.power = Optional.of(power);
             for (PartitionRunner runner : runners) {

@@ -51,7 +51,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         }
     }
 
-    Destination destination() {
+    public Destination destination() {
         return destination;
     }
 

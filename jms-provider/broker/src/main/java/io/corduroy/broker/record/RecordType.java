@@ -43,6 +43,9 @@ public final class RecordType {
     public static final int DISPATCH_MARK_LOWERED = 41;
     public static final int REDELIVERY_MARK_LOWERED = 42;
     public static final int EPOCH_ENDING = 43;
+    public static final int ACCESS_POLICY = 60;
+    public static final int CLIENT_OWNER = 61;
+    public static final int SUBSCRIPTION_OWNER = 62;
 
     private RecordType() {}
 }

@@ -72,6 +72,28 @@ public final class RecordWriter {
         return out.flip();
     }
 
+    public ByteBuffer accessPolicy(long version, String text) {
+        ByteBuffer out = begin(RecordType.ACCESS_POLICY, text.length());
+        Varints.put(out, version);
+        Varints.putString(out, text);
+        return out.flip();
+    }
+
+    public ByteBuffer clientOwner(ClientInstanceId instance, String user) {
+        ByteBuffer out = begin(RecordType.CLIENT_OWNER, user.length());
+        out.putLong(instance.high()).putLong(instance.low());
+        Varints.putString(out, user);
+        return out.flip();
+    }
+
+    public ByteBuffer subscriptionOwner(String clientId, String name, String user) {
+        ByteBuffer out = begin(RecordType.SUBSCRIPTION_OWNER, clientId.length() + name.length() + user.length());
+        Varints.putString(out, clientId);
+        Varints.putString(out, name);
+        Varints.putString(out, user);
+        return out.flip();
+    }
+
     public ByteBuffer clientDetached(long client) {
         return numbers(RecordType.CLIENT_DETACHED, client);
     }

@@ -28,6 +28,8 @@ public final class Branches {
 
     private final Map<BranchId, Outcome> outcomes = new LinkedHashMap<>(); // oldest first
     private final Map<BranchId, Outcome> heuristic = new LinkedHashMap<>(); // oldest first
+    /** The users of prepared and heuristically decided branches. */
+    final Map<BranchId, String> owners = new LinkedHashMap<>();
 
     /**
      * How one ended.
@@ -41,6 +43,9 @@ public final class Branches {
     void onPrepared(BranchId branch, Transaction transaction) {
         List<Transaction> parts = prepared.computeIfAbsent(branch, name -> new ArrayList<>(1));
         parts.add(transaction);
+        if (!transaction.client().user.isEmpty()) {
+            owners.putIfAbsent(branch, transaction.client().user);
+        }
         parts.sort(Comparator.comparingLong(Transaction::id));
     }
 
@@ -55,6 +60,7 @@ public final class Branches {
             heuristic.put(outcome.branch(), outcome);
             return;
         }
+        owners.remove(outcome.branch());
         outcomes.remove(outcome.branch());
         outcomes.put(outcome.branch(), outcome);
         if (outcomes.size() > OUTCOMES_AT_MOST) {
@@ -63,7 +69,10 @@ public final class Branches {
     }
 
     void applyForgotten(ByteBuffer record) {
-        heuristic.remove(BranchFields.get(record));
+        BranchId branch = BranchFields.get(record);
+        if (heuristic.remove(branch) != null) {
+            owners.remove(branch);
+        }
     }
 
     static Outcome outcome(ByteBuffer in) {
@@ -73,6 +82,11 @@ public final class Branches {
     }
 
     // Looking
+
+    /** The user who prepared a branch; empty if none is recorded. */
+    public String owner(BranchId branch) {
+        return owners.getOrDefault(branch, "");
+    }
 
     /** What a branch has come to. */
     public BranchState state(BranchId branch) {

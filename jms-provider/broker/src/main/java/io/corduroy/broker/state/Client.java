@@ -10,6 +10,7 @@ public final class Client {
     private final ClientInstanceId instance;
     private final boolean resumable;
     private final String clientId;
+    String user = "";
     final NumberMap<Producer> producersBySession = new NumberMap<>();
     final NumberMap<Outcome> outcomesBySession = new NumberMap<>();
 
@@ -115,5 +116,10 @@ public final class Client {
         long[] bytes = {0};
         producersBySession.forEach(producer -> bytes[0] += (long) Long.BYTES * producer.gaps().length);
         return bytes[0];
+    }
+
+    /** The user who owns it; empty if none is recorded. */
+    public String user() {
+        return user;
     }
 }

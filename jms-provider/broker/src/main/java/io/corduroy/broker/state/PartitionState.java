@@ -44,6 +44,7 @@ public final class PartitionState {
     long epoch;
     int level = ClusterLevel.L1;
     private final DispatchHistory dispatchHistory = new DispatchHistory(this);
+    private final AccessState access = new AccessState(this);
 
     /**
      * An empty state.
@@ -153,6 +154,9 @@ public final class PartitionState {
             case RecordType.REDELIVERY_MARK_LOWERED ->
                 dispatchHistory.applyMark(record, LaneProgress::lowerRedeliveredBelow);
             case RecordType.EPOCH_ENDING -> dispatchHistory.setEpochEnding(true);
+            case RecordType.ACCESS_POLICY -> access.applyPolicy(record);
+            case RecordType.CLIENT_OWNER -> access.applyClientOwner(record);
+            case RecordType.SUBSCRIPTION_OWNER -> access.applySubscriptionOwner(record);
             case RecordType.ACKNOWLEDGED -> consumption.applyAcknowledged(record);
             case RecordType.RELEASED -> consumption.applyReleased(record);
             case RecordType.RESTED -> consumption.applyRested(record);
@@ -223,6 +227,11 @@ public final class PartitionState {
             dispatchHistory.onDetached(client);
             destinations.deleteOwnedBy(client);
         }
+    }
+
+    /** The access policy and ownership. */
+    public AccessState access() {
+        return access;
     }
 
     /** Which clients may hold messages of which subscriptions. */

@@ -99,6 +99,10 @@ public final class StateReader {
             case StateWriter.BRANCH_OUTCOME -> state.preparations.branches().remember(Branches.outcome(in));
             case StateWriter.REGISTRATIONS -> state.dispatchHistory().readRegistrations(in);
             case StateWriter.EPOCH_ENDING -> state.dispatchHistory().setEpochEnding(true);
+            case StateWriter.ACCESS_POLICY -> state.access().applyPolicy(in);
+            case StateWriter.CLIENT_OWNER -> state.access().applyClientOwner(in);
+            case StateWriter.SUBSCRIPTION_OWNER -> state.access().applySubscriptionOwner(in);
+            case StateWriter.BRANCH_OWNER -> state.access().readBranchOwner(in);
             case StateWriter.SLOT -> slot(in);
             case StateWriter.PAGE -> currentLane().restore(true, in);
             case StateWriter.CHUNK -> currentLane().restore(false, in);

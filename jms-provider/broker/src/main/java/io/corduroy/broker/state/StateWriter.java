@@ -63,6 +63,8 @@ import java.util.Set;
  * 27 BRANCH_OUTCOME state, transaction, branch (of the one that was decided, as in BRANCH_DECIDED); oldest first
  * 36 REGISTRATIONS client count { subscription }; at least one for each client that attached at cluster level 2
  * 37 EPOCH_ENDING -
+ * 60 ACCESS_POLICY, 61 CLIENT_OWNER, 62 SUBSCRIPTION_OWNER as their records
+ * 63 BRANCH_OWNER branch user:s
  * </pre>
  *
  * <p>A checkpoint, which nobody compares, has these instead of ENTRIES, RETAINED and PROGRESS for lanes that are
@@ -134,6 +136,10 @@ final class StateWriter extends ItemWriter {
     static final int MORE_SENDS = 53;
     static final int MORE_ACKNOWLEDGMENTS = 54;
     static final int MORE_COUNTS = 55;
+    static final int ACCESS_POLICY = 60;
+    static final int CLIENT_OWNER = 61;
+    static final int SUBSCRIPTION_OWNER = 62;
+    static final int BRANCH_OWNER = 63;
 
     private static final int COUNTS_PER_ITEM = 4_096;
     private static final int PIECES_PER_ITEM = 4_096;
@@ -173,6 +179,7 @@ final class StateWriter extends ItemWriter {
         schedule();
         state.largeMessages(false).forEach(this::large);
         state.duplicates.durable.forEach(this::duplicates);
+        state.access().write(this);
         begin(END, 0);
         parts.add(SnapshotPart.of(takeEntries()));
         return new StateSnapshot(parts);

@@ -16,6 +16,7 @@ public final class Subscription {
     private final int id;
     private final Destination destination;
     private final SubscriptionSpec spec;
+    String user = "";
     private int slot;
     private final String selectorText;
     private final @Nullable Selector selector;
@@ -268,5 +269,10 @@ public final class Subscription {
             depth += progress == null ? 0 : progress.pendingCount();
         }
         return depth;
+    }
+
+    /** The user who owns it; empty if none is recorded. */
+    public String user() {
+        return user;
     }
 }

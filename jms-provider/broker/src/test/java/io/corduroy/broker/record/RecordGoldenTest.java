@@ -79,6 +79,9 @@ class RecordGoldenTest {
         add("DISPATCH_MARK_LOWERED", write.dispatchMarkLowered(5, 4, 300));
         add("REDELIVERY_MARK_LOWERED", write.redeliveryMarkLowered(5, 4, 300));
         add("EPOCH_ENDING", write.epochEnding());
+        add("ACCESS_POLICY", write.accessPolicy(300, "on"));
+        add("CLIENT_OWNER", write.clientOwner(new ClientInstanceId(1, 2), "u"));
+        add("SUBSCRIPTION_OWNER", write.subscriptionOwner("c", "s", "u"));
 
         assertThat(written).containsExactlyEntriesOf(golden());
     }

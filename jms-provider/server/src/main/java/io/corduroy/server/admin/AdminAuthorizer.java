@@ -1,28 +1,41 @@
 package io.corduroy.server.admin;
 
 import io.corduroy.protocol.AdminRequest;
+import io.corduroy.server.login.Identity;
 
-/** Decides whether an administrative request may run. Called on event loops, so it must not block. */
+/** A check of administrative requests in addition to the access policy. Called on event loops, so it must not block. */
 @FunctionalInterface
 public interface AdminAuthorizer {
-    /** Every caller that could connect may do everything. */
+    /** Leaves every decision to the access policy. */
     AdminAuthorizer ALLOW_ALL = (caller, request) -> true;
 
     /** How a request reached the node. */
     enum Source {
         /** A client connection, including the command line. */
         CLIENT,
-        /** JMX, which authenticates by itself. */
+        /** The HTTP API, including the console. */
+        HTTP,
+        /** JMX, which authenticates by itself and is exempt from the access policy. */
         JMX
     }
 
     /**
      * Who makes a request.
      *
-     * @param user the authenticated user, empty if there is none
+     * @param identity the authenticated user and their groups
      * @param peer the remote address, empty if unknown
      */
-    record Caller(Source source, String user, String peer) {}
+    record Caller(Source source, Identity identity, String peer) {
+        /** A caller without groups. */
+        public Caller(Source source, String user, String peer) {
+            this(source, Identity.of(user), peer);
+        }
+
+        /** The authenticated user, empty if there is none. */
+        public String user() {
+            return identity.user();
+        }
+    }
 
     /** Whether the request may run. Deleting a temporary destination arrives as a forced delete of its name. */
     boolean permits(Caller caller, AdminRequest request);

@@ -1,5 +1,9 @@
 package io.corduroy.server.admin;
 
+import io.corduroy.broker.access.AuditLog;
+import io.corduroy.broker.access.Permissions;
+import io.corduroy.broker.access.Subject;
+import io.corduroy.broker.access.VerbRules;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminRequest;
@@ -9,6 +13,8 @@ import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.partition.ClientLogin;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The entry for all administration of a node and its cluster. A request is authorized once, here, and then runs to its end
@@ -17,15 +23,17 @@ import java.util.Map;
 public final class AdminService implements AdminEndpoint {
     private final LinkContext.ClusterDoor cluster;
     private final InternalClients clients;
+    private final PolicySource policies;
     private volatile AdminAuthorizer authorizer = AdminAuthorizer.ALLOW_ALL;
 
-    /** A service that permits everything until {@link #authorizeWith} is called. */
-    public AdminService(LinkContext.ClusterDoor cluster, InternalClients clients) {
+    /** A service that enforces the access policy. */
+    public AdminService(LinkContext.ClusterDoor cluster, InternalClients clients, PolicySource policies) {
+        this.policies = policies;
         this.cluster = cluster;
         this.clients = clients;
     }
 
-    /** Applies to all later requests. */
+    /** Adds a check to all later requests. */
     public void authorizeWith(AdminAuthorizer newAuthorizer) {
         authorizer = newAuthorizer;
     }
@@ -48,6 +56,82 @@ public final class AdminService implements AdminEndpoint {
                     Failure.Kind.REFUSED,
                     ErrorCode.NOT_AUTHORIZED,
                     "not authorized to run " + request.verb().key()));
+        } else if (VerbRules.isOpen(request.verb())
+                || (request.verb().isOfCluster() && policies.isOfflineWithoutUsers())) {
+            runAudited(caller, Permissions.ALL, request, completion);
+        } else {
+            authorize(
+                    caller,
+                    request.verb().key(),
+                    user -> VerbRules.denial(user, request),
+                    Completion.of(user -> runAudited(caller, user, request, completion), completion::onFailed));
+        }
+    }
+
+    /**
+     * Checks an operation against the current policy. Fails with {@link ErrorCode#NOT_AUTHORIZED} if it is denied, and with
+     * another code if the policy is unavailable.
+     *
+     * @param operation its name in the audit log
+     * @param rule returns the reason for a denial
+     */
+    public void authorize(
+            AdminAuthorizer.Caller caller,
+            String operation,
+            Function<Permissions, Optional<String>> rule,
+            Completion<Permissions> completion) {
+        Subject subject = policies.subjectOf(caller);
+        if (subject.superuser()) {
+            completion.onDone(Permissions.ALL);
+            return;
+        }
+        policies.current(Completion.of(
+                policy -> {
+                    Permissions user = policy.permissionsOf(subject);
+                    Optional<String> denial = rule.apply(user);
+                    if (denial.isEmpty()) {
+                        completion.onDone(user);
+                        return;
+                    }
+                    audit(AuditLog.Outcome.DENIED, caller, operation, denial.get());
+                    completion.onFailed(new Failure(Failure.Kind.REFUSED, ErrorCode.NOT_AUTHORIZED, denial.get()));
+                },
+                completion::onFailed));
+    }
+
+    private void runAudited(
+            AdminAuthorizer.Caller caller,
+            Permissions user,
+            AdminRequest request,
+            Completion<List<Map<String, String>>> completion) {
+        boolean changes = !VerbRules.isReadOnly(request.verb());
+        if (changes) {
+            audit(
+                    AuditLog.Outcome.ALLOWED,
+                    caller,
+                    request.verb().key(),
+                    request.arguments().toString());
+        }
+        run(
+                caller,
+                VerbRules.beforeFilter(user, request),
+                Completion.of(rows -> completion.onDone(VerbRules.filter(user, request, rows)), failure -> {
+                    if (changes) {
+                        audit(AuditLog.Outcome.FAILED, caller, request.verb().key(), failure.text());
+                    }
+                    completion.onFailed(failure);
+                }));
+    }
+
+    private static void audit(
+            AuditLog.Outcome outcome, AdminAuthorizer.Caller caller, String operation, String detail) {
+        AuditLog.record(outcome, caller.user(), (caller.source() + " " + caller.peer()).strip(), operation, detail);
+    }
+
+    private void run(
+            AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        if (request.verb().isOfAccessRules() && clients.isAvailable()) {
+            new AclCommands(policies, clients).run(caller, request, completion);
         } else if (request.verb().isOfCluster() || !clients.isAvailable()) {
             AdminEndpoint.askCluster(cluster, request, completion);
         } else {
@@ -56,6 +140,6 @@ public final class AdminService implements AdminEndpoint {
     }
 
     private static AdminAuthorizer.Caller callerOf(ClientLogin client) {
-        return new AdminAuthorizer.Caller(AdminAuthorizer.Source.CLIENT, client.vouchedUser(), client.peer());
+        return new AdminAuthorizer.Caller(AdminAuthorizer.Source.CLIENT, client.identity(), client.peer());
     }
 }

@@ -88,6 +88,11 @@ public final class InternalClients implements Forwarder {
         return tunnels;
     }
 
+    /** False also while a starting node does not know the level. */
+    boolean isAtLevelOne() {
+        return level.getAsInt() == ClusterLevel.L1;
+    }
+
     /** Whether every node accepts internal clients. */
     boolean isAvailable() {
         return level.getAsInt() >= ClusterLevel.L2;

@@ -3,7 +3,7 @@ package io.corduroy.server.config;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The settings for authentication by JAAS and by client certificates. */
+/** The settings for authentication by JAAS and by client certificates, and the superusers. */
 public final class LoginSettings {
 
     /** The part of a client certificate that is the user name. */
@@ -41,6 +41,13 @@ public final class LoginSettings {
             ValueType.text("class names separated by commas"),
             "GroupPrincipal, RolePrincipal",
             "Classes of the JAAS principals that are groups, with or without their package.");
+
+    /** Users who bypass authorization. */
+    public static final Setting<String> SUPERUSERS = Setting.of(
+            "login.superusers",
+            ValueType.text("user names separated by semicolons"),
+            "",
+            "Users who have every right and no limits on this node, whatever the access rules say.");
 
     private LoginSettings() {}
 }

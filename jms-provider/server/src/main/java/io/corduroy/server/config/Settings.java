@@ -469,6 +469,7 @@ public final class Settings {
             LoginSettings.JAAS,
             LoginSettings.JAAS_ENTRY,
             LoginSettings.JAAS_GROUP_CLASSES,
+            LoginSettings.SUPERUSERS,
             LOGIN_ANONYMOUS,
             LOGIN_POPULATE_USER_ID,
             LOG_DURABILITY,

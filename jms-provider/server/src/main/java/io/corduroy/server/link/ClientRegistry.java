@@ -1,6 +1,7 @@
 package io.corduroy.server.link;
 
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.partition.ClientLogin;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +20,9 @@ final class ClientRegistry {
     private final Map<String, ClientInstanceId> byClientId = new HashMap<>();
     private final List<ServerLink> links = new ArrayList<>();
     private boolean closed;
+
+    /** Counts and limits the connections of each user. */
+    volatile NodeAccess access = new NodeAccess();
 
     /** What came of a wish to enter. */
     enum Entry {

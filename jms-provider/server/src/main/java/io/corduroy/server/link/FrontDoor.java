@@ -3,6 +3,7 @@ package io.corduroy.server.link;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -28,6 +29,11 @@ public final class FrontDoor {
         this.context = context;
         this.registry = new ClientRegistry(maxLinks);
         this.admin = AdminEndpoint.ofCluster(context.cluster());
+    }
+
+    /** Applies per-user limits to later connections. */
+    public void limitWith(NodeAccess access) {
+        registry.access = access;
     }
 
     /** Gives later links the node's administration service and its wall clock. */

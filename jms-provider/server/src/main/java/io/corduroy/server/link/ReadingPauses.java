@@ -12,6 +12,8 @@ final class ReadingPauses {
     static final int HANDOVER = 1_000;
     /** It said that it leaves. */
     static final int FAREWELL = 1_001;
+    /** Its user has exceeded the rate limit. */
+    static final int RATE = 1_002;
 
     private final Link<?> link;
     private final BitSet reasons = new BitSet();

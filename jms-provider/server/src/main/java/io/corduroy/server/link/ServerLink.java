@@ -1,5 +1,6 @@
 package io.corduroy.server.link;
 
+import io.corduroy.broker.access.AuditLog;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.ProtocolVersion;
@@ -8,6 +9,7 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.KeptCommand;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.access.UserQuota;
 import io.corduroy.server.login.Authentication;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Identity;
@@ -85,6 +87,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private volatile @Nullable ClientLogin login;
     private @Nullable ReadingPauses pauses;
     private @Nullable Handover handover;
+    private @Nullable LinkQuota quota;
     private State state = State.STRANGER;
     private int farewellsMissing;
     private long clockSentNs;
@@ -230,6 +233,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             return;
         }
         if (!result.isAccepted()) {
+            audit(AuditLog.Outcome.DENIED, hello.user(), "authentication failed");
             refuseNow(ErrorCode.AUTHENTICATION_FAILED, "wrong user name or password, or anonymous access is disabled");
             return;
         }
@@ -254,7 +258,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
         login = client;
         switch (registry.enter(client, this)) {
-            case ENTERED -> welcome(version);
+            case ENTERED -> admit(client, version);
             case CLIENT_ID_TAKEN ->
                 refuseNow(
                         ErrorCode.CLIENT_ID_IN_USE,
@@ -267,6 +271,29 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                                 old -> old.giveWay(() -> onLoop(() -> enter(client, version))),
                                 () -> enter(client, version));
         }
+    }
+
+    private void admit(ClientLogin client, int version) {
+        Optional<UserQuota> granted = registry.access.connect(client.identity());
+        if (granted.isEmpty()) {
+            audit(AuditLog.Outcome.DENIED, client.vouchedUser(), "connection limit reached");
+            refuseNow(
+                    ErrorCode.RESOURCE_EXHAUSTED,
+                    "this user has reached the connection limit; see \"corduroy acl list\"");
+            return;
+        }
+        quota = new LinkQuota(granted.get(), pauses(), link().loop());
+        if (!client.vouchedUser().isEmpty()) {
+            audit(
+                    AuditLog.Outcome.ALLOWED,
+                    client.vouchedUser(),
+                    client.instance().toString());
+        }
+        welcome(version);
+    }
+
+    private void audit(AuditLog.Outcome outcome, String user, String detail) {
+        AuditLog.record(outcome, user, "CLIENT " + link().peer(), "connect", detail);
     }
 
     private void welcome(int version) {
@@ -330,6 +357,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                 refuseNow(ErrorCode.PROTOCOL, name(command) + " before Attach to partition " + number);
             }
             return;
+        }
+        if (quota != null && command instanceof ClientFrame.Send) {
+            quota.onSend();
         }
         if (door.loop().inLoop()) {
             door.execute(Objects.requireNonNull(login).instance(), command);
@@ -530,6 +560,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         if (state == State.ENDED) {
             return;
         }
+        if (code == ErrorCode.NOT_AUTHORIZED) {
+            audit(AuditLog.Outcome.DENIED, login().map(ClientLogin::vouchedUser).orElse(""), reason);
+        }
         LOG.debug(
                 "connection rejected: client={} peer={} code={} reason={}",
                 describe(),
@@ -547,6 +580,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     /** Tells each partition, once. */
     private void disconnect(boolean orderly) {
+        if (quota != null) {
+            quota.release();
+        }
         if (handover != null) {
             handover.flush();
         }

@@ -4,6 +4,7 @@ import io.corduroy.broker.Forwarder;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.server.access.NodeAccess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ public final class Neighbours {
     private final AtomicReferenceArray<PartitionRunner> byNumber;
     private final Optional<Backups> backups;
     private final LogHolder ownLogs;
+    private final NodeAccess access = new NodeAccess();
 
     /** Partitions start before the node can forward; their requests wait for this. */
     final CompletableFuture<Forwarder> forwarder = new CompletableFuture<>();
@@ -58,6 +60,15 @@ public final class Neighbours {
     /** Where a destination lives. */
     int partitionOf(DestinationName destination) {
         return MetadataImage.partitionOf(destination, byNumber.length() - 1);
+    }
+
+    int count() {
+        return byNumber.length() - 1;
+    }
+
+    /** The superusers and limits that the partitions of this node share. */
+    public NodeAccess access() {
+        return access;
     }
 
     void enter(PartitionRunner partition) {

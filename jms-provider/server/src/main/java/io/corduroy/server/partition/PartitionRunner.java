@@ -6,6 +6,7 @@ import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
+import io.corduroy.broker.access.AccessPolicy;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.LogCopy;
@@ -222,6 +223,10 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             askToWait(client, port);
             return;
         }
+        if (engine != null && !engine.admits(client.instance(), client.vouchedUser())) {
+            port.refuse(ErrorCode.NOT_AUTHORIZED, "this connection belongs to another user");
+            return;
+        }
         ports.put(client.instance(), port);
         if (commandsPaused) {
             port.pauseReading(number);
@@ -231,7 +236,8 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
                 client.clientId(),
                 client.vouchedUser(),
                 client.userIdRequired(),
-                client.protocolVersion());
+                client.protocolVersion(),
+                neighbours.access().subjectOf(client.identity()));
         guarded(running -> running.onConnected(client.instance(), info));
     }
 
@@ -327,6 +333,22 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     @Override
     public int partitionOf(DestinationName destination) {
         return neighbours.partitionOf(destination);
+    }
+
+    @Override
+    public int partitionCount() {
+        return neighbours.count();
+    }
+
+    /** Gives the access policy, or empty if this node does not lead the partition. Any thread. */
+    public void currentPolicy(Consumer<Optional<AccessPolicy>> then) {
+        try {
+            loop.execute(() -> then.accept(Optional.ofNullable(engine)
+                    .filter(running -> alone || isInOffice())
+                    .map(running -> running.state().access().policy())));
+        } catch (RejectedExecutionException e) {
+            then.accept(Optional.empty());
+        }
     }
 
     /** Never within the call: also a partition on the same loop has its turn for it. */
@@ -504,6 +526,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
                 replica.onTurnEnding(running);
             }
             running.onTurnEnd(clockMs.getAsLong());
+            neighbours.access().offer(running.state().access().policy());
             if (replica != null) {
                 replica.onTurnEnd(running);
             }

@@ -53,8 +53,8 @@ public final class AdminClient {
                     .orElse(1);
             engine.admin(
                     partition,
-                    AdminVerb.NODE_STAT.key(),
-                    Map.of(),
+                    AdminVerb.TOPIC_LIST.key(), // needs no right
+                    Map.of(AdminArgument.LIMIT.key(), "1"),
                     Completion.of(rows -> whenConnected(engine, request, completion), completion::onFailed));
         }
     }

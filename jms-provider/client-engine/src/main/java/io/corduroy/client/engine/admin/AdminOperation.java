@@ -91,6 +91,11 @@ public final class AdminOperation {
         }
     }
 
+    /** Sends a request to one partition. */
+    public void executeAt(int partition, AdminRequest request) {
+        ask(partition, request.verb(), request.arguments(), completion::onDone);
+    }
+
     /** If a queue does not extend to a partition, moves its messages from there into the queue and deletes what is left. */
     public void removeStrayShare(String name, int partition) {
         statHome(name, queue -> {

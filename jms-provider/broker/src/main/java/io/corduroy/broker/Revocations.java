@@ -1,0 +1,40 @@
+package io.corduroy.broker;
+
+import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.state.Client;
+import io.corduroy.broker.state.NumberMap;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ServerFrame;
+import java.util.List;
+
+/** Closes the consumers and browsers that a new policy no longer permits, and takes back their messages. */
+record Revocations(int partition, Journal journal, Clients clients, Deliveries deliveries, FrameRules rules) {
+    void onPolicyApplied() {
+        checkAll();
+        journal.whenApplied(this::checkAll); // consumers whose subscriptions are still being created
+    }
+
+    private void checkAll() {
+        for (Client durable : clients.attached()) {
+            AttachedClient client = clients.find(durable.instance());
+            if (client != null) {
+                check(client, client.consumers);
+                check(client, client.stale);
+            }
+        }
+    }
+
+    private void check(AttachedClient client, NumberMap<Consumer> consumers) {
+        consumers.forEach(consumer -> rules.denialToContinue(client, consumer).ifPresent(reason -> {
+            client.access.auditDenial("Consume", reason, journal.nowMs());
+            if (!consumer.isClosed()) {
+                consumer.link()
+                        .send(new ServerFrame.ConsumerClosed(
+                                partition, consumer.id(), ErrorCode.NOT_AUTHORIZED, reason));
+            }
+            deliveries.returnRevoked(consumer);
+            deliveries.onClose(consumer, List.of());
+            consumers.remove(consumer.id());
+        }));
+    }
+}

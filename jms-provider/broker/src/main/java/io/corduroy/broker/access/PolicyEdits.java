@@ -1,0 +1,115 @@
+package io.corduroy.broker.access;
+
+import io.corduroy.broker.access.AccessPolicy.Entry;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.InvalidArgumentException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies the {@code acl} commands to a policy. */
+public final class PolicyEdits {
+    private static final long MAX_LIMIT = 1_000_000_000;
+
+    private PolicyEdits() {}
+
+    /**
+     * The policy after a change. Versions follow the clock, so that one lost in disaster recovery is not used again.
+     *
+     * @throws InvalidArgumentException if the change is invalid, or removes something that does not exist
+     */
+    public static AccessPolicy apply(AccessPolicy policy, AdminRequest request, long nowMs)
+            throws InvalidArgumentException {
+        for (String value : request.arguments().values()) {
+            require(value.chars().noneMatch(Character::isISOControl), "arguments must not contain control characters");
+        }
+        List<Entry> entries = new ArrayList<>(policy.entries());
+        boolean enforced = policy.enforced();
+        switch (request.verb()) {
+            case ACL_ENABLE -> enforced = true;
+            case ACL_DISABLE -> enforced = false;
+            case ACL_GRANT -> entries.addAll(grants(request));
+            case ACL_REVOKE -> remove(entries, grants(request));
+            case ACL_ASSIGN -> entries.add(assignment(request));
+            case ACL_UNASSIGN -> remove(entries, List.of(assignment(request)));
+            case ACL_LIMIT -> {
+                require(request.arguments().size() > 1, "specify --connections, --rate or both");
+                limit(entries, request, AdminArgument.MAX_CONNECTIONS, AccessPolicy.CONNECTIONS);
+                limit(entries, request, AdminArgument.MAX_RATE, AccessPolicy.RATE);
+            }
+            default -> throw new InvalidArgumentException(request.verb().key() + " does not change the access policy");
+        }
+        return new AccessPolicy(Math.max(policy.version() + 1, nowMs), enforced, entries);
+    }
+
+    private static List<Entry> grants(AdminRequest request) throws InvalidArgumentException {
+        Optional<String> pattern = request.text(AdminArgument.ON);
+        if (pattern.isPresent()) {
+            AclPattern.check(pattern.get());
+        }
+        List<Entry> grants = new ArrayList<>();
+        for (String key : request.required(AdminArgument.RIGHTS).split(",", -1)) {
+            Right right = Right.named(key.strip())
+                    .orElseThrow(() -> new InvalidArgumentException("unknown right \"" + key + "\"; the rights are "
+                            + Arrays.stream(Right.values()).map(Right::key).toList()));
+            require(
+                    right.isClusterWide() == pattern.isEmpty(),
+                    right.key() + (right.isClusterWide() ? " is cluster-wide: omit --on" : " needs --on PATTERN"));
+            require(
+                    !pattern.orElse("").equals(AclPattern.TEMPORARY) || right == Right.CREATE || right == Right.SEND,
+                    "only create and send apply to temporary:*; its creator alone reads a temporary destination");
+            grants.add(new Entry(principal(request), right.key(), pattern.orElse("")));
+        }
+        return grants;
+    }
+
+    private static Entry assignment(AdminRequest request) throws InvalidArgumentException {
+        String given = request.required(AdminArgument.ROLE);
+        String role = given.startsWith("role:") ? given.substring("role:".length()) : given;
+        require(!role.isEmpty() && !role.contains("*"), "a role name must not be empty or contain *");
+        require(!principal(request).startsWith("role:"), "roles cannot be nested; assign it to a user or group");
+        return new Entry(principal(request), AccessPolicy.ROLE, role);
+    }
+
+    private static void limit(List<Entry> entries, AdminRequest request, AdminArgument argument, String rule)
+            throws InvalidArgumentException {
+        String principal = principal(request);
+        Optional<String> text = request.text(argument);
+        if (text.isEmpty()) {
+            return;
+        }
+        entries.removeIf(
+                entry -> entry.principal().equals(principal) && entry.rule().equals(rule));
+        if (!text.get().equals("none")) {
+            long limit = request.count(argument).orElse(0);
+            require(limit > 0 && limit <= MAX_LIMIT, rule + " must be 1 to " + MAX_LIMIT + ", or none");
+            entries.add(new Entry(principal, rule, String.valueOf(limit)));
+        }
+    }
+
+    private static void remove(List<Entry> entries, List<Entry> removed) throws InvalidArgumentException {
+        for (Entry entry : removed) {
+            require(
+                    entries.contains(entry),
+                    entry.principal() + " has no rule \"" + (entry.rule() + " " + entry.value()).strip()
+                            + "\", so nothing was changed; see \"corduroy acl list\"");
+        }
+        entries.removeAll(removed);
+    }
+
+    private static String principal(AdminRequest request) throws InvalidArgumentException {
+        String text = request.required(AdminArgument.PRINCIPAL);
+        require(
+                text.matches("anonymous|user:\\*|(user|group|role):[^*]+"),
+                "invalid principal \"" + text + "\"; use user:NAME, group:NAME, role:NAME, user:* or anonymous");
+        return text;
+    }
+
+    private static void require(boolean condition, String problem) throws InvalidArgumentException {
+        if (!condition) {
+            throw new InvalidArgumentException(problem);
+        }
+    }
+}

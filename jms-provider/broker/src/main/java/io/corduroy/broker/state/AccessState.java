@@ -1,0 +1,96 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.record.BranchFields;
+import io.corduroy.broker.record.MalformedRecordException;
+import io.corduroy.broker.record.Varints;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.SubscriptionSpec;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** This partition's copy of the access policy, and which users own its clients, subscriptions and XA branches. */
+public final class AccessState {
+    private final PartitionState state;
+    private AccessPolicy policy = AccessPolicy.NONE;
+
+    AccessState(PartitionState state) {
+        this.state = state;
+    }
+
+    /** The newest applied policy. */
+    public AccessPolicy policy() {
+        return policy;
+    }
+
+    // Records and checkpoint items have the same bodies.
+
+    void applyPolicy(ByteBuffer in) {
+        try {
+            policy = AccessPolicy.parse(Varints.get(in), Varints.getString(in));
+        } catch (IllegalArgumentException e) {
+            throw new MalformedRecordException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    void applyClientOwner(ByteBuffer in) {
+        Client client = state.client(new ClientInstanceId(in.getLong(), in.getLong()));
+        String user = Varints.getString(in);
+        if (client != null) {
+            client.user = user;
+        }
+    }
+
+    void applySubscriptionOwner(ByteBuffer in) {
+        // Shared and unshared durable subscriptions have one name space.
+        Subscription subscription = state.subscription(new SubscriptionSpec(
+                SubscriptionSpec.Kind.SHARED_DURABLE, Varints.getString(in), Varints.getString(in), false));
+        String user = Varints.getString(in);
+        if (subscription != null && subscription.user.isEmpty()) {
+            subscription.user = user;
+        }
+    }
+
+    void readBranchOwner(ByteBuffer in) {
+        state.preparations.branches().owners.put(BranchFields.get(in), Varints.getString(in));
+    }
+
+    /** Sets the owner of a non-durable subscription, which needs no record. */
+    public void ownVolatile(Subscription subscription, String user) {
+        subscription.user = user;
+    }
+
+    /** Must follow the transactions: restoring them would otherwise derive branch owners again. */
+    void write(ItemWriter items) {
+        if (policy.version() > 0) {
+            String text = policy.text();
+            items.begin(StateWriter.ACCESS_POLICY, 3 * text.length());
+            Varints.put(items.out, policy.version());
+            Varints.putString(items.out, text);
+        }
+        state.clients().forEach(client -> {
+            if (!client.user.isEmpty()) {
+                items.begin(StateWriter.CLIENT_OWNER, 3 * client.user.length());
+                items.out
+                        .putLong(client.instance().high())
+                        .putLong(client.instance().low());
+                Varints.putString(items.out, client.user);
+            }
+        });
+        state.subscriptions().forEach(subscription -> {
+            if (subscription.isDurable() && !subscription.user.isEmpty()) {
+                List<String> fields = List.of(
+                        subscription.spec().clientId(), subscription.spec().name(), subscription.user);
+                items.begin(
+                        StateWriter.SUBSCRIPTION_OWNER,
+                        3 * String.join("", fields).length());
+                fields.forEach(field -> Varints.putString(items.out, field));
+            }
+        });
+        state.preparations.branches().owners.forEach((branch, user) -> {
+            items.begin(StateWriter.BRANCH_OWNER, BranchFields.MAX_BYTES + 3 * user.length());
+            BranchFields.put(items.out, branch);
+            Varints.putString(items.out, user);
+        });
+    }
+}

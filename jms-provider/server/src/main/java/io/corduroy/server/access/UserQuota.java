@@ -1,0 +1,48 @@
+package io.corduroy.server.access;
+
+import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.access.Subject;
+import java.util.concurrent.TimeUnit;
+
+/** One connection's part in its user's limits. Use it on the connection's event loop. */
+public final class UserQuota {
+    private static final long SECOND_NS = 1_000_000_000;
+
+    private final NodeAccess node;
+    private final Subject subject;
+    private final NodeAccess.Usage usage;
+    private long version;
+    private long costNs;
+    private boolean released;
+
+    UserQuota(NodeAccess node, Subject subject, NodeAccess.Usage usage) {
+        this.node = node;
+        this.subject = subject;
+        this.usage = usage;
+    }
+
+    /** Whether the current policy limits the user's rate; if so, {@link #charge} each message. */
+    public boolean isRateLimited() {
+        AccessPolicy policy = node.policy();
+        if (version != policy.version()) {
+            version = policy.version();
+            long rate = policy.permissionsOf(subject).maxRate();
+            costNs = rate == 0 ? 0 : SECOND_NS / rate;
+        }
+        return costNs > 0;
+    }
+
+    /** Counts a message and returns for how many milliseconds to stop reading. An idle user has a burst of one second. */
+    public long charge(long nowNs) {
+        long paidUntilNs = usage.paidUntilNs.updateAndGet(before -> Math.max(before, nowNs - SECOND_NS) + costNs);
+        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(paidUntilNs - nowNs));
+    }
+
+    /** The connection has ended. Idempotent. */
+    public void release() {
+        if (!released) {
+            released = true;
+            node.disconnect(subject.user(), usage);
+        }
+    }
+}

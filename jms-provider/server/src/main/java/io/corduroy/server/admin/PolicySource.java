@@ -1,0 +1,82 @@
+package io.corduroy.server.admin;
+
+import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.access.Subject;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.server.access.NodeAccess;
+import io.corduroy.server.partition.PartitionRunner;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Finds the current access policy. A change is confirmed only when every partition has it, so any leader can supply it, but a
+ * follower or a node that is starting cannot. Any thread.
+ *
+ * @param authenticates whether the node verifies user names
+ */
+public record PolicySource(
+        NodeAccess node,
+        List<PartitionRunner> partitions,
+        Supplier<MetadataImage> image,
+        InternalClients clients,
+        boolean authenticates) {
+    Subject subjectOf(AdminAuthorizer.Caller caller) {
+        return caller.source() == AdminAuthorizer.Source.JMX
+                ? new Subject(caller.user(), Set.of(), true)
+                : node.subjectOf(caller.identity());
+    }
+
+    /** A cluster without users has no superuser either, and must stay repairable while all its partitions are offline. */
+    boolean isOfflineWithoutUsers() {
+        return !authenticates
+                && !node.policy().enforced()
+                && partitionWithLeader().isEmpty();
+    }
+
+    void current(Completion<AccessPolicy> completion) {
+        askLocal(0, completion);
+    }
+
+    private void askLocal(int index, Completion<AccessPolicy> completion) {
+        if (index < partitions.size()) {
+            partitions
+                    .get(index)
+                    .currentPolicy(policy ->
+                            policy.ifPresentOrElse(completion::onDone, () -> askLocal(index + 1, completion)));
+        } else if (clients.isAtLevelOne()) {
+            completion.onDone(node.policy()); // that level cannot store a policy
+        } else {
+            askLeader(completion);
+        }
+    }
+
+    private void askLeader(Completion<AccessPolicy> completion) {
+        clients.run(
+                operation -> operation.executeAt(
+                        partitionWithLeader().orElse(1), new AdminRequest(AdminVerb.ACL_LIST, Map.of())),
+                Completion.of(
+                        rows -> {
+                            node.offer(AccessPolicy.ofRow(rows.get(0)));
+                            completion.onDone(node.policy());
+                        },
+                        failure -> completion.onFailed(new Failure(
+                                Failure.Kind.REFUSED,
+                                ErrorCode.RESOURCE_EXHAUSTED,
+                                "no partition leader is available to authorize the request: " + failure.text()))));
+    }
+
+    private Optional<Integer> partitionWithLeader() {
+        return image.get().partitions().stream()
+                .filter(partition -> partition.leaderNode() >= 0)
+                .map(MetadataImage.PartitionInfo::partition)
+                .findFirst();
+    }
+}
