@@ -2,8 +2,6 @@ package io.corduroy.ra;
 
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.protocol.EmbeddedNodes;
-import io.corduroy.ra.inbound.CorduroyActivationSpec;
-import io.corduroy.ra.inbound.EndpointActivation;
 import io.corduroy.ra.operation.ResourceAdapterMXBean;
 import io.corduroy.ra.operation.Shown;
 import jakarta.jms.JMSException;
@@ -52,7 +50,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
 
     private transient @Nullable Server server;
     private transient Optional<EmbeddedNodes.Share> embedded = Optional.empty();
-    private final transient Map<Key, EndpointActivation> activations = new LinkedHashMap<>(); // guarded by itself
+    private final transient Map<Key, EndpointSpec.Endpoint> activations = new LinkedHashMap<>(); // guarded by itself
     private final transient Map<BrokerAccess, RecoveryResource> recovering = new LinkedHashMap<>(); // guarded by itself
     private final transient List<Shown> shown = new ArrayList<>(); // guarded by itself
 
@@ -100,12 +98,12 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
 
     @Override
     public void stop() {
-        List<EndpointActivation> left;
+        List<EndpointSpec.Endpoint> left;
         synchronized (activations) {
             left = new ArrayList<>(activations.values());
             activations.clear();
         }
-        left.forEach(EndpointActivation::stop);
+        left.forEach(EndpointSpec.Endpoint::stop);
         List<RecoveryResource> open;
         synchronized (recovering) {
             open = new ArrayList<>(recovering.values());
@@ -183,12 +181,12 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         if (present == null) {
             throw new jakarta.resource.spi.IllegalStateException("the resource adapter is not started");
         }
-        if (!(spec instanceof CorduroyActivationSpec ours)) {
+        if (!(spec instanceof EndpointSpec ours)) {
             throw new NotSupportedException("the activation spec belongs to another resource adapter: " + spec);
         }
         ours.validate();
-        EndpointActivation activation =
-                new EndpointActivation(ours, access(), endpoints, present.threads(), present.timer());
+        EndpointSpec.Endpoint activation =
+                ours.createEndpoint(access(), endpoints, present.threads(), present.timer());
         synchronized (activations) {
             activations.put(new Key(endpoints, spec), activation);
         }
@@ -197,7 +195,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
 
     @Override
     public void endpointDeactivation(MessageEndpointFactory endpoints, ActivationSpec spec) {
-        EndpointActivation activation;
+        EndpointSpec.Endpoint activation;
         synchronized (activations) {
             activation = activations.remove(new Key(endpoints, spec));
         }
@@ -213,7 +211,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
     public XAResource[] getXAResources(ActivationSpec[] specs) {
         Set<BrokerAccess> brokers = new LinkedHashSet<>();
         for (ActivationSpec spec : specs) {
-            if (spec instanceof CorduroyActivationSpec ours) {
+            if (spec instanceof EndpointSpec ours) {
                 BrokerAccess access = ours.access().or(access());
                 brokers.add(new BrokerAccess(access.url(), access.user(), access.password(), null));
             }

@@ -1,5 +1,9 @@
 package io.corduroy.ra.inbound;
 
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import jakarta.resource.spi.work.WorkManager;
+import java.util.Timer;
+import io.corduroy.ra.EndpointSpec;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.ra.BrokerAccess;
 import io.corduroy.ra.BrokerProperties;
@@ -25,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * a few of ours. {@link #validate} names each that is wrong.
  */
 @Activation(messageListeners = MessageListener.class)
-public final class CorduroyActivationSpec extends BrokerProperties implements ActivationSpec {
+public final class CorduroyActivationSpec extends BrokerProperties implements ActivationSpec, EndpointSpec {
     private static final long serialVersionUID = 1L;
 
     private static final String DURABLE = "Durable";
@@ -150,9 +154,15 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
     // As the adapter reads it
 
     /** Where the broker is, as far as it is said here. */
-    public BrokerAccess access() {
+    @Override
+public BrokerAccess access() {
         return said(clientId);
     }
+
+@Override
+public Endpoint createEndpoint(BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads, Timer timer)  {
+return new EndpointActivation(this, defaults, endpoints, threads, timer);
+}
 
     /** Sets how the bean consumes where its connections are made, as far as it says so. */
     CorduroyXAConnectionFactory consumingBy(CorduroyXAConnectionFactory factory) {

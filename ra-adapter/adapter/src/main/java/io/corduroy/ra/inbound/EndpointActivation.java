@@ -1,5 +1,6 @@
 package io.corduroy.ra.inbound;
 
+import io.corduroy.ra.EndpointSpec;
 import io.corduroy.ra.BrokerAccess;
 import io.corduroy.ra.operation.LastFailure;
 import io.corduroy.ra.operation.MessageDrivenBeanMXBean;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Brings messages to one message-driven bean, from its activation to its deactivation: connects, and when the broker is lost for good,
  * connects again, so that nobody has to deploy anew.
  */
-public final class EndpointActivation implements MessageDrivenBeanMXBean {
+public final class EndpointActivation implements MessageDrivenBeanMXBean, EndpointSpec.Endpoint {
 
     private static final Logger LOG = LoggerFactory.getLogger(EndpointActivation.class);
 
@@ -96,7 +97,8 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean {
     // Connecting
 
     /** Begins to connect and returns at once: the broker may come later than the bean. */
-    public void start() {
+    @Override
+public void start() {
         synchronized (this) {
             shown = Shown.as("MessageDrivenBean", String.valueOf(endpoints.getActivationName()), this);
         }
@@ -232,7 +234,8 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean {
     // Stopping
 
     /** Takes no more messages, waits for those that the bean works on, and gives back the rest. */
-    public void stop() {
+    @Override
+public void stop() {
         Service last;
         synchronized (this) {
             stopped = true;
