@@ -1,6 +1,12 @@
 package io.corduroy.client;
 
-import io.corduroy.client.jndi.AdministeredObjects;
+import io.corduroy.client.config.BrokerUrl;
+import io.corduroy.client.config.ClientOptions;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.error.RuntimeExceptions;
+import io.corduroy.client.naming.JndiReferences;
+import io.corduroy.client.spi.ConnectionRequest;
+import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.client.url.UrlText;
 import io.corduroy.protocol.BooleanText;
 import jakarta.jms.Connection;
@@ -13,7 +19,6 @@ import jakarta.jms.TopicConnection;
 import jakarta.jms.TopicConnectionFactory;
 import java.io.Serializable;
 import java.util.TreeMap;
-import java.util.function.Function;
 import javax.naming.Reference;
 import javax.naming.Referenceable;
 import org.jspecify.annotations.Nullable;
@@ -63,14 +68,13 @@ public class CorduroyConnectionFactory
 
     // Connections
 
-    private CorduroyConnection open(@Nullable String user, @Nullable String password, Domain domain)
+    private Connection open(@Nullable String user, @Nullable String password, MessagingDomain domain)
             throws JMSException {
-        return open(CorduroyConnection::new, user, password, domain);
+        return Implementation.PROVIDER.connect(request(user, password, domain));
     }
 
-    /** Connects with what is set here and in the URL. */
-    final <C extends CorduroyConnection> C open(
-            Function<ConnectionMaking, C> kind, @Nullable String user, @Nullable String password, Domain domain)
+    /** Merges the options of this factory with those of the URL. */
+    final ConnectionRequest request(@Nullable String user, @Nullable String password, MessagingDomain domain)
             throws JMSException {
         BrokerUrl parsed;
         ClientOptions all;
@@ -81,47 +85,47 @@ public class CorduroyConnectionFactory
             merged.putAll(options);
             all = ClientOptions.of(merged);
         } catch (IllegalArgumentException e) {
-            throw Exceptions.withCause(new JMSException(e.getMessage(), "CONFIGURATION"), e);
+            throw JmsExceptions.withCause(new JMSException(e.getMessage(), "CONFIGURATION"), e);
         }
         all.compression().requireLibrary();
-        return ConnectionMaking.open(
-                kind,
+        return new ConnectionRequest(
                 parsed,
                 all,
                 merged.getOrDefault("clientID", ""),
                 user == null ? merged.getOrDefault("user", "") : user,
                 password == null ? merged.getOrDefault("password", "") : password,
-                domain);
+                domain,
+                CorduroyDestination::temporary);
     }
 
     @Override
     public Connection createConnection() throws JMSException {
-        return open(null, null, Domain.ANY);
+        return open(null, null, MessagingDomain.ANY);
     }
 
     @Override
     public Connection createConnection(@Nullable String user, @Nullable String password) throws JMSException {
-        return open(user, password, Domain.ANY);
+        return open(user, password, MessagingDomain.ANY);
     }
 
     @Override
     public QueueConnection createQueueConnection() throws JMSException {
-        return open(null, null, Domain.QUEUES);
+        return (QueueConnection) open(null, null, MessagingDomain.QUEUES);
     }
 
     @Override
     public QueueConnection createQueueConnection(@Nullable String user, @Nullable String password) throws JMSException {
-        return open(user, password, Domain.QUEUES);
+        return (QueueConnection) open(user, password, MessagingDomain.QUEUES);
     }
 
     @Override
     public TopicConnection createTopicConnection() throws JMSException {
-        return open(null, null, Domain.TOPICS);
+        return (TopicConnection) open(null, null, MessagingDomain.TOPICS);
     }
 
     @Override
     public TopicConnection createTopicConnection(@Nullable String user, @Nullable String password) throws JMSException {
-        return open(user, password, Domain.TOPICS);
+        return (TopicConnection) open(user, password, MessagingDomain.TOPICS);
     }
 
     @Override
@@ -136,8 +140,8 @@ public class CorduroyConnectionFactory
 
     @Override
     public JMSContext createContext(@Nullable String user, @Nullable String password, int sessionMode) {
-        CorduroyContext.requireMode(sessionMode);
-        return RuntimeExceptions.get(() -> CorduroyContext.first(open(user, password, Domain.ANY), sessionMode));
+        return RuntimeExceptions.get(
+                () -> Implementation.PROVIDER.createContext(request(user, password, MessagingDomain.ANY), sessionMode));
     }
 
     @Override
@@ -334,7 +338,10 @@ public class CorduroyConnectionFactory
     /** Returns a JNDI reference to this factory. It contains the password, if one is set. */
     @Override
     public Reference getReference() {
-        return AdministeredObjects.referenceTo(this, options);
+        Class<?> type = this instanceof CorduroyXAConnectionFactory
+                ? CorduroyXAConnectionFactory.class
+                : CorduroyConnectionFactory.class;
+        return JndiReferences.toFactory(type, getUrl(), options);
     }
 
     /** Returns a description with the URL, passwords masked. */

@@ -1,5 +1,6 @@
 package io.corduroy.client;
 
+import io.corduroy.client.spi.TemporaryOwner;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
@@ -76,6 +77,12 @@ public abstract class CorduroyDestination implements Destination, Serializable {
      */
     public final DestinationName destinationName() {
         return new DestinationName(kind, name);
+    }
+
+    static CorduroyDestination temporary(DestinationName name, TemporaryOwner owner) {
+        return name.kind() == DestinationName.Kind.TEMPORARY_QUEUE
+                ? new CorduroyTemporaryQueue(name, owner)
+                : new CorduroyTemporaryTopic(name, owner);
     }
 
     /** Returns the bare name; subclasses show it under the name of the interface that they implement. */

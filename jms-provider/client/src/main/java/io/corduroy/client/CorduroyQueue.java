@@ -1,6 +1,7 @@
 package io.corduroy.client;
 
-import io.corduroy.client.jndi.AdministeredObjects;
+import io.corduroy.client.naming.DestinationNames;
+import io.corduroy.client.naming.JndiReferences;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.Queue;
 import javax.naming.Reference;
@@ -32,6 +33,6 @@ public class CorduroyQueue extends CorduroyDestination implements Queue, Referen
     /** Returns a JNDI reference to this queue. */
     @Override
     public Reference getReference() {
-        return AdministeredObjects.referenceTo(CorduroyQueue.class, DestinationNames.text(destinationName()));
+        return JndiReferences.toDestination(CorduroyQueue.class, DestinationNames.text(destinationName()));
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.client;
 
+import io.corduroy.client.spi.TemporaryOwner;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.JMSException;
 import jakarta.jms.TemporaryQueue;
@@ -9,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class CorduroyTemporaryQueue extends CorduroyQueue implements TemporaryQueue {
     private static final long serialVersionUID = 1L;
 
-    private final transient @Nullable CorduroyConnection connection; // null if received or resolved by name
+    private final transient @Nullable TemporaryOwner connection; // null if received or resolved by name
 
-    CorduroyTemporaryQueue(DestinationName name, @Nullable CorduroyConnection connection) {
+    CorduroyTemporaryQueue(DestinationName name, @Nullable TemporaryOwner connection) {
         super(name);
         this.connection = connection;
     }

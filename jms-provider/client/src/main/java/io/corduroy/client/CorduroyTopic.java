@@ -1,6 +1,7 @@
 package io.corduroy.client;
 
-import io.corduroy.client.jndi.AdministeredObjects;
+import io.corduroy.client.naming.DestinationNames;
+import io.corduroy.client.naming.JndiReferences;
 import io.corduroy.protocol.DestinationName;
 import jakarta.jms.Topic;
 import javax.naming.Reference;
@@ -32,6 +33,6 @@ public class CorduroyTopic extends CorduroyDestination implements Topic, Referen
     /** Returns a JNDI reference to this topic. */
     @Override
     public Reference getReference() {
-        return AdministeredObjects.referenceTo(CorduroyTopic.class, DestinationNames.text(destinationName()));
+        return JndiReferences.toDestination(CorduroyTopic.class, DestinationNames.text(destinationName()));
     }
 }

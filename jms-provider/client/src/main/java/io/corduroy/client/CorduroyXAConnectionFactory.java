@@ -1,5 +1,10 @@
 package io.corduroy.client;
 
+import io.corduroy.client.config.BrokerUrl;
+import io.corduroy.client.config.CorduroyMetaData;
+import io.corduroy.client.error.RuntimeExceptions;
+import io.corduroy.client.link.LinkConnector;
+import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.protocol.EmbeddedNodes;
 import jakarta.jms.ConnectionMetaData;
 import jakarta.jms.JMSContext;
@@ -14,7 +19,6 @@ import jakarta.jms.XATopicConnection;
 import jakarta.jms.XATopicConnectionFactory;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,41 +41,41 @@ public class CorduroyXAConnectionFactory extends CorduroyConnectionFactory
         super(url);
     }
 
-    private CorduroyXAConnection openXA(@Nullable String user, @Nullable String password, Domain domain)
+    private XAConnection openXA(@Nullable String user, @Nullable String password, MessagingDomain domain)
             throws JMSException {
-        return open(CorduroyXAConnection::new, user, password, domain);
+        return Implementation.PROVIDER.connectXA(request(user, password, domain));
     }
 
     @Override
     public XAConnection createXAConnection() throws JMSException {
-        return openXA(null, null, Domain.ANY);
+        return openXA(null, null, MessagingDomain.ANY);
     }
 
     @Override
     public XAConnection createXAConnection(@Nullable String user, @Nullable String password) throws JMSException {
-        return openXA(user, password, Domain.ANY);
+        return openXA(user, password, MessagingDomain.ANY);
     }
 
     @Override
     public XAQueueConnection createXAQueueConnection() throws JMSException {
-        return openXA(null, null, Domain.QUEUES);
+        return (XAQueueConnection) openXA(null, null, MessagingDomain.QUEUES);
     }
 
     @Override
     public XAQueueConnection createXAQueueConnection(@Nullable String user, @Nullable String password)
             throws JMSException {
-        return openXA(user, password, Domain.QUEUES);
+        return (XAQueueConnection) openXA(user, password, MessagingDomain.QUEUES);
     }
 
     @Override
     public XATopicConnection createXATopicConnection() throws JMSException {
-        return openXA(null, null, Domain.TOPICS);
+        return (XATopicConnection) openXA(null, null, MessagingDomain.TOPICS);
     }
 
     @Override
     public XATopicConnection createXATopicConnection(@Nullable String user, @Nullable String password)
             throws JMSException {
-        return openXA(user, password, Domain.TOPICS);
+        return (XATopicConnection) openXA(user, password, MessagingDomain.TOPICS);
     }
 
     @Override
@@ -81,7 +85,8 @@ public class CorduroyXAConnectionFactory extends CorduroyConnectionFactory
 
     @Override
     public XAJMSContext createXAContext(@Nullable String user, @Nullable String password) {
-        return RuntimeExceptions.get(() -> CorduroyXAContext.first(openXA(user, password, Domain.ANY)));
+        return RuntimeExceptions.get(
+                () -> Implementation.PROVIDER.createXAContext(request(user, password, MessagingDomain.ANY)));
     }
 
     /**
@@ -92,12 +97,7 @@ public class CorduroyXAConnectionFactory extends CorduroyConnectionFactory
      * @throws IllegalArgumentException if the connection is not Corduroy's or the session belongs to another one
      */
     public static JMSContext contextOver(XAConnection connection, XASession session) {
-        if (connection instanceof CorduroyXAConnection ours
-                && session instanceof CorduroyXASession its
-                && its.isOf(ours)) {
-            return new CorduroyContext(ours, new AtomicInteger(1), JMSContext.AUTO_ACKNOWLEDGE, its);
-        }
-        throw new IllegalArgumentException("not a connection of this provider, and a session of it: " + session);
+        return Implementation.PROVIDER.contextOver(connection, session);
     }
 
     /**
@@ -108,7 +108,7 @@ public class CorduroyXAConnectionFactory extends CorduroyConnectionFactory
      */
     public Optional<EmbeddedNodes.Share> shareEmbedded() throws JMSException {
         BrokerUrl url = BrokerUrl.parse(getUrl());
-        return url.scheme() == BrokerUrl.Scheme.EMBEDDED ? Optional.of(Dialer.share(url)) : Optional.empty();
+        return url.scheme() == BrokerUrl.Scheme.EMBEDDED ? Optional.of(LinkConnector.share(url)) : Optional.empty();
     }
 
     /** Returns the provider's metadata without connecting. */

@@ -1,4 +1,4 @@
-/** What applications hold: connection factories, connections, sessions, destinations of the {@code jakarta.jms} API. */
+/** The client API: connection factories, destinations and administration. Subpackages other than {@code jndi} are internal. */
 @NullMarked
 package io.corduroy.client;
 

@@ -3,6 +3,9 @@ package io.corduroy.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.client.config.BrokerUrl;
+import io.corduroy.client.config.ClientOptions;
+import io.corduroy.client.link.ClientTls;
 import io.corduroy.client.url.ForeignUrls;
 import io.corduroy.transport.TlsOptions.KeyStoreFile;
 import java.nio.file.Path;

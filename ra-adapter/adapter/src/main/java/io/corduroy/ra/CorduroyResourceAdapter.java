@@ -185,8 +185,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
             throw new NotSupportedException("the activation spec belongs to another resource adapter: " + spec);
         }
         ours.validate();
-        EndpointSpec.Endpoint activation =
-                ours.createEndpoint(access(), endpoints, present.threads(), present.timer());
+        EndpointSpec.Endpoint activation = ours.createEndpoint(access(), endpoints, present.threads(), present.timer());
         synchronized (activations) {
             activations.put(new Key(endpoints, spec), activation);
         }

@@ -4,6 +4,7 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.client.naming.JndiReferences;
 import java.util.Enumeration;
 import java.util.Hashtable;
 import java.util.Map;
@@ -12,7 +13,6 @@ import javax.naming.Name;
 import javax.naming.NamingException;
 import javax.naming.RefAddr;
 import javax.naming.Reference;
-import javax.naming.StringRefAddr;
 import javax.naming.spi.ObjectFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -22,32 +22,21 @@ import org.jspecify.annotations.Nullable;
  * destination's reference has the address {@code name}.
  */
 public final class AdministeredObjects implements ObjectFactory {
-    private static final String URL = "url";
-    private static final String NAME = "name";
 
     /** Called by JNDI. */
     public AdministeredObjects() {}
 
     /** Returns a reference with the factory's URL and the given options, including any password. */
     public static Reference referenceTo(CorduroyConnectionFactory factory, Map<String, String> options) {
-        Reference reference = reference(
-                factory instanceof CorduroyXAConnectionFactory
-                        ? CorduroyXAConnectionFactory.class
-                        : CorduroyConnectionFactory.class);
-        reference.add(new StringRefAddr(URL, factory.getUrl()));
-        options.forEach((name, value) -> reference.add(new StringRefAddr(name, value)));
-        return reference;
+        Class<?> type = factory instanceof CorduroyXAConnectionFactory
+                ? CorduroyXAConnectionFactory.class
+                : CorduroyConnectionFactory.class;
+        return JndiReferences.toFactory(type, factory.getUrl(), options);
     }
 
     /** Returns a reference to a queue or topic. */
     public static Reference referenceTo(Class<?> type, String name) {
-        Reference reference = reference(type);
-        reference.add(new StringRefAddr(NAME, name));
-        return reference;
-    }
-
-    private static Reference reference(Class<?> type) {
-        return new Reference(type.getName(), AdministeredObjects.class.getName(), null);
+        return JndiReferences.toDestination(type, name);
     }
 
     /**
@@ -75,10 +64,10 @@ public final class AdministeredObjects implements ObjectFactory {
                 return configured(new CorduroyXAConnectionFactory(), reference);
             }
             if (type.equals(CorduroyQueue.class.getName())) {
-                return new CorduroyQueue(required(reference, NAME));
+                return new CorduroyQueue(required(reference, JndiReferences.NAME));
             }
             if (type.equals(CorduroyTopic.class.getName())) {
-                return new CorduroyTopic(required(reference, NAME));
+                return new CorduroyTopic(required(reference, JndiReferences.NAME));
             }
         } catch (IllegalArgumentException e) {
             throw (NamingException) new NamingException(type + ": " + e.getMessage()).initCause(e);
@@ -90,7 +79,7 @@ public final class AdministeredObjects implements ObjectFactory {
         for (Enumeration<RefAddr> all = reference.getAll(); all.hasMoreElements(); ) {
             RefAddr each = all.nextElement();
             String value = String.valueOf(each.getContent());
-            if (each.getType().equals(URL)) {
+            if (each.getType().equals(JndiReferences.URL)) {
                 factory.setUrl(value);
             } else if (!isContainers(each.getType())) {
                 factory.setOption(each.getType(), value);

@@ -4,6 +4,7 @@ import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.compression.Algorithm;
 import io.corduroy.client.compression.BodyCompression;
 import io.corduroy.client.compression.CompressedBody;
+import io.corduroy.client.config.JmsxProperties;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
@@ -33,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public class CorduroyMessage implements Message {
     /** When the message was handed to the application: a long, in milliseconds. */
-    public static final String RECEIVE_TIMESTAMP = "JMSXRcvTimestamp";
+    public static final String RECEIVE_TIMESTAMP = JmsxProperties.RECEIVE_TIMESTAMP;
 
     /** The transaction in which it was consumed. */
-    public static final String CONSUMER_TXID = "JMSXConsumerTXID";
+    public static final String CONSUMER_TXID = JmsxProperties.CONSUMER_TXID;
 
     private final MessageProperties properties = new MessageProperties();
 

@@ -1,13 +1,10 @@
 package io.corduroy.ra.inbound;
 
-import jakarta.resource.spi.endpoint.MessageEndpointFactory;
-import jakarta.resource.spi.work.WorkManager;
-import java.util.Timer;
-import io.corduroy.ra.EndpointSpec;
 import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.ra.BrokerAccess;
 import io.corduroy.ra.BrokerProperties;
 import io.corduroy.ra.CorduroyResourceAdapter;
+import io.corduroy.ra.EndpointSpec;
 import jakarta.jms.MessageListener;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
@@ -17,10 +14,13 @@ import jakarta.resource.spi.Activation;
 import jakarta.resource.spi.ActivationSpec;
 import jakarta.resource.spi.InvalidPropertyException;
 import jakarta.resource.spi.ResourceAdapter;
+import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import jakarta.resource.spi.work.WorkManager;
 import java.beans.IntrospectionException;
 import java.beans.PropertyDescriptor;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Timer;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -155,14 +155,15 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
 
     /** Where the broker is, as far as it is said here. */
     @Override
-public BrokerAccess access() {
+    public BrokerAccess access() {
         return said(clientId);
     }
 
-@Override
-public Endpoint createEndpoint(BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads, Timer timer)  {
-return new EndpointActivation(this, defaults, endpoints, threads, timer);
-}
+    @Override
+    public Endpoint createEndpoint(
+            BrokerAccess defaults, MessageEndpointFactory endpoints, WorkManager threads, Timer timer) {
+        return new EndpointActivation(this, defaults, endpoints, threads, timer);
+    }
 
     /** Sets how the bean consumes where its connections are made, as far as it says so. */
     CorduroyXAConnectionFactory consumingBy(CorduroyXAConnectionFactory factory) {

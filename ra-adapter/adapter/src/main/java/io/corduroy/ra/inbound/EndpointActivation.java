@@ -1,7 +1,7 @@
 package io.corduroy.ra.inbound;
 
-import io.corduroy.ra.EndpointSpec;
 import io.corduroy.ra.BrokerAccess;
+import io.corduroy.ra.EndpointSpec;
 import io.corduroy.ra.operation.LastFailure;
 import io.corduroy.ra.operation.MessageDrivenBeanMXBean;
 import io.corduroy.ra.operation.Shown;
@@ -98,7 +98,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
 
     /** Begins to connect and returns at once: the broker may come later than the bean. */
     @Override
-public void start() {
+    public void start() {
         synchronized (this) {
             shown = Shown.as("MessageDrivenBean", String.valueOf(endpoints.getActivationName()), this);
         }
@@ -235,7 +235,7 @@ public void start() {
 
     /** Takes no more messages, waits for those that the bean works on, and gives back the rest. */
     @Override
-public void stop() {
+    public void stop() {
         Service last;
         synchronized (this) {
             stopped = true;

@@ -1,0 +1,70 @@
+package io.corduroy.client.config;
+
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.InvalidArgumentException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * The options that say what becomes of messages that come back from a connection's consumers: rolled back, recovered, or left
+ * behind. Each holds over a setting of the destination, and leaves that alone if it is empty.
+ */
+final class RedeliveryOptions {
+
+    private record Option(String name, DestinationSetting setting, String expected, UnaryOperator<String> toSetting) {}
+
+    private static final List<Option> ALL = List.of(
+            new Option(
+                    "maxDeliveries",
+                    DestinationSetting.MAX_DELIVERIES,
+                    "a number from 1 to 1000000, or -1 for no limit",
+                    text -> text.equals("-1") ? "unlimited" : text),
+            new Option(
+                    "redeliveryDelayMs",
+                    DestinationSetting.REDELIVERY_DELAY,
+                    "a number from 0 to 604800000",
+                    text -> text + "ms"),
+            new Option(
+                    "redeliveryBackoff",
+                    DestinationSetting.REDELIVERY_BACKOFF,
+                    "a number from 1.0 to 100.0",
+                    text -> text),
+            new Option(
+                    "redeliveryMaxDelayMs",
+                    DestinationSetting.REDELIVERY_MAX_DELAY,
+                    "a number from 0 to 2592000000",
+                    text -> text + "ms"),
+            new Option("deadLetterQueue", DestinationSetting.DEAD_LETTER_QUEUE, "the name of a queue", text -> text));
+
+    private RedeliveryOptions() {}
+
+    /**
+     * The settings that options stand for, as the broker reads them.
+     *
+     * @throws IllegalArgumentException naming an option that is out of range
+     */
+    static Map<String, String> settings(Map<String, String> options) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        for (Option option : ALL) {
+            String text = options.getOrDefault(option.name, "");
+            if (!text.isEmpty()) {
+                settings.put(option.setting.key(), checked(option, text));
+            }
+        }
+        return settings;
+    }
+
+    private static String checked(Option option, String text) {
+        String value = option.toSetting.apply(text);
+        try {
+            DestinationSettings.DEFAULTS.with(Map.of(option.setting.key(), value));
+            return value;
+        } catch (InvalidArgumentException e) {
+            throw new IllegalArgumentException(
+                    "option " + option.name + " is \"" + text + "\", expected " + option.expected, e);
+        }
+    }
+}

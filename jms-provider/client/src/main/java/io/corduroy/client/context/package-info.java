@@ -1,0 +1,5 @@
+/** Internal: the simplified JMS API, built on the classic one. */
+@NullMarked
+package io.corduroy.client.context;
+
+import org.jspecify.annotations.NullMarked;

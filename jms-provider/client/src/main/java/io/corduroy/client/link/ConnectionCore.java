@@ -1,0 +1,479 @@
+package io.corduroy.client.link;
+
+import io.corduroy.client.config.JmsxProperties;
+import io.corduroy.client.engine.BrokerClock;
+import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.EngineConfig;
+import io.corduroy.client.engine.EngineOutbox;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Times;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.Heartbeat;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.Loop;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the engine on a loop: application threads put commands into a queue, the loop takes them out in bursts, with one
+ * wake-up per burst. What the engine knows is touched on the loop only.
+ */
+public final class ConnectionCore implements EngineOutbox {
+
+    /** A server that has said nothing for so many of its heartbeats is dead. */
+    private static final int HEARTBEATS_MISSED = 3;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionCore.class);
+
+    private static final long GOODBYE_TIMEOUT_MS = 3_000;
+
+    /** What the connection is told, on the loop. */
+    public interface Observer {
+        void onProducerOpened(int sessionId, int partition, ProducerIdentity identity);
+
+        void onDestinationDeleted(DestinationName name);
+
+        void onConnectionFailed(Failure failure);
+    }
+
+    /** What the broker allows. */
+    public record Limits(int maxFrameBytes, long maxMessageBytes, int wholeBytes, int pieceBytes) {}
+
+    private final LinkConnector dialer;
+    private final Loop loop;
+    private final ClientEngine engine;
+    private final Observer observer;
+    private final ConcurrentLinkedQueue<Consumer<ClientEngine>> commands = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean drainAsked = new AtomicBoolean();
+    private final Runnable drain = this::drain;
+    private final ConcurrentMap<Integer, DeliveryTarget> targets = new ConcurrentHashMap<>();
+    private final ConnectionStatus status = new ConnectionStatus();
+    private volatile boolean ended;
+    private volatile BrokerClock brokerClock = BrokerClock.LOCAL;
+    private final CountDownLatch linkEnded = new CountDownLatch(1);
+    private volatile JmsxProperties.Sender sender = new JmsxProperties.Sender("", false);
+    private volatile Limits limits = new Limits(1 << 20, Long.MAX_VALUE, 1 << 20, 1 << 20);
+
+    // Owned by the loop
+    private final Map<Integer, EngineLink> links = new HashMap<>();
+    private Optional<Cancellable> timer = Optional.empty();
+    private final AcknowledgmentWrites acknowledgmentWrites = new AcknowledgmentWrites();
+    private boolean turnEndAsked;
+    private boolean closing;
+
+    public ConnectionCore(LinkConnector dialer, Loop loop, EngineConfig config, Observer observer) {
+        this.dialer = dialer;
+        this.loop = loop;
+        this.observer = observer;
+        this.engine = new ClientEngine(config, this, new SplittableRandom());
+    }
+
+    // For application threads
+
+    /** The time for timestamps, delivery delays and expiry: the broker's, if the local clock differs from it. */
+    public long wallClockMs() {
+        return brokerClock.nowMs(localClockMs(), nowMs());
+    }
+
+    /** The application's clock. */
+    public long localClockMs() {
+        return dialer.wallClockMs();
+    }
+
+    /** Queues a command for the engine. */
+    public void post(Consumer<ClientEngine> command) {
+        commands.add(command);
+        if (!drainAsked.get() && drainAsked.compareAndSet(false, true)) {
+            try {
+                loop.execute(drain);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the loop has been stopped; the connection is closed", e);
+            }
+        }
+    }
+
+    /** Makes a request and waits for its outcome; an interrupt does not separate the two. */
+    public <T> T ask(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
+        return request(question).await();
+    }
+
+    /** For requests that can be abandoned; see {@link PendingResponse#awaitInterruptibly}. */
+    public <T> T askInterruptibly(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
+        return request(question).awaitInterruptibly();
+    }
+
+    /** Makes a request that the calling thread will wait for. It completes even if the engine throws or has ended. */
+    public <T> PendingResponse<T> request(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
+        requireNotOnLoop();
+        PendingResponse<T> reply = new PendingResponse<>();
+        post(asked -> {
+            try {
+                question.accept(asked, reply);
+            } catch (RuntimeException | Error e) {
+                reply.onFailed(new Failure(
+                        Failure.Kind.REFUSED, ErrorCode.INTERNAL, "the request failed in the client: " + e));
+                throw e;
+            }
+        });
+        if (ended) {
+            reply.onFailed(Failure.closed());
+        }
+        return reply;
+    }
+
+    /** Asks and waits for a bounded time, whatever interrupts come; empty if the answer did not come in time. */
+    public <T> Optional<T> askQuietly(long timeoutMs, BiConsumer<ClientEngine, Completion<T>> question)
+            throws JMSException {
+        return request(question).awaitQuietly(timeoutMs);
+    }
+
+    /** An operation that leaves nothing behind when it fails. */
+    public interface Attempt<T> {
+        T run() throws JMSException;
+    }
+
+    /** Repeats an operation once if the destination was deleted, and possibly re-created, since it was resolved. */
+    public <T> T resolvingAgain(DestinationName name, Attempt<T> attempt) throws JMSException {
+        try {
+            return attempt.run();
+        } catch (InvalidDestinationException e) {
+            if (name.kind().isTemporary()
+                    || !ErrorCode.DESTINATION_UNKNOWN.name().equals(e.getErrorCode())) {
+                throw e;
+            }
+            post(asked -> asked.invalidateDestination(name));
+            return attempt.run();
+        }
+    }
+
+    /** Whether the broker can outlive this process. */
+    public boolean isRemote() {
+        return dialer.isRemote();
+    }
+
+    /**
+     * Asks for a close and waits for a bounded time. What another thread has closed meanwhile, or with its connection, is
+     * closed: that is no failure of this one (Jakarta Messaging 3.1, 6.1.8).
+     */
+    public void askToClose(long timeoutMs, BiConsumer<ClientEngine, Completion<Nothing>> question) throws JMSException {
+        try {
+            askQuietly(timeoutMs, question);
+        } catch (jakarta.jms.IllegalStateException e) {
+            if (!JmsExceptions.isClosed(e)) {
+                throw e;
+            }
+        }
+    }
+
+    private void requireNotOnLoop() throws JMSException {
+        if (loop.inLoop()) {
+            throw new jakarta.jms.IllegalStateException(
+                    "this call waits for the broker and cannot be made on the thread that talks to it");
+        }
+    }
+
+    public ConnectionStatus status() {
+        return status;
+    }
+
+    public Limits limits() {
+        return limits;
+    }
+
+    /** Who this connection is to the broker. */
+    public JmsxProperties.Sender sender() {
+        return sender;
+    }
+
+    public void register(int consumerId, DeliveryTarget target) {
+        targets.put(consumerId, target);
+    }
+
+    public void unregister(int consumerId) {
+        targets.remove(consumerId);
+    }
+
+    /** Says good-bye and returns when the link has ended, or after a while. Nothing may be posted afterwards. */
+    public void close() {
+        post(ending -> {
+            closing = true;
+            ending.close();
+            timer.ifPresent(Cancellable::cancel);
+            if (links.isEmpty()) {
+                linkEnded.countDown();
+            }
+        });
+        boolean interrupted = false;
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GOODBYE_TIMEOUT_MS);
+        while (true) {
+            try {
+                linkEnded.await(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+                break;
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        ended = true; // before the loop may be stopped
+        status.onEnded();
+        dialer.close();
+    }
+
+    // On the loop
+
+    private void drain() {
+        drainAsked.set(false);
+        for (Consumer<ClientEngine> command = commands.poll(); command != null; command = commands.poll()) {
+            try {
+                command.accept(engine);
+            } catch (RuntimeException | Error e) {
+                LOG.error("a client command failed", e); // later commands belong to other callers
+            }
+        }
+        askForTurnEnd();
+    }
+
+    /** Runs an action when the acknowledgments made so far for a partition have been written to the socket. */
+    public void whenAcknowledgmentsWritten(int partition, Runnable action) {
+        acknowledgmentWrites.await(partition, action);
+    }
+
+    private void askForTurnEnd() {
+        if (!turnEndAsked) {
+            turnEndAsked = true;
+            loop.atEndOfTurn(() -> {
+                turnEndAsked = false;
+                engine.onTurnEnd();
+                acknowledgmentWrites.onTurnEnd(engine::hasUnsentRequests);
+            });
+        }
+    }
+
+    /** The clock of the engine: it only compares times. */
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /** One of the engine's links. */
+    private final class EngineLink implements LinkHandler<Frame> {
+        private final int number;
+        private @Nullable Link<Frame> link;
+        private long openedMs;
+
+        EngineLink(int number) {
+            this.number = number;
+        }
+
+        void dial(String address) {
+            link = dialer.dial(loop, address, this);
+        }
+
+        @Override
+        public void onOpen(Link<Frame> opened) {
+            if (links.get(number) == this) {
+                openedMs = nowMs();
+                engine.onLinkOpened(number);
+                askForTurnEnd();
+            }
+        }
+
+        @Override
+        public void onFrame(Link<Frame> from, Frame frame) {
+            if (frame instanceof ServerFrame said && links.get(number) == this) {
+                if (said instanceof ServerFrame.Welcome welcome && welcome.timeMs() != 0) {
+                    brokerClock = brokerClock.withSample(welcome.timeMs(), nowMs() - openedMs, localClockMs(), nowMs());
+                } else if (said instanceof ServerFrame.Clock clock) {
+                    brokerClock = brokerClock.withSample(clock.timeMs(), 0, localClockMs(), nowMs());
+                }
+                engine.onFrame(number, said, nowMs());
+                askForTurnEnd();
+            }
+        }
+
+        @Override
+        public void onIdle(Link<Frame> idle) {
+            idle.send(Heartbeat.INSTANCE);
+        }
+
+        @Override
+        public void onClosed(Link<Frame> closed, CloseReason reason) {
+            if (!links.remove(number, this)) {
+                return;
+            }
+            if (!closing) {
+                String why = closed.peer() + ": " + reason.text();
+                status.onLinkClosed(why);
+                engine.onLinkClosed(number, why, nowMs());
+            } else if (links.isEmpty()) {
+                linkEnded.countDown();
+            }
+        }
+    }
+
+    private @Nullable Link<Frame> link(int number) {
+        EngineLink found = links.get(number);
+        return found == null ? null : found.link;
+    }
+
+    @Override
+    public void connect(int number, String address) {
+        EngineLink opening = new EngineLink(number);
+        links.put(number, opening);
+        opening.dial(address);
+    }
+
+    @Override
+    public void send(int number, ClientFrame frame) {
+        Link<Frame> link = link(number);
+        if (link != null) {
+            link.send(frame);
+            if (frame instanceof ClientFrame.Acknowledge acknowledge) {
+                acknowledgmentWrites.onSent(acknowledge.partition(), link);
+            } else if (frame instanceof ClientFrame.Processing processing) {
+                acknowledgmentWrites.onSent(processing.partition(), link);
+            }
+        }
+    }
+
+    @Override
+    public void onWelcome(int number, ServerFrame.Welcome welcome) {
+        status.onConnected();
+        limits = new Limits(
+                welcome.maxFrameBytes(), welcome.maxMessageBytes(), welcome.wholeBytes(), welcome.pieceBytes());
+        sender = new JmsxProperties.Sender(welcome.user(), welcome.userIdRequired());
+        Link<Frame> link = link(number);
+        if (link != null) {
+            link.raiseFrameLimit();
+            link.setReadIdle(HEARTBEATS_MISSED * welcome.heartbeatMs());
+        }
+    }
+
+    @Override
+    public void close(int number, String reason) {
+        Link<Frame> ending = link(number);
+        links.remove(number);
+        if (ending != null) {
+            ending.close(reason);
+        }
+    }
+
+    @Override
+    public void closeAfter(int number, ClientFrame lastFrame) {
+        Link<Frame> link = link(number);
+        if (link != null) {
+            link.closeAfter(lastFrame, "the connection is closed");
+        }
+    }
+
+    @Override
+    public void wakeAt(long timeMs) {
+        timer.ifPresent(Cancellable::cancel);
+        timer = timeMs == Long.MAX_VALUE
+                ? Optional.empty()
+                : Optional.of(loop.schedule(Times.until(nowMs(), timeMs), () -> engine.onTimer(nowMs())));
+    }
+
+    @Override
+    public boolean deliver(Delivery delivery) {
+        DeliveryTarget target = targets.get(delivery.consumerId());
+        return target != null && target.offer(delivery);
+    }
+
+    @Override
+    public List<LaneRange> revoke(int consumerId, Predicate<Delivery> which) {
+        return drop(consumerId, which);
+    }
+
+    @Override
+    public List<LaneRange> drop(int consumerId, Predicate<Delivery> which) {
+        DeliveryTarget target = targets.get(consumerId);
+        return target == null ? List.of() : target.revoke(which);
+    }
+
+    @Override
+    public List<LaneRange> recall(int consumerId, Predicate<Delivery> which) {
+        DeliveryTarget target = targets.get(consumerId);
+        return target == null ? List.of() : target.recall(which);
+    }
+
+    @Override
+    public void onBrowsed(int consumerId) {
+        DeliveryTarget target = targets.get(consumerId);
+        if (target != null) {
+            target.onBrowsed();
+        }
+    }
+
+    @Override
+    public void onConsumerClosed(int consumerId, Failure failure) {
+        DeliveryTarget target = targets.remove(consumerId);
+        if (target != null) {
+            target.onClosed(failure);
+        }
+    }
+
+    @Override
+    public void onProducerOpened(int sessionId, int partition, ProducerIdentity identity) {
+        observer.onProducerOpened(sessionId, partition, identity);
+    }
+
+    @Override
+    public void onInterrupted(String why) {
+        status.onInterrupted();
+        LOG.warn("lost the connection to the broker, reconnecting: {}", why);
+    }
+
+    @Override
+    public void onReconnected() {
+        status.onReconnected();
+        LOG.info("connected to the broker again");
+    }
+
+    @Override
+    public void onConnectionFailed(Failure failure) {
+        for (Map.Entry<Integer, DeliveryTarget> target : targets.entrySet()) {
+            target.getValue().onClosed(failure);
+        }
+        askForTurnEnd(); // releases sessions that wait for an acknowledgment to be written
+        observer.onConnectionFailed(failure);
+        status.onEnded();
+    }
+
+    @Override
+    public void onDestinationDeleted(DestinationName name) {
+        observer.onDestinationDeleted(name);
+    }
+}

@@ -1,0 +1,83 @@
+package io.corduroy.client.link;
+
+import io.corduroy.client.error.JmsExceptions;
+import jakarta.jms.JMSException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lets application threads wait for the end of a reconnect or of the connection. The client loop reports the changes. */
+public final class ConnectionStatus {
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectionStatus.class);
+
+    /** A first connect with unlimited attempts logs its reason after each run of this many failures. */
+    private static final int FAILURES_PER_WARNING = 30;
+
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private volatile CountDownLatch reconnected = new CountDownLatch(0);
+    private boolean everConnected;
+    private long failures;
+
+    void onConnected() {
+        everConnected = true;
+    }
+
+    void onLinkClosed(String reason) {
+        if (!everConnected && ++failures % FAILURES_PER_WARNING == 0) {
+            LOG.warn("not connected after {} attempts: {}", failures, reason);
+        }
+    }
+
+    void onInterrupted() {
+        if (reconnected.getCount() == 0) {
+            reconnected = new CountDownLatch(1);
+        }
+    }
+
+    void onReconnected() {
+        reconnected.countDown();
+    }
+
+    /** The connection is closed or has failed permanently. */
+    void onEnded() {
+        ended.countDown();
+        reconnected.countDown();
+    }
+
+    /**
+     * Holds a send back during a reconnect. The message is not queued yet, so after an exception it is safe to resend.
+     *
+     * @param timeoutMs negative to return at once and let the engine queue the send
+     */
+    public void awaitBeforeSend(long timeoutMs) throws JMSException {
+        CountDownLatch latch = reconnected;
+        try {
+            if (timeoutMs >= 0 && latch.getCount() > 0 && !latch.await(timeoutMs, TimeUnit.MILLISECONDS)) {
+                throw new JMSException(
+                        "message not sent: no broker was reachable within " + timeoutMs
+                                + " ms (reconnectSendTimeoutMs); the connection keeps reconnecting",
+                        "NOT_CONNECTED");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw JmsExceptions.withCause(
+                    new JMSException("message not sent: interrupted during a reconnect", "INTERRUPTED"), e);
+        }
+    }
+
+    /** Starts a non-daemon thread that ends with the connection. All other threads of the client are daemons. */
+    public void keepJvmAlive() {
+        Thread thread = new Thread(this::awaitEnd, "corduroy-keep-alive");
+        thread.setDaemon(false);
+        thread.start();
+    }
+
+    private void awaitEnd() {
+        try {
+            ended.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

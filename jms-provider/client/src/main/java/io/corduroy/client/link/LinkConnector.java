@@ -1,0 +1,134 @@
+package io.corduroy.client.link;
+
+import io.corduroy.client.config.BrokerUrl;
+import io.corduroy.client.config.ClientOptions;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.url.VmBrokers;
+import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.protocol.frame.Frame;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.Loop;
+import io.corduroy.transport.TcpTransport;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ServiceLoader;
+
+/** Opens links as a URL says; an embedded node runs at least as long as this is open. */
+public interface LinkConnector extends AutoCloseable {
+
+    /** The longest frame that a broker may send: a message that does not go in pieces, and its headers. */
+    int MAX_FRAME_BYTES = 64 << 20;
+
+    Link<Frame> dial(Loop loop, String address, LinkHandler<Frame> handler);
+
+    /** Whether the broker stops and starts independently of its clients, which then reconnect and resume their sessions. */
+    boolean isRemote();
+
+    /** Milliseconds since the epoch. Clients of an embedded broker use its clock, which tests can advance. */
+    default long wallClockMs() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    void close();
+
+    static LinkConnector of(BrokerUrl url, ClientOptions options) throws JMSException {
+        return url.scheme() == BrokerUrl.Scheme.EMBEDDED ? embedded(url, options) : overTcp(url, options);
+    }
+
+    private static LinkConnector overTcp(BrokerUrl url, ClientOptions options) throws JMSException {
+        LinkOptions linkOptions = LinkOptions.defaults()
+                .withConnectTimeoutMs(options.connectTimeoutMs())
+                .withIdle(3 * options.heartbeatMs(), options.heartbeatMs());
+        if (url.scheme() == BrokerUrl.Scheme.TLS) {
+            linkOptions = linkOptions.withTls(ClientTls.of(options, System.getProperties()));
+        }
+        TcpTransport<Frame> transport;
+        try {
+            transport = new TcpTransport<>(ProtocolCodec.ofClient(MAX_FRAME_BYTES), linkOptions);
+        } catch (IOException e) {
+            throw JmsExceptions.withCause(new JMSException(e.getMessage(), "TLS"), e);
+        }
+        return new LinkConnector() {
+            @Override
+            public Link<Frame> dial(Loop loop, String address, LinkHandler<Frame> handler) {
+                int colon = address.lastIndexOf(':');
+                String host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
+                int port = Integer.parseInt(address.substring(colon + 1));
+                return transport.connect(loop, InetSocketAddress.createUnresolved(host, port), handler);
+            }
+
+            @Override
+            public boolean isRemote() {
+                return true;
+            }
+
+            @Override
+            public void close() {
+                // nothing is held open between links
+            }
+        };
+    }
+
+    /** Starts the embedded node that a URL names, or takes part in it. */
+    static EmbeddedNodes.Share share(BrokerUrl url) throws JMSException {
+        try {
+            return VmBrokers.open(nodes(), url.addresses().get(0), url.nodeOptions());
+        } catch (IOException | IllegalArgumentException e) {
+            throw JmsExceptions.withCause(
+                    new JMSException("the embedded broker cannot be started: " + e.getMessage(), "EMBEDDED_BROKER"), e);
+        }
+    }
+
+    /**
+     * Those beside this class first: on an application server each application may have others, which are strangers to this class, and
+     * everybody who comes through a resource adapter shares its broker.
+     */
+    private static EmbeddedNodes nodes() throws JMSException {
+        return ServiceLoader.load(EmbeddedNodes.class, LinkConnector.class.getClassLoader())
+                .findFirst()
+                .or(() -> ServiceLoader.load(EmbeddedNodes.class).findFirst())
+                .orElseThrow(() -> new JMSException(
+                        "no embedded broker is on the class path; add the artifact io.corduroy:corduroy-server",
+                        "NO_EMBEDDED_BROKER"));
+    }
+
+    private static LinkConnector embedded(BrokerUrl url, ClientOptions options) throws JMSException {
+        EmbeddedNodes.Share share = share(url);
+        return new LinkConnector() {
+            @Override
+            public Link<Frame> dial(Loop loop, String address, LinkHandler<Frame> handler) {
+                return address.equals(url.addresses().get(0))
+                        ? share.connect(loop, handler)
+                        : toOtherNode().dial(loop, address, handler);
+            }
+
+            private LinkConnector toOtherNode() {
+                try {
+                    return overTcp(url, options);
+                } catch (JMSException e) {
+                    throw new IllegalStateException("without TLS there is nothing that could fail", e);
+                }
+            }
+
+            @Override
+            public boolean isRemote() {
+                return share.isRestartable();
+            }
+
+            @Override
+            public long wallClockMs() {
+                return System.currentTimeMillis() + share.clockOffsetMs();
+            }
+
+            @Override
+            public void close() {
+                share.close();
+            }
+        };
+    }
+}

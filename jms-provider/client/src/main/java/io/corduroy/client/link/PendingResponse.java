@@ -1,0 +1,108 @@
+package io.corduroy.client.link;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.SendCompletion;
+import io.corduroy.client.error.JmsExceptions;
+import jakarta.jms.JMSException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The end of a request, for the one thread that made it and waits.
+ *
+ * @param <T> what the request yields
+ */
+public final class PendingResponse<T> implements Completion<T>, SendCompletion {
+
+    /** How long an interrupted call still waits, so that a responsive broker never leaves its outcome unknown. */
+    private static final long INTERRUPT_GRACE_MS = 1_000;
+
+    private final Thread waiter = Thread.currentThread();
+    private volatile @Nullable Object result;
+
+    @Override
+    public void onDone(T value) {
+        finish(value);
+    }
+
+    @Override
+    public void onConfirmed(ProducerIdentity identity) {
+        finish(identity);
+    }
+
+    @Override
+    public void onFailed(Failure failure) {
+        finish(failure);
+    }
+
+    private void finish(@Nullable Object value) {
+        result = value;
+        LockSupport.unpark(waiter);
+    }
+
+    /**
+     * Waits for the outcome and preserves the interrupt status. The engine fails every request when the connection is
+     * closed or its reconnect timeout expires, which bounds the wait.
+     */
+    public T await() throws JMSException {
+        boolean interrupted = false;
+        Object end = result;
+        while (end == null) {
+            LockSupport.park(this);
+            interrupted |= Thread.interrupted();
+            end = result;
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return valueOf(end);
+    }
+
+    /** Gives up shortly after an interrupt. Only for requests whose outcome changes no state of the session. */
+    public T awaitInterruptibly() throws JMSException {
+        Object end = result;
+        while (end == null) {
+            if (Thread.currentThread().isInterrupted()) {
+                return awaitQuietly(INTERRUPT_GRACE_MS)
+                        .orElseThrow(() -> new JMSException(
+                                "interrupted while waiting for the broker; the request may still take effect",
+                                "INTERRUPTED"));
+            }
+            LockSupport.park(this);
+            end = result;
+        }
+        return valueOf(end);
+    }
+
+    /**
+     * Waits without caring for interrupts.
+     *
+     * @return empty if the time was over first
+     */
+    public Optional<T> awaitQuietly(long timeoutMs) throws JMSException {
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        boolean interrupted = false;
+        Object end = result;
+        while (end == null && deadlineNs - System.nanoTime() > 0) {
+            LockSupport.parkNanos(this, deadlineNs - System.nanoTime());
+            interrupted |= Thread.interrupted();
+            end = result;
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return end == null ? Optional.empty() : Optional.of(valueOf(end));
+    }
+
+    @SuppressWarnings("unchecked") // nothing else is ever put in
+    private T valueOf(Object end) throws JMSException {
+        if (end instanceof Failure failure) {
+            throw JmsExceptions.of(failure);
+        }
+        return (T) end;
+    }
+}

@@ -1,0 +1,68 @@
+package io.corduroy.client.receive;
+
+import io.corduroy.client.CorduroyDestination;
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.large.LargeBodyFetcher;
+import io.corduroy.client.message.CorduroyMessage;
+import io.corduroy.client.message.MessageDecoder;
+import io.corduroy.client.message.ProviderHeaders;
+import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.message.BodyType;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.MalformedMessageException;
+import jakarta.jms.JMSException;
+
+/** Makes messages of deliveries: decoded, with the provider's headers, and the whole of a large body at hand. */
+public final class DeliveryDecoder {
+
+    private final MessageDecoder decoder;
+    private final LargeBodyFetcher largeBodies;
+    private final int largeMessageBytes;
+    private final boolean strictPropertyNames;
+
+    public DeliveryDecoder(
+            MessageDecoder decoder, LargeBodyFetcher largeBodies, int largeMessageBytes, boolean strictPropertyNames) {
+        this.decoder = decoder;
+        this.largeBodies = largeBodies;
+        this.largeMessageBytes = largeMessageBytes;
+        this.strictPropertyNames = strictPropertyNames;
+    }
+
+    public CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination) throws JMSException {
+        ProviderHeaders headers = new ProviderHeaders(
+                delivery.origin()
+                        .identity()
+                        .orElseGet(() -> new MessageIdentity(
+                                delivery.logId(), delivery.producer(), delivery.producerSequence())),
+                destination,
+                delivery.persistent(),
+                delivery.priority(),
+                delivery.timestampMs(),
+                delivery.expirationMs(),
+                delivery.deliveryTimeMs(),
+                delivery.deliveryCount(),
+                delivery.origin());
+        CorduroyMessage message = decode(delivery, headers);
+        message.setStrictPropertyNames(strictPropertyNames);
+        return message;
+    }
+
+    private CorduroyMessage decode(Delivery delivery, ProviderHeaders headers) throws JMSException {
+        if (delivery.pieces() == 0) {
+            return decoder.decode(delivery.message(), headers);
+        }
+        boolean toFile = delivery.bodyBytes() > largeMessageBytes && isBytes(delivery);
+        return toFile
+                ? decoder.decodeLarge(delivery.message(), headers, largeBodies.inFile(delivery))
+                : decoder.decode(largeBodies.inMemory(delivery), headers);
+    }
+
+    private static boolean isBytes(Delivery delivery) throws JMSException {
+        try {
+            return EncodedMessage.of(delivery.message()).bodyType() == BodyType.BYTES;
+        } catch (MalformedMessageException e) {
+            throw JmsExceptions.withCause(new JMSException("a message cannot be decoded: " + e.getMessage()), e);
+        }
+    }
+}

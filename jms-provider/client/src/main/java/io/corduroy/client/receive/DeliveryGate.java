@@ -1,0 +1,135 @@
+package io.corduroy.client.receive;
+
+import io.corduroy.client.transaction.TransactionFence;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The lock of a session's receiving half, and whether it hands over messages now: when it is started, and nothing that was
+ * given back is still on its way, and its last automatic acknowledgment has been written.
+ *
+ * <p>The lock is never held while a listener runs or the broker is asked.
+ */
+public final class DeliveryGate {
+
+    /** A socket write usually takes less than this, and less than parking and waking a thread. */
+    private static final long WRITE_SPIN_NS = 50_000;
+
+    public final Object lock = new Object();
+    public final TransactionFence fence = new TransactionFence();
+    private final AtomicInteger unwritten = new AtomicInteger();
+
+    // Guarded by the lock
+    private boolean started;
+    private boolean closed;
+    private int recovering;
+
+    public void start() {
+        synchronized (lock) {
+            started = true;
+            lock.notifyAll();
+        }
+    }
+
+    public void stop() {
+        synchronized (lock) {
+            started = false;
+        }
+    }
+
+    /** Wakes everybody who waits. */
+    public void close() {
+        synchronized (lock) {
+            closed = true;
+            lock.notifyAll();
+        }
+    }
+
+    /** What was given back comes again first. */
+    public void beginRecovery() {
+        synchronized (lock) {
+            recovering++;
+        }
+    }
+
+    public void endRecovery() {
+        synchronized (lock) {
+            recovering--;
+            lock.notifyAll();
+        }
+    }
+
+    /** The next message waits until an acknowledgment has been written to the socket. */
+    public void beginWrite() {
+        unwritten.incrementAndGet();
+    }
+
+    public void endWrite() {
+        synchronized (lock) {
+            unwritten.decrementAndGet();
+            lock.notifyAll();
+        }
+    }
+
+    /** Gives a pending write a moment to finish. Call without the lock. */
+    @SuppressWarnings("ThreadPriorityCheck") // the loop that writes may need this processor
+    public void yieldToWrite() {
+        if (unwritten.get() > 0) {
+            long startNs = System.nanoTime();
+            while (unwritten.get() > 0 && System.nanoTime() - startNs < WRITE_SPIN_NS) {
+                Thread.yield();
+            }
+        }
+    }
+
+    public boolean isStarted() {
+        synchronized (lock) {
+            return started;
+        }
+    }
+
+    public boolean isClosed() {
+        synchronized (lock) {
+            return closed;
+        }
+    }
+
+    /** Whether a message may be handed over. */
+    public boolean isOpen() {
+        synchronized (lock) {
+            return started && recovering == 0 && unwritten.get() == 0;
+        }
+    }
+
+    // Waiting, with the lock held
+
+    /** Waits a moment, or until something has changed; true if interrupted. */
+    @SuppressWarnings("WaitNotInLoop") // the loops are the callers'
+    public boolean waitOnce(long timeoutMs) {
+        try {
+            lock.wait(timeoutMs);
+            return false;
+        } catch (InterruptedException e) {
+            return true;
+        }
+    }
+
+    /** Waits while something is so; an interrupt is kept for later. */
+    void awaitWhile(BooleanSupplier busy) {
+        awaitWhile(busy, Long.MAX_VALUE);
+    }
+
+    public void awaitWhile(BooleanSupplier busy, long timeoutMs) {
+        boolean limited = timeoutMs != Long.MAX_VALUE;
+        long deadlineNs = limited ? System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs) : 0;
+        boolean interrupted = false;
+        for (long leftMs = timeoutMs; busy.getAsBoolean() && leftMs > 0; ) {
+            interrupted |= waitOnce(limited ? leftMs : 0);
+            leftMs = limited ? (deadlineNs - System.nanoTime()) / 1_000_000 : leftMs;
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.corduroy.client.send;
+
+import io.corduroy.client.error.JmsExceptions;
+import jakarta.jms.JMSException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How much a session may have under way without confirmation, in messages and bytes: beyond that a send waits. One message
+ * always fits.
+ */
+public final class SendWindow {
+
+    private final int maxCount;
+    private final long maxBytes;
+    private int count;
+    private long bytes;
+
+    public SendWindow(int maxCount, long maxBytes) {
+        this.maxCount = maxCount;
+        this.maxBytes = maxBytes;
+    }
+
+    public synchronized void acquire(int messageBytes) throws JMSException {
+        while (count > 0 && (count >= maxCount || bytes + messageBytes > maxBytes)) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw JmsExceptions.withCause(
+                        new JMSException(
+                                "interrupted while waiting for room in the send window; the message was not sent",
+                                "INTERRUPTED"),
+                        e);
+            }
+        }
+        count++;
+        bytes += messageBytes;
+    }
+
+    public synchronized void release(int messageBytes) {
+        count--;
+        bytes -= messageBytes;
+        notifyAll();
+    }
+
+    /** Waits until everything is confirmed or failed; true if that was so within the time. */
+    public synchronized boolean awaitEmpty(long timeoutMs) {
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        boolean interrupted = false;
+        while (count > 0) {
+            long leftMs = (deadlineNs - System.nanoTime()) / 1_000_000;
+            if (leftMs <= 0) {
+                break;
+            }
+            try {
+                wait(leftMs);
+            } catch (InterruptedException e) {
+                interrupted = true; // closing goes on
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return count == 0;
+    }
+}

@@ -1,0 +1,62 @@
+package io.corduroy.client.send;
+
+import io.corduroy.client.engine.Route;
+import io.corduroy.protocol.DestinationName;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The destinations that a session has sent to recently. Bounded, because a service may reply to millions of temporary queues. */
+public final class SessionRoutes {
+    private static final int MAX_TEMPORARY = 256;
+    private static final int MAX_NAMED = 10_000;
+
+    private final Map<DestinationName, Route> temporary = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<DestinationName, Route> named = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** Destinations that rejected the latest send; a subset of those with a route. */
+    private final Set<DestinationName> rejecting = new HashSet<>();
+
+    private Map<DestinationName, Route> tableOf(DestinationName name) {
+        return name.kind().isTemporary() ? temporary : named;
+    }
+
+    public synchronized @Nullable Route get(DestinationName name) {
+        return tableOf(name).get(name);
+    }
+
+    /** The route of a partitioned queue is never evicted: it keeps the session's messages in order. */
+    public synchronized void put(DestinationName name, Route route) {
+        Map<DestinationName, Route> table = tableOf(name);
+        table.put(name, route);
+        if (table.size() > (name.kind().isTemporary() ? MAX_TEMPORARY : MAX_NAMED)) {
+            table.entrySet().stream()
+                    .filter(each -> !each.getValue().isSpread())
+                    .findFirst()
+                    .map(Map.Entry::getKey)
+                    .ifPresent(this::remove);
+        }
+    }
+
+    public synchronized void remove(DestinationName name) {
+        tableOf(name).remove(name);
+        rejecting.remove(name);
+    }
+
+    public synchronized void onRejected(DestinationName name) {
+        if (tableOf(name).containsKey(name)) {
+            rejecting.add(name);
+        }
+    }
+
+    public synchronized void onAccepted(DestinationName name) {
+        rejecting.remove(name);
+    }
+
+    /** Whether the next send has to wait for the broker's response, so that a lasting cause reaches the application. */
+    public synchronized boolean isRejecting(DestinationName name) {
+        return !rejecting.isEmpty() && rejecting.contains(name);
+    }
+}

@@ -1,0 +1,159 @@
+package io.corduroy.client.session;
+
+import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.client.engine.EngineConfig;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.link.ClientLoops;
+import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.link.LinkConnector;
+import io.corduroy.client.naming.DestinationNames;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
+import jakarta.jms.JMSException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One client as the broker knows it, with its links: of one connection, or of several that {@linkplain SharedClients share} it, each of
+ * which has its own sessions and state. It ends with the last of them.
+ */
+final class BrokerClient implements ConnectionCore.Observer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerClient.class);
+
+    private final ClientInstanceId instance;
+    private final ConnectionCore core;
+    private final AtomicInteger lastConnection = new AtomicInteger();
+    private final AtomicInteger lastSession = new AtomicInteger();
+    private final AtomicInteger lastConsumer = new AtomicInteger();
+
+    // Guarded by this
+    private List<CorduroyConnection> connections = List.of(); // replaced when it changes
+    private int userCount = 1;
+    private Runnable whenLeft = () -> {};
+    private @Nullable Failure failure;
+
+    @SuppressWarnings("this-escape") // told something only when it is connected
+    private BrokerClient(LinkConnector dialer, EngineConfig config) {
+        instance = config.instance();
+        core = new ConnectionCore(dialer, ClientLoops.acquire(), config, this);
+    }
+
+    /** Connects for somebody, who has to {@linkplain #leave leave} it. */
+    static BrokerClient connect(LinkConnector dialer, EngineConfig config) throws JMSException {
+        BrokerClient made = new BrokerClient(dialer, config);
+        try {
+            made.core.<Nothing>askInterruptibly(
+                    (engine, completion) -> engine.open(System.nanoTime() / 1_000_000, completion));
+            return made;
+        } catch (JMSException e) {
+            made.end();
+            throw e;
+        }
+    }
+
+    /** One more wants to use it, and has to leave it; false if it has ended or failed. */
+    synchronized boolean join() {
+        if (userCount == 0 || failure != null) {
+            return false;
+        }
+        userCount++;
+        return true;
+    }
+
+    /** Told once nobody uses it any more, before the links end. */
+    synchronized void whenLeft(Runnable told) {
+        whenLeft = told;
+    }
+
+    /** Who uses it hears from it until he leaves. */
+    void add(CorduroyConnection connection) {
+        Failure past;
+        synchronized (this) {
+            List<CorduroyConnection> more = new ArrayList<>(connections);
+            more.add(connection);
+            connections = List.copyOf(more);
+            past = failure;
+        }
+        if (past != null) {
+            connection.onConnectionFailed(past);
+        }
+    }
+
+    /** The last one to leave ends it, and with it what is not prepared. */
+    void leave(CorduroyConnection connection) {
+        Runnable told;
+        synchronized (this) {
+            connections =
+                    connections.stream().filter(each -> each != connection).toList();
+            userCount--;
+            if (userCount > 0) {
+                return;
+            }
+            told = whenLeft;
+        }
+        told.run();
+        end();
+    }
+
+    private void end() {
+        core.close();
+        ClientLoops.release();
+    }
+
+    // For connections
+
+    ConnectionCore core() {
+        return core;
+    }
+
+    /** Unique among all clients. */
+    String name() {
+        return instance.toString();
+    }
+
+    /** What the names of temporary destinations of one more connection begin with. */
+    String nextTemporaryPrefix() {
+        return ClientEngine.temporaryPrefix(instance) + DestinationNames.TEMPORARY_MARK
+                + lastConnection.incrementAndGet() + "-";
+    }
+
+    int nextSessionId() {
+        return lastSession.incrementAndGet();
+    }
+
+    int nextConsumerId() {
+        return lastConsumer.incrementAndGet();
+    }
+
+    // On the loop
+
+    private synchronized List<CorduroyConnection> connections() {
+        return connections;
+    }
+
+    @Override
+    public void onProducerOpened(int sessionId, int partition, ProducerIdentity identity) {
+        connections().forEach(each -> each.onProducerOpened(sessionId, partition, identity));
+    }
+
+    @Override
+    public void onDestinationDeleted(DestinationName name) {
+        connections().forEach(each -> each.sessions().forEach(session -> session.forget(name)));
+    }
+
+    @Override
+    public void onConnectionFailed(Failure why) {
+        LOG.error("the connection has failed: {}", why);
+        synchronized (this) {
+            failure = why;
+        }
+        connections().forEach(each -> each.onConnectionFailed(why));
+    }
+}

@@ -1,0 +1,94 @@
+package io.corduroy.client.session;
+
+import io.corduroy.client.config.BrokerUrl;
+import io.corduroy.client.config.ClientOptions;
+import io.corduroy.client.config.CorduroyMetaData;
+import io.corduroy.client.engine.EngineConfig;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.link.LinkConnector;
+import io.corduroy.client.message.ObjectAllowList;
+import io.corduroy.client.spi.ConnectionRequest;
+import io.corduroy.client.spi.MessagingDomain;
+import io.corduroy.client.spi.TemporaryFactory;
+import io.corduroy.protocol.ClientInstanceId;
+import jakarta.jms.JMSException;
+import java.util.UUID;
+import java.util.function.Function;
+
+/** Connects to the broker and holds the parts of the new connection. */
+public record ConnectionSetup(
+        BrokerClient client,
+        String clientId,
+        ClientOptions options,
+        ObjectAllowList allowList,
+        MessagingDomain domain,
+        TemporaryFactory temporaryFactory) {
+
+    /** A pause grows from this, over each round of addresses without success, to the other. */
+    private static final int FIRST_BACKOFF_MS = 20;
+
+    private static final int MAX_BACKOFF_MS = 1_000;
+
+    /** Connects; fails when no broker answers or it does not want us. */
+    public static <C extends CorduroyConnection> C open(Function<ConnectionSetup, C> kind, ConnectionRequest request)
+            throws JMSException {
+        BrokerUrl url = request.url();
+        ClientOptions options = request.options();
+        String clientId = request.clientId();
+        String user = request.user();
+        String password = request.password();
+        ObjectAllowList allowList = ObjectAllowList.defaults().with(options.deserialization());
+        SharedClients.Connecting connecting = () -> connect(url, options, clientId, user, password);
+        BrokerClient client;
+        try {
+            client = options.sharedLink()
+                    ? SharedClients.join(new SharedClients.Key(url, options, clientId, user, password), connecting)
+                    : connecting.connect();
+        } catch (JMSException e) {
+            throw withAdvice(url, e);
+        }
+        C connection = kind.apply(new ConnectionSetup(
+                client, clientId, options, allowList, request.domain(), request.temporaryFactory()));
+        client.add(connection);
+        return connection;
+    }
+
+    private static BrokerClient connect(
+            BrokerUrl url, ClientOptions options, String clientId, String user, String password) throws JMSException {
+        LinkConnector dialer = LinkConnector.of(url, options);
+        UUID random = UUID.randomUUID();
+        ClientInstanceId instance =
+                new ClientInstanceId(random.getMostSignificantBits(), random.getLeastSignificantBits());
+        EngineConfig config = new EngineConfig(
+                instance,
+                url.addresses(),
+                clientId,
+                user,
+                password,
+                options.heartbeatMs(),
+                dialer.isRemote(),
+                CorduroyMetaData.product(),
+                options.connectAttempts(),
+                dialer.isRemote() ? options.reconnectTimeoutMs() : 0,
+                FIRST_BACKOFF_MS,
+                MAX_BACKOFF_MS);
+        BrokerClient client = BrokerClient.connect(dialer, config);
+        if (options.keepJvmAlive()) {
+            client.core().status().keepJvmAlive();
+        }
+        return client;
+    }
+
+    private static JMSException withAdvice(BrokerUrl url, JMSException e) {
+        if (!"CONNECTION_LOST".equals(e.getErrorCode())) {
+            return e;
+        }
+        // A port that expects TLS hangs up on who speaks in the clear: there is no language to say why in.
+        String advice = url.scheme() == BrokerUrl.Scheme.TCP
+                ? "; is the broker running there, and without TLS? With it the URL begins with corduroy+ssl://"
+                : "; is the broker running there?";
+        String where = String.join(", ", url.addresses());
+        return JmsExceptions.withCause(
+                new JMSException("cannot connect to " + where + ": " + e.getMessage() + advice, "CONNECT_FAILED"), e);
+    }
+}

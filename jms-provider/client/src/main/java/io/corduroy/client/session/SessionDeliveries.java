@@ -1,0 +1,381 @@
+package io.corduroy.client.session;
+
+import io.corduroy.client.CorduroyDestination;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.large.LargeBodyFetcher;
+import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.receive.DeliveryGate;
+import io.corduroy.client.receive.ListenerExecutor;
+import io.corduroy.client.receive.RedeliveryNotice;
+import io.corduroy.client.transaction.TransactionFence;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageListener;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The receiving half of a session: its consumers, and how their messages come to receive and to listeners. What the application
+ * has seen is with {@link UnacknowledgedMessages}, who is in a listener with {@link ListenerExecutor}.
+ */
+final class SessionDeliveries implements ListenerExecutor.Source {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SessionDeliveries.class);
+
+    /** How long a receive that has found nothing waits to hear from the broker that there is nothing. */
+    private static final long DRAIN_TIMEOUT_MS = 5_000;
+
+    private final ConnectionCore core;
+    private final CorduroySession session;
+    private final DeliveryGate gate = new DeliveryGate();
+    final ListenerExecutor listening;
+    final UnacknowledgedMessages seen;
+    final ServerSessionMessages loaded;
+    final Object lock = gate.lock;
+    final TransactionFence fence = gate.fence;
+
+    // Guarded by the lock
+    private final List<CorduroyConsumer> consumers = new ArrayList<>();
+    /** Of perhaps thousands, those that may have something for their listener, in the order of their turns. */
+    private final Set<CorduroyConsumer> ready = new LinkedHashSet<>();
+    /** Those that have something to tell the broker when there is nothing else to do. */
+    private final Set<CorduroyConsumer> putOff = new LinkedHashSet<>();
+    /** Calls of receive that have not returned. */
+    private int receiving;
+
+    SessionDeliveries(ConnectionCore core, CorduroySession session, int mode, boolean ackSync, String threadName) {
+        this.core = core;
+        this.session = session;
+        this.listening = new ListenerExecutor(gate, this, threadName);
+        this.seen = new UnacknowledgedMessages(core, this, gate, session.id(), mode, ackSync);
+        this.loaded = new ServerSessionMessages(core, session, this);
+    }
+
+    void add(CorduroyConsumer consumer) {
+        synchronized (lock) {
+            consumers.add(consumer);
+        }
+    }
+
+    void remove(CorduroyConsumer consumer) {
+        synchronized (lock) {
+            consumers.remove(consumer);
+            ready.remove(consumer);
+            putOff.remove(consumer);
+        }
+    }
+
+    /** With the lock held: messages wait at a consumer, or were recalled, or it has another listener. */
+    void onChange(CorduroyConsumer consumer) {
+        ready.add(consumer);
+        if (consumer.queue.isRecalled()) {
+            putOff.add(consumer);
+        }
+    }
+
+    /** With the lock held: a consumer will tell the broker something later. */
+    void onPutOff(CorduroyConsumer consumer) {
+        putOff.add(consumer);
+    }
+
+    List<CorduroyConsumer> consumers() {
+        synchronized (lock) {
+            return List.copyOf(consumers);
+        }
+    }
+
+    /** Sends what consumers have put off. */
+    void flush() {
+        synchronized (lock) {
+            consumers.forEach(CorduroyConsumer::flush);
+        }
+    }
+
+    // Start, stop, close
+
+    void start() {
+        gate.start();
+    }
+
+    /** Returns when no listener runs any more. */
+    void stop() {
+        gate.stop();
+        listening.awaitQuiet();
+    }
+
+    /** Wakes receivers and the listeners' thread, and waits until that has run what was to be called back. */
+    void close() {
+        gate.close();
+        listening.awaitEnd();
+    }
+
+    boolean isClosed() {
+        return gate.isClosed();
+    }
+
+    /** A call of receive begins. */
+    void beginReceive() {
+        synchronized (lock) {
+            receiving++;
+        }
+    }
+
+    void endReceive() {
+        synchronized (lock) {
+            receiving--;
+            lock.notifyAll();
+        }
+    }
+
+    /** Waits until calls of receive have returned and what they return is acknowledged, when their consumers are closed. */
+    void awaitReceives(long timeoutMs) {
+        synchronized (lock) {
+            gate.awaitWhile(() -> receiving > 0, timeoutMs);
+        }
+    }
+
+    // Receiving
+
+    /**
+     * Takes the next message of a consumer.
+     *
+     * @param timeoutMs 0: waits for ever; −1: does not wait
+     * @return empty if none came in time, or the consumer was closed
+     */
+    Optional<Delivery> take(CorduroyConsumer consumer, long timeoutMs) throws JMSException {
+        boolean pulls = consumer.prefetch() == 0;
+        boolean prefetched;
+        synchronized (lock) {
+            fence.onWork();
+            prefetched = !consumer.queue.isEmpty();
+            if (pulls && !prefetched) {
+                core.post(engine -> engine.pull(consumer.id()));
+            }
+        }
+        Optional<Delivery> taken = Optional.empty();
+        try {
+            if (prefetched) {
+                gate.yieldToWrite();
+            }
+            taken = await(consumer, timeoutMs);
+            if (taken.isEmpty() && timeoutMs != 0 && canLook(consumer)) {
+                look(consumer);
+                taken = await(consumer, -1);
+            }
+            return taken;
+        } finally {
+            if (pulls && taken.isEmpty()) {
+                core.post(engine -> engine.endPull(consumer.id()));
+            }
+        }
+    }
+
+    /** Returns when the broker has delivered what it can; a consumer that is closed meanwhile gets nothing more. */
+    private void look(CorduroyConsumer consumer) throws JMSException {
+        try {
+            core.<Nothing>askQuietly(DRAIN_TIMEOUT_MS, (engine, completion) -> engine.drain(consumer.id(), completion));
+        } catch (JMSException e) {
+            synchronized (lock) {
+                if (!consumer.queue.isClosed()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    boolean canLook(CorduroyConsumer consumer) {
+        synchronized (lock) {
+            return gate.isStarted() && !consumer.queue.isClosed();
+        }
+    }
+
+    private Optional<Delivery> await(CorduroyConsumer consumer, long timeoutMs) throws JMSException {
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, timeoutMs));
+        synchronized (lock) {
+            while (true) {
+                if (consumer.queue.isClosed()) {
+                    if (consumer.queue.failure().isPresent()) {
+                        throw JmsExceptions.of(consumer.queue.failure().get());
+                    }
+                    return Optional.empty();
+                }
+                fence.requireDown();
+                Optional<Delivery> next = pollIfAllowed(consumer);
+                if (next.isPresent()) {
+                    return next;
+                }
+                consumer.flush();
+                consumer.want();
+                long leftMs = 0;
+                if (timeoutMs != 0) {
+                    long leftNs = deadlineNs - System.nanoTime();
+                    if (timeoutMs < 0 || leftNs <= 0) {
+                        return Optional.empty();
+                    }
+                    leftMs = leftNs / 1_000_000 + 1;
+                }
+                if (gate.waitOnce(leftMs)) {
+                    Thread.currentThread().interrupt();
+                    throw new JMSException("interrupted while waiting for a message", "INTERRUPTED");
+                }
+            }
+        }
+    }
+
+    /** With the lock held. What is past its expiration is passed over. */
+    private Optional<Delivery> pollIfAllowed(CorduroyConsumer consumer) {
+        if (!gate.isOpen()) {
+            return Optional.empty();
+        }
+        for (Optional<Delivery> next = consumer.queue.poll(); next.isPresent(); next = consumer.queue.poll()) {
+            Delivery delivery = next.get();
+            if (!consumer.queue.givesBackExpired(delivery, core.wallClockMs())) {
+                return next;
+            }
+            core.post(engine -> engine.release(consumer.id(), false, List.of(delivery.range()), Completion.ignored()));
+            if (consumer.prefetch() == 0) {
+                core.post(engine -> engine.pull(consumer.id()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * A message was looked at and is not wanted now: it is the next one again, not counted as delivered; it goes back to the
+     * broker if the consumer was closed meanwhile.
+     */
+    void putBack(CorduroyConsumer consumer, Delivery delivery) {
+        synchronized (lock) {
+            if (consumer.queue.isClosed()) {
+                core.post(engine ->
+                        engine.release(consumer.id(), false, List.of(delivery.range()), Completion.ignored()));
+            } else {
+                consumer.queue.putBack(delivery);
+            }
+        }
+    }
+
+    /** A message could not be handed over: it counts as delivered, so that it does not come for ever. */
+    void giveBack(CorduroyConsumer consumer, Delivery delivery) {
+        consumer.onTaken();
+        core.post(engine -> engine.release(consumer.id(), true, List.of(delivery.range()), Completion.ignored()));
+    }
+
+    // Listening
+
+    /** Each consumer in its turn. */
+    @Override
+    public Optional<Runnable> next() {
+        if (!gate.isOpen() || fence.pausesListeners()) {
+            return Optional.empty(); // who is ready stays so
+        }
+        for (Iterator<CorduroyConsumer> turns = ready.iterator(); turns.hasNext(); ) {
+            CorduroyConsumer consumer = turns.next();
+            turns.remove();
+            MessageListener listener = consumer.listener();
+            Optional<Delivery> next = listener == null ? Optional.empty() : pollIfAllowed(consumer);
+            if (listener != null && next.isPresent()) {
+                if (!consumer.queue.isEmpty()) {
+                    ready.add(consumer); // behind the others
+                }
+                Delivery delivery = next.get();
+                return Optional.of(() -> listen(consumer, delivery, listener));
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void onIdle() {
+        putOff.removeIf(consumer -> {
+            consumer.flush();
+            if (consumer.listener() != null) {
+                consumer.want();
+            }
+            return consumer.listener() == null || !consumer.queue.isRecalled();
+        });
+    }
+
+    private void listen(CorduroyConsumer consumer, Delivery delivery, MessageListener listener) {
+        Optional<Message> message = read(delivery, consumer.destination());
+        if (message.isPresent()) {
+            if (!show(consumer, delivery, message.get(), listener)) {
+                return;
+            }
+        } else {
+            consumer.onTaken();
+            seen.giveBackUnread(delivery);
+        }
+        if (consumer.prefetch() == 0) {
+            core.post(engine -> engine.pull(consumer.id()));
+        } else if (hasReady()) {
+            gate.yieldToWrite();
+        }
+    }
+
+    private boolean hasReady() {
+        synchronized (lock) {
+            return !ready.isEmpty();
+        }
+    }
+
+    /**
+     * What a listener gets for a delivery. Empty if it cannot be read, say because the disk is full that a large body goes to: it has
+     * to go back, since a listener that never saw it may yet acknowledge or commit what the session has seen.
+     */
+    Optional<Message> read(Delivery delivery, CorduroyDestination destination) {
+        try {
+            RedeliveryNotice.send(core, delivery);
+            return Optional.of(session.messageOf(delivery, destination));
+        } catch (JMSException | RuntimeException | Error e) {
+            if (e instanceof JMSException said && LargeBodyFetcher.isLost(said)) {
+                LOG.debug("a message of {} was taken back while its body was fetched, and comes again", destination);
+            } else {
+                LOG.error("a message of {} cannot be read for its listener, and goes back", destination, e);
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Returns false if the session was fenced meanwhile; the message then waits for the next transaction. */
+    private boolean show(CorduroyConsumer consumer, Delivery delivery, Message message, MessageListener listener) {
+        boolean automatic;
+        synchronized (lock) {
+            if (fence.pausesListeners()) {
+                putBack(consumer, delivery);
+                return false;
+            }
+            fence.onWork();
+            seen.remember(consumer.id(), delivery);
+            automatic = seen.isAutomatic();
+        }
+        if (!automatic) {
+            consumer.onTaken();
+        }
+        boolean returned = false;
+        try {
+            listener.onMessage(message);
+            returned = true;
+        } catch (RuntimeException | Error e) {
+            LOG.warn(
+                    "a listener on {} has thrown; the message {}",
+                    consumer.destination(),
+                    automatic ? "is delivered again" : "stays unacknowledged",
+                    e);
+        }
+        if (automatic) {
+            seen.onListened(consumer, delivery, returned);
+        }
+        return true;
+    }
+}

@@ -1,0 +1,507 @@
+package io.corduroy.client.session;
+
+import io.corduroy.client.CorduroyDestination;
+import io.corduroy.client.compression.BodyCompression;
+import io.corduroy.client.config.ClientOptions;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.Route;
+import io.corduroy.client.engine.SendCompletion;
+import io.corduroy.client.engine.SendRequest;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.large.ChunkSource;
+import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.link.PendingResponse;
+import io.corduroy.client.message.CorduroyBytesMessage;
+import io.corduroy.client.message.CorduroyMessage;
+import io.corduroy.client.message.ForeignMessages;
+import io.corduroy.client.message.ProviderHeaders;
+import io.corduroy.client.send.ScheduleProperties;
+import io.corduroy.client.send.SendWindow;
+import io.corduroy.client.send.SessionRoutes;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.Times;
+import io.corduroy.protocol.codec.FrameCheck;
+import io.corduroy.protocol.message.DuplicateDetection;
+import jakarta.jms.CompletionListener;
+import jakarta.jms.IllegalStateException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The sending half of a session. Messages are numbered here, so that each has its JMSMessageID when send returns, also where
+ * nobody waits for the broker: sends that are NON_PERSISTENT, transacted or have a completion listener only wait for room in
+ * the window.
+ */
+public final class SessionSends {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SessionSends.class);
+
+    /** What a frame, and the record that it becomes, add to a message, generously. */
+    private static final int FRAME_OVERHEAD_BYTES = 128 * 1024;
+
+    /** What a send is told beside the message. */
+    public record Terms(boolean persistent, int priority, long timeToLiveMs, long deliveryDelayMs) {
+        /** Keeps expiration and delivery time within the range of {@code long}; older servers do not. */
+        Terms limited(long nowMs) {
+            long mostMs = Times.until(nowMs, Long.MAX_VALUE);
+            return new Terms(persistent, priority, Math.min(timeToLiveMs, mostMs), Math.min(deliveryDelayMs, mostMs));
+        }
+
+        /** Applies the scheduling properties of a message. */
+        Terms scheduled(CorduroyMessage message, long localMs) throws JMSException {
+            long delayMs = ScheduleProperties.delayMs(message, deliveryDelayMs, localMs);
+            long lifeMs = ScheduleProperties.timeToLiveMs(message, timeToLiveMs);
+            return new Terms(persistent, priority, lifeMs, delayMs);
+        }
+    }
+
+    /** A partition as this session sends to it. */
+    private static final class Lane {
+        volatile ProducerIdentity identity;
+        long lastSequence; // guarded by the send lock
+
+        Lane(ProducerIdentity identity) {
+            this.identity = identity;
+        }
+    }
+
+    /** A message on its way with somebody to tell. */
+    private static final class Async {
+        final CompletionListener listener;
+        final Message message;
+        boolean done;
+        Optional<Failure> failure = Optional.empty();
+
+        Async(CompletionListener listener, Message message) {
+            this.listener = listener;
+            this.message = message;
+        }
+    }
+
+    private final ConnectionCore core;
+    private final CorduroySession session;
+    private final int sessionId;
+    private volatile boolean transacted;
+    private final ClientOptions options;
+    private final SendWindow window;
+    private final BodyCompression compression;
+    private final ReentrantLock sendLock = new ReentrantLock();
+    private volatile boolean closing;
+    private final SessionRoutes routes = new SessionRoutes();
+    private final ConcurrentMap<Integer, Lane> lanes = new ConcurrentHashMap<>();
+    private final ArrayDeque<Async> underWay = new ArrayDeque<>(); // guarded by itself
+
+    SessionSends(
+            ConnectionCore core, CorduroySession session, int sessionId, boolean transacted, ClientOptions options) {
+        this.core = core;
+        this.session = session;
+        this.sessionId = sessionId;
+        this.transacted = transacted;
+        this.options = options;
+        this.compression = options.compression();
+        this.window = new SendWindow(options.sendWindow(), options.sendWindowBytes());
+    }
+
+    /** Whether what is sent from now on is part of a transaction. */
+    void setTransacted(boolean inTransaction) {
+        sendLock.lock();
+        try {
+            transacted = inTransaction;
+        } finally {
+            sendLock.unlock();
+        }
+    }
+
+    /** The broker knows this session under another number from now on. */
+    void onProducerOpened(int partition, ProducerIdentity identity) {
+        Lane lane = lanes.get(partition);
+        if (lane != null) {
+            lane.identity = identity;
+        }
+    }
+
+    /**
+     * Sends a message; on return it has its headers.
+     *
+     * @param listener null: returns when the message is confirmed if it is persistent and not transacted
+     */
+    void send(Message message, CorduroyDestination destination, Terms asked, @Nullable CompletionListener listener)
+            throws JMSException {
+        session.fence().onWork();
+        CorduroyMessage ours = ForeignMessages.toOurs(message, session.allowList(), options.strictPropertyNames());
+        Optional<String> problem = FrameCheck.problemOfText("JMSXGroupID", ours.groupId());
+        if (problem.isPresent()) {
+            throw new JMSException("message not sent: " + problem.get(), ErrorCode.INVALID_ARGUMENT.name());
+        }
+        if (ours instanceof CorduroyBytesMessage bytes && bytes.hasStreamedBody()) {
+            sendOnce(ours, message, destination, asked, listener); // a stream cannot be read twice
+        } else {
+            core.resolvingAgain(destination.destinationName(), () -> {
+                sendOnce(ours, message, destination, asked, listener);
+                return Nothing.NOTHING;
+            });
+        }
+    }
+
+    private void sendOnce(
+            CorduroyMessage ours,
+            Message message,
+            CorduroyDestination destination,
+            Terms asked,
+            @Nullable CompletionListener listener)
+            throws JMSException {
+        core.status().awaitBeforeSend(options.reconnectSendTimeoutMs());
+        long nowMs = core.wallClockMs();
+        Terms terms = asked.scheduled(ours, core.localClockMs()).limited(nowMs);
+        ByteBuffer whole = ours.encode(session.senderValues(), compression);
+        requireFits(ours.plainBytes());
+        ConnectionCore.Limits limits = core.limits();
+        Optional<ChunkSource> pieces = ChunkSource.of(ours, whole, limits.wholeBytes(), limits.pieceBytes());
+        ByteBuffer encoded = pieces.map(ChunkSource::head).orElse(whole);
+        requireFitsIntoFrame(encoded.remaining(), limits);
+        boolean waits;
+        PendingResponse<ProducerIdentity> reply = new PendingResponse<>();
+        long sequence;
+        ProducerIdentity identity;
+        sendLock.lock();
+        try {
+            requireNotClosing();
+            session.fence().requireDown();
+            boolean inTransaction = transacted;
+            DestinationName name = destination.destinationName();
+            waits = listener == null && !inTransaction && (terms.persistent() || routes.isRejecting(name));
+            if (waits && Thread.currentThread().isInterrupted()) {
+                throw new JMSException("message not sent: the thread is interrupted", "INTERRUPTED");
+            }
+            int partition = partitionFor(name, ours.groupId(), encoded);
+            Lane lane = laneOf(partition);
+            lane.lastSequence++;
+            sequence = lane.lastSequence;
+            int pieceCount = 0;
+            if (pieces.isPresent()) {
+                pieceCount = sendPieces(pieces.get(), partition, sequence, terms.persistent());
+            }
+
+            identity = lane.identity;
+            setHeaders(ours, message, destination, terms, nowMs, identity, sequence);
+
+            SendRequest request = new SendRequest(
+                    sessionId,
+                    name,
+                    partition,
+                    sequence,
+                    inTransaction,
+                    terms.persistent(),
+                    terms.priority(),
+                    nowMs,
+                    terms.timeToLiveMs(),
+                    terms.deliveryDelayMs(),
+                    ours.groupId(),
+                    pieceCount,
+                    encoded);
+            window.acquire(encoded.remaining()); // last: nothing may throw between this and the post that releases it
+            SendCompletion completion = new Releasing(
+                    name, encoded.remaining(), waits ? reply : notWaiting(name, message, listener, inTransaction));
+            core.post(engine -> engine.send(request, completion));
+        } finally {
+            sendLock.unlock();
+        }
+        if (waits) {
+            ProducerIdentity told = awaitConfirmation(reply);
+            if (!terms.persistent()) {
+                routes.onAccepted(destination.destinationName());
+            }
+            if (!told.equals(identity)) {
+                try {
+                    setHeaders(ours, message, destination, terms, nowMs, told, sequence);
+                } catch (JMSException | RuntimeException e) {
+                    LOG.warn("a message was sent, but its JMSMessageID could not be updated", e);
+                }
+            }
+        }
+    }
+
+    /**
+     * Sends the body ahead of its message, with the send lock held: the pieces belong to the sequence that comes next. If this
+     * fails half way, what is stored of them dies with the next send.
+     */
+    private int sendPieces(ChunkSource source, int partition, long sequence, boolean persistent) throws JMSException {
+        AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
+        int count = 0;
+        long bytes = 0;
+        for (Optional<ByteBuffer> next = source.next(); next.isPresent(); next = source.next()) {
+            ByteBuffer piece = next.get();
+            int number = count;
+            int length = piece.remaining();
+            count++;
+            bytes += length;
+            requireFits(Math.max(bytes, source.plainBytes()));
+            window.acquire(length);
+            core.post(engine -> engine.sendPiece(
+                    sessionId,
+                    partition,
+                    sequence,
+                    number,
+                    persistent,
+                    piece,
+                    Completion.of(done -> window.release(length), why -> {
+                        window.release(length);
+                        failure.compareAndSet(null, why);
+                    })));
+            Failure failed = failure.get();
+            if (failed != null) {
+                throw JmsExceptions.of(failed);
+            }
+        }
+        return count;
+    }
+
+    private ProducerIdentity awaitConfirmation(PendingResponse<ProducerIdentity> reply) throws JMSException {
+        long timeoutMs = options.sendTimeoutMs();
+        if (timeoutMs == 0) {
+            return reply.awaitInterruptibly();
+        }
+        return reply.awaitQuietly(timeoutMs)
+                .orElseThrow(() -> new JMSException(
+                        "the broker did not confirm the message within " + timeoutMs
+                                + " ms (sendTimeoutMs); it may still be delivered",
+                        "SEND_TIMEOUT"));
+    }
+
+    private void requireFits(long bytes) throws JMSException {
+        ConnectionCore.Limits limits = core.limits();
+        if (bytes > limits.maxMessageBytes()) {
+            throw new JMSException(
+                    "the message has " + bytes + " bytes, the broker takes at most " + limits.maxMessageBytes()
+                            + "; raise its limit, or send less",
+                    "MESSAGE_TOO_LARGE");
+        }
+    }
+
+    private static void requireFitsIntoFrame(int bytes, ConnectionCore.Limits limits) throws JMSException {
+        if (bytes > limits.maxFrameBytes() - FRAME_OVERHEAD_BYTES) {
+            throw new JMSException(
+                    "the headers and properties of the message make " + bytes
+                            + " bytes with what else cannot be cut into"
+                            + " pieces, the broker takes frames of at most " + limits.maxFrameBytes()
+                            + "; put large values into the body",
+                    "MESSAGE_TOO_LARGE");
+        }
+    }
+
+    private int partitionFor(DestinationName name, String groupId, ByteBuffer encoded) throws JMSException {
+        Route known = routes.get(name);
+        if (known == null) {
+            known = core.<Route>askInterruptibly(
+                    (engine, completion) -> engine.route(sessionId, name, session.creates(name), completion));
+            routes.put(name, known);
+        }
+        boolean mayBeDuplicate = known.isSpread() && groupId.isEmpty() && DuplicateDetection.idOf(encoded) != null;
+        return mayBeDuplicate ? known.partitionForDuplicates() : known.partitionFor(groupId);
+    }
+
+    private Lane laneOf(int partition) throws JMSException {
+        Lane known = lanes.get(partition);
+        if (known == null) {
+            ProducerIdentity identity = core.askInterruptibly(
+                    (engine, completion) -> engine.openProducer(sessionId, partition, completion));
+            known = new Lane(identity);
+            lanes.put(partition, known);
+        }
+        return known;
+    }
+
+    private static void setHeaders(
+            CorduroyMessage ours,
+            Message original,
+            CorduroyDestination destination,
+            Terms terms,
+            long nowMs,
+            ProducerIdentity identity,
+            long sequence)
+            throws JMSException {
+        ours.setProviderHeaders(new ProviderHeaders(
+                new MessageIdentity(identity.logId(), identity.number(), sequence),
+                destination,
+                terms.persistent(),
+                terms.priority(),
+                nowMs,
+                Times.expirationMs(nowMs, terms.timeToLiveMs()),
+                nowMs + terms.deliveryDelayMs(),
+                0,
+                Origin.HERE));
+        ForeignMessages.copyProviderHeaders(ours, original);
+    }
+
+    /**
+     * Gives room in the window, after whoever waits is told or the listener's call is queued: a session that closes waits for an
+     * empty window and then for what is queued, and nothing may come after that (7.3.4).
+     */
+    private final class Releasing implements SendCompletion {
+        private final DestinationName name;
+        private final int bytes;
+        private final SendCompletion then;
+
+        Releasing(DestinationName name, int bytes, SendCompletion then) {
+            this.name = name;
+            this.bytes = bytes;
+            this.then = then;
+        }
+
+        @Override
+        public void onConfirmed(ProducerIdentity identity) {
+            try {
+                then.onConfirmed(identity);
+            } finally {
+                window.release(bytes);
+            }
+        }
+
+        @Override
+        public void onFailed(Failure failure) {
+            if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
+                routes.remove(name); // it was deleted; made again, it may be elsewhere
+            }
+            try {
+                then.onFailed(failure);
+            } finally {
+                window.release(bytes);
+            }
+        }
+    }
+
+    private SendCompletion notWaiting(
+            DestinationName name, Message message, @Nullable CompletionListener listener, boolean inTransaction) {
+        return listener == null ? new Unattended(name, inTransaction) : attended(new Async(listener, message));
+    }
+
+    /** A send that has returned already. A rejection fails its transaction's commit; outside one it is logged. */
+    private final class Unattended implements SendCompletion {
+        private final DestinationName name;
+        private final boolean inTransaction;
+
+        Unattended(DestinationName name, boolean inTransaction) {
+            this.name = name;
+            this.inTransaction = inTransaction;
+        }
+
+        @Override
+        public void onConfirmed(ProducerIdentity identity) {
+            // as expected
+        }
+
+        @Override
+        public void onFailed(Failure failure) {
+            if (!inTransaction && failure.kind() == Failure.Kind.REFUSED) {
+                LOG.warn("the broker rejected a NON_PERSISTENT message: destination={} reason={}", name, failure);
+                routes.onRejected(name);
+            }
+        }
+    }
+
+    private SendCompletion attended(Async async) {
+        synchronized (underWay) {
+            underWay.add(async);
+        }
+        return new SendCompletion() {
+            @Override
+            public void onConfirmed(ProducerIdentity identity) {
+                finish(async, Optional.empty());
+            }
+
+            @Override
+            public void onFailed(Failure failure) {
+                finish(async, Optional.of(failure));
+            }
+        };
+    }
+
+    /** Completions are told in the order of the sends, over all partitions. */
+    private void finish(Async async, Optional<Failure> failure) {
+        synchronized (underWay) {
+            async.done = true;
+            async.failure = failure;
+            for (Async head = underWay.peek(); head != null && head.done; head = underWay.peek()) {
+                underWay.remove();
+                Async told = head;
+                session.callBack(() -> tell(told));
+            }
+            underWay.notifyAll();
+        }
+    }
+
+    /** Waits until the call of each completion listener is queued: whatever was sent with one is done. */
+    void awaitAttended() {
+        boolean interrupted = false;
+        synchronized (underWay) {
+            while (!underWay.isEmpty()) {
+                try {
+                    underWay.wait();
+                } catch (InterruptedException e) {
+                    interrupted = true; // the transaction ends first
+                }
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void tell(Async async) {
+        if (async.failure.isPresent()) {
+            async.listener.onException(async.message, JmsExceptions.of(async.failure.get()));
+        } else {
+            async.listener.onCompletion(async.message);
+        }
+    }
+
+    private void requireNotClosing() throws IllegalStateException {
+        if (closing) {
+            throw new IllegalStateException("the session is closed");
+        }
+    }
+
+    /** Sends nothing more; waits for what another thread is about to send, so that its end is waited for, too (7.3.4). */
+    void close(long timeoutMs) {
+        closing = true;
+        boolean locked = false;
+        try {
+            locked = sendLock.tryLock(timeoutMs, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // closing goes on
+        } finally {
+            if (locked) {
+                sendLock.unlock();
+            }
+        }
+        awaitConfirmations(timeoutMs);
+    }
+
+    /** Waits until every send has been confirmed or has failed, or the time is over. */
+    void awaitConfirmations(long timeoutMs) {
+        if (!window.awaitEmpty(timeoutMs)) {
+            LOG.warn("messages were still unconfirmed when their session was closed");
+        }
+    }
+
+    void forget(DestinationName name) {
+        routes.remove(name);
+    }
+}

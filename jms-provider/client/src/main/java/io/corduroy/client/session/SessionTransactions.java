@@ -1,0 +1,113 @@
+package io.corduroy.client.session;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.transaction.TransactionName;
+import io.corduroy.protocol.LaneRange;
+import jakarta.jms.JMSException;
+import java.util.List;
+import java.util.Map;
+
+/** Ends a session's local transactions, and moves it into and out of transactions that a transaction manager controls. */
+public final class SessionTransactions {
+    /** How a session leaves a managed transaction. */
+    public enum Exit {
+        SUCCESS,
+        FAILURE,
+        SUSPENSION
+    }
+
+    private final ConnectionCore core;
+    private final int sessionId;
+    private final SessionSends sends;
+    private final SessionDeliveries deliveries;
+    private final TransactionName name;
+
+    SessionTransactions(
+            ConnectionCore core,
+            int sessionId,
+            SessionSends sends,
+            SessionDeliveries deliveries,
+            TransactionName name) {
+        this.core = core;
+        this.sessionId = sessionId;
+        this.sends = sends;
+        this.deliveries = deliveries;
+        this.name = name;
+    }
+
+    // Local transactions
+
+    /** Acknowledgments travel with the commit, so a rollback has none to undo. */
+    public void commit(Map<Integer, List<LaneRange>> seen) throws JMSException {
+        try {
+            core.<Nothing>ask((engine, completion) -> {
+                seen.forEach((consumerId, ranges) ->
+                        engine.acknowledgeThrough(sessionId, consumerId, true, ranges, Completion.ignored()));
+                engine.commit(sessionId, completion);
+            });
+        } catch (JMSException e) {
+            throw redeliverAfter(e, seen);
+        } finally {
+            name.onEnded();
+        }
+        deliveries.loaded.onSettled(seen);
+    }
+
+    public void rollback(Map<Integer, List<LaneRange>> seen) throws JMSException {
+        try {
+            core.<Nothing>ask((engine, completion) -> engine.rollback(sessionId, completion));
+        } catch (JMSException e) {
+            throw redeliverAfter(e, seen);
+        } finally {
+            name.onEnded();
+        }
+        deliveries.seen.giveBack(seen);
+    }
+
+    private JMSException redeliverAfter(JMSException failure, Map<Integer, List<LaneRange>> seen) {
+        try {
+            deliveries.seen.giveBack(seen);
+        } catch (JMSException e) {
+            failure.addSuppressed(e);
+        }
+        return failure;
+    }
+
+    // Managed transactions
+
+    /** Sends and receives are transacted from now on. */
+    public void enter(String transaction) {
+        name.setBranch(transaction);
+        sends.setTransacted(true);
+        synchronized (deliveries.lock) {
+            deliveries.seen.setInBranch(true);
+            deliveries.fence.onBegin(deliveries.listening.isInListener());
+            deliveries.lock.notifyAll();
+        }
+    }
+
+    /** Returns what was received in the transaction, by consumer. Any thread may call this, also during a send or receive. */
+    public Map<Integer, List<LaneRange>> leave(Exit exit) {
+        Map<Integer, List<LaneRange>> seen;
+        synchronized (deliveries.lock) {
+            if (exit != Exit.SUSPENSION) {
+                deliveries.fence.onEnd(name.current(), exit == Exit.FAILURE);
+            }
+            deliveries.seen.setInBranch(false);
+            seen = deliveries.seen.takeAll();
+            deliveries.lock.notifyAll(); // a blocked receive has to see the fence
+        }
+        sends.setTransacted(false); // after the fence is up, so that no send slips between the two
+        name.setBranch("");
+        return seen;
+    }
+
+    public void onCommitting(String transaction) {
+        synchronized (deliveries.lock) {
+            deliveries.fence.onCommitting(transaction);
+            deliveries.lock.notifyAll();
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.corduroy.client.xa;
+
+import io.corduroy.client.session.ConnectionSetup;
+import io.corduroy.client.session.CorduroyConnection;
+import io.corduroy.client.spi.MessagingDomain;
+import jakarta.jms.JMSException;
+import jakarta.jms.XAQueueConnection;
+import jakarta.jms.XAQueueSession;
+import jakarta.jms.XASession;
+import jakarta.jms.XATopicConnection;
+import jakarta.jms.XATopicSession;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A connection for global transactions. The application may close it while branches have work of its sessions: the link to the
+ * broker stays until they are decided, since the result is the transaction manager's affair (Jakarta Messaging 3.1, 6.1.8).
+ */
+public final class CorduroyXAConnection extends CorduroyConnection implements XAQueueConnection, XATopicConnection {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CorduroyXAConnection.class);
+
+    /** So long a closed connection is kept for branches with work of it, at most. */
+    private static final int KEPT_SECONDS = 300;
+
+    private final Object workLock = new Object();
+    private final List<CorduroyXASession> undecided = new ArrayList<>(); // for each piece of work; guarded by the lock
+    private boolean left; // guarded by the lock
+    private boolean ended; // guarded by the lock
+    private @Nullable Future<?> limit; // guarded by the lock
+
+    public CorduroyXAConnection(ConnectionSetup setup) {
+        super(setup);
+    }
+
+    @Override
+    public XASession createXASession() throws JMSException {
+        return newXASession(domain());
+    }
+
+    @Override
+    public XAQueueSession createXAQueueSession() throws JMSException {
+        return newXASession(MessagingDomain.QUEUES);
+    }
+
+    @Override
+    public XATopicSession createXATopicSession() throws JMSException {
+        return newXASession(MessagingDomain.TOPICS);
+    }
+
+    CorduroyXASession createXAContextSession() throws JMSException {
+        return createContextSession(() -> newXASession(MessagingDomain.ANY));
+    }
+
+    private CorduroyXASession newXASession(MessagingDomain sessionDomain) throws JMSException {
+        return addSession((core, options, allowList, id) ->
+                new CorduroyXASession(this, core, options, allowList, sessionDomain, id));
+    }
+
+    // Undecided work
+
+    /** A session of it has begun work in a branch. */
+    void onWorkBegun(CorduroyXASession session) {
+        synchronized (workLock) {
+            undecided.add(session);
+        }
+    }
+
+    /** The branch is decided, as far as that work goes. */
+    void onWorkDecided(CorduroyXASession session) {
+        synchronized (workLock) {
+            undecided.remove(session);
+            if (!undecided.isEmpty() || !left) {
+                return;
+            }
+        }
+        endOnce();
+    }
+
+    @Override
+    public void leave(boolean reachable) {
+        synchronized (workLock) {
+            left = true;
+            if (reachable && !undecided.isEmpty()) {
+                LOG.debug("closed, and kept for {} undecided pieces of work in branches", undecided.size());
+                limit = BranchTimer.after(KEPT_SECONDS, this::giveUp);
+                return;
+            }
+        }
+        endOnce();
+    }
+
+    private void giveUp() {
+        LOG.warn(
+                "a closed connection had undecided work in branches for {} seconds; what is not prepared is undone",
+                KEPT_SECONDS);
+        Set<CorduroyXASession> abandoned;
+        synchronized (workLock) {
+            abandoned = Set.copyOf(undecided);
+        }
+        abandoned.forEach(CorduroyXASession::abandon); // others may go on over the same links
+        endOnce();
+    }
+
+    private void endOnce() {
+        synchronized (workLock) {
+            if (ended) {
+                return;
+            }
+            ended = true;
+            if (limit != null) {
+                limit.cancel(false);
+            }
+        }
+        end();
+    }
+}

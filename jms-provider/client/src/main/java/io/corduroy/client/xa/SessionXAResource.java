@@ -1,0 +1,288 @@
+package io.corduroy.client.xa;
+
+import io.corduroy.client.BrokerResource;
+import io.corduroy.client.session.SessionTransactions.Exit;
+import io.corduroy.protocol.BranchId;
+import jakarta.jms.JMSException;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How a transaction manager speaks with the broker about one session, and about branches of others (X/Open XA; Jakarta
+ * Transactions). Resources of one broker are the same resource manager, over whatever connections: they join each other's
+ * branches, so that what a transaction consumes over one and sends over the other is committed in one phase.
+ *
+ * <p>Threads: the session's for {@code start}; any for the rest, also after the session is closed. See {@code TransactionFence}
+ * for {@code end} on another thread.
+ */
+final class SessionXAResource implements BrokerResource {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SessionXAResource.class);
+
+    private final CorduroyXASession session;
+    private final BranchRequests broker;
+    private volatile int timeoutSeconds;
+    /** What the session is in now. Guarded by this. */
+    private @Nullable XABranch current;
+
+    private int currentWork;
+    /** What it has left without being told, since it was closed or the branch rolled back; it will be told yet. Guarded by this. */
+    private @Nullable XABranch leftBefore;
+
+    SessionXAResource(CorduroyXASession session) {
+        this.session = session;
+        this.broker = new BranchRequests(session.core());
+    }
+
+    // Association
+
+    @Override
+    public synchronized void start(Xid xid, int flags) throws XAException {
+        XABranch.Key key = key(xid);
+        try {
+            session.requireOpen();
+        } catch (JMSException e) {
+            throw XAErrors.of(XAException.XAER_RMERR, "the session is closed", e);
+        }
+        if (current != null) {
+            throw XAErrors.of(XAException.XAER_PROTO, "the session is in " + current.key.id() + "; end that first");
+        }
+        if (session.isInLocalTransaction()) {
+            throw XAErrors.of(XAException.XAER_OUTSIDE, "the session is in a local transaction; end that first");
+        }
+        switch (flags) {
+            case TMNOFLAGS -> begin(key);
+            case TMJOIN, TMRESUME -> enterAgain(key, flags == TMRESUME);
+            default -> throw XAErrors.of(XAException.XAER_INVAL, "start with flags 0x" + Integer.toHexString(flags));
+        }
+    }
+
+    synchronized boolean isInBranch() {
+        return current != null;
+    }
+
+    private void begin(XABranch.Key key) throws XAException {
+        XABranch branch = XABranch.begin(key);
+        if (branch == null) {
+            throw XAErrors.of(XAException.XAER_DUPID, key.id() + " has been started already; join it");
+        }
+        synchronized (branch) {
+            if (timeoutSeconds > 0) {
+                branch.limit(BranchTimer.after(timeoutSeconds, () -> onTimeout(branch)));
+            }
+            enter(branch);
+        }
+    }
+
+    private void enterAgain(XABranch.Key key, boolean resume) throws XAException {
+        XABranch branch = find(key);
+        synchronized (branch) {
+            if (branch.state() != XABranch.State.OPEN) {
+                throw XAErrors.of(
+                        XAException.XAER_PROTO, key.id() + " is " + branch.state() + " and takes no more work");
+            }
+            if (branch.isRollbackOnly()) {
+                throw branch.rollbackOnly();
+            }
+            if (resume && !branch.resume(session)) {
+                throw XAErrors.of(XAException.XAER_PROTO, "this session has not suspended its work in " + key.id());
+            }
+            enter(branch);
+        }
+    }
+
+    private void enter(XABranch branch) {
+        branch.enter(this);
+        current = branch;
+        leftBefore = null;
+        currentWork = session.beginWork(branch.key.id());
+    }
+
+    @Override
+    public synchronized void end(Xid xid, int flags) throws XAException {
+        if (flags != TMSUCCESS && flags != TMFAIL && flags != TMSUSPEND) {
+            throw XAErrors.of(XAException.XAER_INVAL, "end with flags 0x" + Integer.toHexString(flags));
+        }
+        XABranch.Key key = key(xid);
+        XABranch before = leftBefore;
+        XABranch branch = before != null && before.key.equals(key) ? before : find(key);
+        synchronized (branch) {
+            if (current == branch) {
+                leave(
+                        branch,
+                        switch (flags) {
+                            case TMFAIL -> Exit.FAILURE;
+                            case TMSUSPEND -> Exit.SUSPENSION;
+                            default -> Exit.SUCCESS;
+                        });
+            } else if (before == branch) {
+                leftBefore = null;
+            } else if (flags == TMSUSPEND || !branch.resume(session)) {
+                throw XAErrors.of(XAException.XAER_PROTO, "the session is not in " + key.id());
+            }
+            if (flags == TMSUSPEND) {
+                branch.suspend(session);
+            } else if (flags == TMFAIL) {
+                branch.setRollbackOnly();
+            }
+        }
+    }
+
+    private void leave(XABranch branch, Exit exit) {
+        current = null;
+        branch.leave(this, session.endWork(currentWork, exit));
+        if (branch.isTimedOut() && branch.isLeft()) {
+            BranchTimer.soon(() -> onTimeout(branch));
+        }
+    }
+
+    /** The application has closed the session: that ends no branch, and what it did counts (6.2.15). */
+    synchronized void onSessionClosed() {
+        XABranch branch = current;
+        if (branch != null) {
+            synchronized (branch) {
+                leave(branch, Exit.SUCCESS);
+                leftBefore = branch;
+            }
+        }
+    }
+
+    /** Transaction managers (GlassFish's) roll back first, and then end the association of sessions that have joined. */
+    private synchronized void leaveRolledBack(XABranch branch) {
+        if (current == branch) {
+            synchronized (branch) {
+                leave(branch, Exit.FAILURE);
+                leftBefore = branch;
+            }
+        }
+    }
+
+    // Ending
+
+    @Override
+    public int prepare(Xid xid) throws XAException {
+        XABranch branch = find(key(xid));
+        synchronized (branch) {
+            return new BranchCompletion(broker, branch).prepare();
+        }
+    }
+
+    @Override
+    public void commit(Xid xid, boolean onePhase) throws XAException {
+        XABranch.Key key = key(xid);
+        XABranch branch = XABranch.find(key);
+        if (branch == null) {
+            commitOfOthers(key);
+            return;
+        }
+        synchronized (branch) {
+            if (onePhase) {
+                new BranchCompletion(broker, branch).commitInOnePhase();
+            } else if (branch.state() == XABranch.State.PREPARED) {
+                new BranchCompletion(broker, branch).commitPrepared();
+            } else if (branch.state() == XABranch.State.OPEN) {
+                throw XAErrors.of(XAException.XAER_PROTO, key.id() + " is not prepared");
+            } else {
+                commitOfOthers(key); // ended while this call waited
+            }
+        }
+    }
+
+    private void commitOfOthers(XABranch.Key key) throws XAException {
+        XAErrors.requireCommitted(key.id(), broker.decideAnywhere(key.id(), true));
+    }
+
+    @Override
+    public void rollback(Xid xid) throws XAException {
+        XABranch.Key key = key(xid);
+        XABranch branch = XABranch.find(key);
+        if (branch == null) {
+            XAErrors.requireRolledBack(key.id(), broker.decideAnywhere(key.id(), false));
+            return;
+        }
+        branch.inside().stream().filter(each -> each != this).forEach(each -> each.leaveRolledBack(branch));
+        synchronized (branch) {
+            branch.requireLeft();
+            new BranchCompletion(broker, branch).rollBack();
+        }
+    }
+
+    private void onTimeout(XABranch branch) {
+        synchronized (branch) {
+            if (branch.state() != XABranch.State.OPEN) {
+                return;
+            }
+            branch.onTimedOut();
+            if (branch.isLeft()) {
+                LOG.warn("a branch has taken longer than its time-out and is rolled back: {}", branch.key.id());
+                new BranchCompletion(broker, branch).undoWork();
+            }
+        }
+    }
+
+    // Branches of whomever
+
+    @Override
+    public Xid[] recover(int flags) throws XAException {
+        if ((flags & ~(TMSTARTRSCAN | TMENDRSCAN)) != 0) {
+            throw XAErrors.of(XAException.XAER_INVAL, "recover with flags 0x" + Integer.toHexString(flags));
+        }
+        boolean begins = (flags & TMSTARTRSCAN) != 0; // and lists all at once: nothing is left for what follows
+        return begins ? broker.list().toArray(new Xid[0]) : new Xid[0];
+    }
+
+    @Override
+    public void forget(Xid xid) throws XAException {
+        BranchId id = key(xid).id();
+        if (!broker.forget(id)) {
+            throw XAErrors.of(XAException.XAER_NOTA, "no heuristic outcome is recorded for " + id);
+        }
+    }
+
+    // Time
+
+    @Override
+    public boolean setTransactionTimeout(int seconds) throws XAException {
+        if (seconds < 0) {
+            throw XAErrors.of(XAException.XAER_INVAL, "a time-out of " + seconds + " seconds");
+        }
+        timeoutSeconds = seconds;
+        return true;
+    }
+
+    @Override
+    public int getTransactionTimeout() {
+        return timeoutSeconds;
+    }
+
+    // Names
+
+    @Override
+    public long brokerIdentity() throws XAException {
+        return broker.identity();
+    }
+
+    private XABranch.Key key(@Nullable Xid xid) throws XAException {
+        if (xid == null) {
+            throw XAErrors.of(XAException.XAER_INVAL, "an XID is needed");
+        }
+        try {
+            return new XABranch.Key(
+                    broker.identity(),
+                    new BranchId(xid.getFormatId(), xid.getGlobalTransactionId(), xid.getBranchQualifier()));
+        } catch (IllegalArgumentException e) {
+            throw XAErrors.of(XAException.XAER_INVAL, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static XABranch find(XABranch.Key key) throws XAException {
+        XABranch branch = XABranch.find(key);
+        if (branch == null) {
+            throw XAErrors.of(XAException.XAER_NOTA, key.id() + " is not active in this process");
+        }
+        return branch;
+    }
+}

@@ -1,0 +1,43 @@
+package io.corduroy.client.send;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.engine.Route;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Spread;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SessionRoutesTest {
+    private final SessionRoutes routes = new SessionRoutes();
+    private final Route plain = new Route(new Spread(List.of(1)), 1);
+
+    private static DestinationName temporary(int number) {
+        return new DestinationName(DestinationName.Kind.TEMPORARY_QUEUE, "reply-" + number);
+    }
+
+    @Test
+    void forgetsOldTemporaryQueues() {
+        for (int i = 0; i <= 256; i++) {
+            routes.put(temporary(i), plain);
+            routes.onRejected(temporary(i));
+        }
+
+        assertThat(routes.get(temporary(0))).isNull();
+        assertThat(routes.isRejecting(temporary(0))).isFalse();
+        assertThat(routes.get(temporary(1))).isEqualTo(plain);
+    }
+
+    @Test
+    void keepsTheRouteOfAPartitionedQueue() {
+        Route partitioned = new Route(new Spread(List.of(1, 2)), 2);
+        for (int i = 0; i <= 10_000; i++) {
+            routes.put(new DestinationName(DestinationName.Kind.QUEUE, "q" + i), i == 0 ? partitioned : plain);
+        }
+
+        assertThat(routes.get(new DestinationName(DestinationName.Kind.QUEUE, "q0")))
+                .isEqualTo(partitioned);
+        assertThat(routes.get(new DestinationName(DestinationName.Kind.QUEUE, "q1")))
+                .isNull();
+    }
+}
