@@ -34,6 +34,7 @@ final class RandomSettings {
                 .checkpointBytes(chance.pick(List.of(2L << 10, 32L << 10, 8L << 20)))
                 .laneMemoryBytes(backlogs.pick(List.of(0L, 1L << 10, 32L << 20)))
                 .entriesPerChunk(backlogs.pick(List.of(4, 16, 4_096)))
+                .memoryBytes(backlogs.oneIn(5) ? 512L << 10 : 1L << 30)
                 .newDestinations(spreads.among(destinations(chance, retention)))
                 .build();
         return new NodeSettings(

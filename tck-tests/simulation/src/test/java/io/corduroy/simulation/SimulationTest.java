@@ -45,6 +45,8 @@ class SimulationTest {
                 "reads",
                 "checkpoints",
                 "turns that read pages",
+                "states compared with a paged schedule",
+                "sends refused at a memory limit",
                 "states compared",
                 "messages owed to retention",
                 "deliveries judged for order",

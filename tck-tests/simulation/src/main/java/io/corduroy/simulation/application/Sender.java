@@ -120,6 +120,9 @@ final class Sender {
                     @Override
                     public void onFailed(Failure failure) {
                         session.client.ledger.totals().count("sends failed with " + failure.code());
+                        if (failure.toString().contains("memory limit")) {
+                            session.client.ledger.totals().count("sends refused at a memory limit");
+                        }
                         session.client.world.note("send failed", message + ": " + failure, message.number());
                         ended(message, SimulatedSession.outcomeOf(failure));
                     }

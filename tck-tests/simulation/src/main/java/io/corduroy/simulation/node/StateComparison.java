@@ -4,6 +4,7 @@ import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
+import io.corduroy.broker.state.Footprint;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.MaintenanceTask;
@@ -41,6 +42,10 @@ final class StateComparison {
     void check(SimulatedPartition partition) {
         if (!partition.engine().isSettled() || partition.engine().isFailed() || disk.isCrashed()) {
             return;
+        }
+        Footprint footprint = new Footprint(partition.engine().state());
+        if (footprint.delayed().bytes() > 0 && footprint.pageableDelayedBytes() == 0) {
+            totals.count("states compared with a paged schedule");
         }
         long expected = partition.engine().state().stateHash();
         SimulatedDisk copy = disk.copy(1);
