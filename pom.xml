@@ -66,6 +66,11 @@
         <narayana.version>7.3.4.Final</narayana.version>
         <jboss-logging.version>3.6.1.Final</jboss-logging.version>
         <unboundid.version>7.0.6</unboundid.version>
+        <jazzer.version>0.30.0</jazzer.version>
+        <artemis.version>2.56.0</artemis.version>
+        <artemis-javax.version>2.42.0</artemis-javax.version>
+        <activemq.version>6.3.1</activemq.version>
+        <activemq-javax.version>5.16.7</activemq-javax.version>
         <h2.version>2.3.232</h2.version>
         <tck-common.version>11.1.0</tck-common.version>
 
