@@ -20,6 +20,7 @@
         <module>client-engine</module>
         <module>client</module>
         <module>client-javax</module>
+        <module>http</module>
         <module>cli</module>
         <module>spring-boot-starter</module>
         <module>junit</module>

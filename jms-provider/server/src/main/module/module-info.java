@@ -19,12 +19,15 @@ module io.corduroy.server {
     requires static org.jspecify;
 
     exports io.corduroy.server;
+    exports io.corduroy.server.admin;
     exports io.corduroy.server.cluster;
     exports io.corduroy.server.config;
     exports io.corduroy.server.link;
     exports io.corduroy.server.login;
     exports io.corduroy.server.metrics;
     exports io.corduroy.server.partition;
+
+    uses io.corduroy.server.HttpService;
 
     provides io.corduroy.protocol.EmbeddedNodes with io.corduroy.server.SharedNodes;
 }

@@ -147,7 +147,7 @@ final class Sends {
             return;
         }
         Refusal full = noRoom(side, send, destination);
-        if (full == null && !client.instance.isInternal()) {
+        if (full == null && !send.isForwarded()) {
             full = noMemory(client, side, send, destination, name != null);
         }
         if (full != null) {
@@ -299,7 +299,7 @@ final class Sends {
                     + " and delivery delay " + send.deliveryDelayMs() + " have to be 0 to 9, 0 or more and 0 or more";
             return new Refusal(ErrorCode.INVALID_ARGUMENT, text);
         }
-        String impostor = send.isForwarded() ? null : SenderCheck.complaint(client.info, send.message());
+        String impostor = client.instance.isInternal() ? null : SenderCheck.complaint(client.info, send.message());
         if (impostor != null) {
             return new Refusal(ErrorCode.INVALID_ARGUMENT, impostor);
         }

@@ -99,6 +99,10 @@ public final class Node implements AutoCloseable {
     private volatile @Nullable NodeMetrics metrics; // set once, at the end of the start
     private volatile Optional<PowerMark> power = Optional.empty(); // set once as well
 
+    private final Authenticator authenticator;
+    private final Readiness readiness;
+    private volatile Optional<HttpService.Listener> http = Optional.empty();
+
     // Guarded by this.
     private @Nullable TcpListener listener;
     private boolean closed;
@@ -117,6 +121,8 @@ public final class Node implements AutoCloseable {
         this.cluster = cluster;
         this.config = config;
         this.identity = identity;
+        this.authenticator = authenticator;
+        this.readiness = new Readiness(identity.node());
         this.storage = storage;
         this.loops = loops;
         this.disks = disks;
@@ -345,7 +351,44 @@ public final class Node implements AutoCloseable {
         inVm.listen(IN_VM_NAME, loops, door::acceptInVm);
         startMetrics();
         metrics().publishBean("Administration", new AdministrationBean(administration));
+        startHttp();
         return this;
+    }
+
+    private void startHttp() throws IOException {
+        try {
+            Optional<HttpService> service = NodeHttp.service(config);
+            if (service.isPresent()) {
+                http = Optional.of(service.get()
+                        .start(new HttpService.Context(
+                                config,
+                                this,
+                                authenticator,
+                                NodeHttp.tls(config),
+                                internalClients::openBlocking,
+                                this::notReady)));
+            }
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private Optional<String> notReady() {
+        if (cluster.isPresent()) {
+            return cluster.get()
+                    .elsewhere()
+                    .or(() -> readiness.problem(cluster.get().health()));
+        }
+        return partitions.stream()
+                .filter(partition -> partition.failure().isPresent())
+                .findFirst()
+                .map(partition -> "partition " + partition.number() + " has failed");
+    }
+
+    /** The URL of the HTTP listener, such as {@code http://127.0.0.1:9780}; empty without {@code http.address}. */
+    public Optional<String> httpUrl() {
+        return http.map(HttpService.Listener::url);
     }
 
     private static CompletableFuture<PartitionIdentity> recover(
@@ -522,6 +565,7 @@ public final class Node implements AutoCloseable {
         if (listener != null) {
             listener.close();
         }
+        http.ifPresent(HttpService.Listener::close);
         if (metrics != null) {
             metrics.close();
         }

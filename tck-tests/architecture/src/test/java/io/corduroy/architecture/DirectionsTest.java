@@ -125,7 +125,7 @@ class DirectionsTest {
     @ArchTest
     static final ArchRule nettyIsTransports = noClasses()
             .that()
-            .resideOutsideOfPackage("io.corduroy.transport..")
+            .resideOutsideOfPackages("io.corduroy.transport..", "io.corduroy.http.transport..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");

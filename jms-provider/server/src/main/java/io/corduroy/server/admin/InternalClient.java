@@ -40,6 +40,7 @@ final class InternalClient implements EngineOutbox {
     private Consumer<Delivery> deliveries = delivery -> {};
     private Consumer<Failure> consumerLost = failure -> {};
     private Optional<Cancellable> timer = Optional.empty();
+    private Runnable browsed = () -> {};
     private boolean open;
     private boolean ended;
 
@@ -93,6 +94,10 @@ final class InternalClient implements EngineOutbox {
     void consume(Consumer<Delivery> onDelivery, Consumer<Failure> onLost) {
         deliveries = onDelivery;
         consumerLost = onLost;
+    }
+
+    void whenBrowsed(Runnable action) {
+        browsed = action;
     }
 
     boolean hasEnded() {
@@ -206,7 +211,9 @@ final class InternalClient implements EngineOutbox {
     public void onWelcome(int link, ServerFrame.Welcome welcome) {}
 
     @Override
-    public void onBrowsed(int consumerId) {}
+    public void onBrowsed(int consumerId) {
+        browsed.run();
+    }
 
     @Override
     public void onProducerOpened(int sessionId, int partition, ProducerIdentity identity) {}

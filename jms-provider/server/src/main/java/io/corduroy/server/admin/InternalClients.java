@@ -113,6 +113,11 @@ public final class InternalClients implements Forwarder {
         run(operation -> operation.removeStrayShare(queue.name(), partition), ending(whenEnded));
     }
 
+    /** A new client, which the caller closes. */
+    public BlockingClient openBlocking() {
+        return new BlockingClient(loop, newClient(), isAvailable());
+    }
+
     /** Starts an operation on the shared client. */
     void run(Consumer<AdminOperation> start, Completion<List<Map<String, String>>> completion) {
         onLoop(completion, () -> {

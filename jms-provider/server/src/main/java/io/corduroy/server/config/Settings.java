@@ -486,8 +486,14 @@ public final class Settings {
             MESSAGE_PIECE_SIZE,
             AUTO_CREATE);
 
-    private static final List<Setting<?>> AFTER_DESTINATIONS =
-            List.of(GRACE_PERIOD, METRICS_JMX, METRICS_HTTP_PORT, METRICS_MAX_DESTINATIONS);
+    private static final List<Setting<?>> AFTER_DESTINATIONS = List.of(
+            GRACE_PERIOD,
+            HttpSettings.ADDRESS,
+            HttpSettings.TLS,
+            HttpSettings.ALLOWED_HOSTS,
+            METRICS_JMX,
+            METRICS_HTTP_PORT,
+            METRICS_MAX_DESTINATIONS);
 
     /** All of them, in order. */
     static final List<Setting<?>> ALL = Stream.of(

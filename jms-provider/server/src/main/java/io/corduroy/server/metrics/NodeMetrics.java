@@ -137,7 +137,8 @@ public final class NodeMetrics implements AutoCloseable {
         }
     }
 
-    private String text() {
+    /** The latest snapshot in the Prometheus text format. Never on a loop. */
+    public String text() {
         sampleFirst();
         return latest().map(PrometheusText::of).orElse("");
     }

@@ -1,0 +1,135 @@
+package io.corduroy.http;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.ConsumerSpec;
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.server.admin.BlockingClient;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** One pass over a destination's messages. One thread at a time. */
+final class BrowseCursor implements AutoCloseable {
+    private static final int SESSION = 1;
+    private static final int CONSUMER = 1;
+    private static final int PREFETCH = 32;
+    private static final int PREFETCH_BYTES = 256 << 10;
+
+    /** A page ends early at either limit, for example while a selector scans a long backlog. */
+    private static final long PAGE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int PAGE_BYTES = 4 << 20;
+
+    /** Holds the first chunk of a compressed body. */
+    private static final int START_BYTES = (1 << 20) + 64;
+
+    private final BlockingClient client;
+    private final Query query;
+    private Optional<Delivery> next = Optional.empty();
+    private boolean open;
+    private boolean atEnd;
+
+    record Query(DestinationName destination, String selector, boolean retained) {}
+
+    BrowseCursor(BlockingClient client, Query query) {
+        this.client = client;
+        this.query = query;
+    }
+
+    List<Map<String, Object>> read(long count) {
+        if (!open) {
+            openBrowser();
+            open = true;
+        }
+        long deadlineNs = System.nanoTime() + PAGE_NS;
+        List<Map<String, Object>> rows = new ArrayList<>();
+        long bytes = 0;
+        while (lookAhead(deadlineNs) && rows.size() < count && bytes < PAGE_BYTES) {
+            Delivery delivery = next.orElseThrow();
+            next = Optional.empty();
+            bytes += delivery.sizeBytes();
+            bodyStart(delivery).ifPresent(piece -> rows.add(MessageView.of(delivery, piece)));
+            client.<Nothing>submit((engine, done) -> engine.taken(CONSUMER, 1), Completion.ignored());
+        }
+        return rows;
+    }
+
+    boolean isAtEnd() {
+        return atEnd;
+    }
+
+    private void openBrowser() {
+        // Fails if the destination is missing; opening the browser would create it.
+        PendingResult.<Integer>call(client, (engine, done) -> engine.openDestination(query.destination(), false, done));
+        boolean queue = query.destination().kind().isQueue();
+        ConsumerSpec spec = new ConsumerSpec(
+                CONSUMER,
+                SESSION,
+                query.destination(),
+                queue ? SubscriptionSpec.OF_QUEUE : new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false),
+                query.selector(),
+                queue && !query.retained()
+                        ? ClientFrame.OpenConsumer.Mode.BROWSE
+                        : ClientFrame.OpenConsumer.Mode.BROWSE_RETAINED,
+                PREFETCH,
+                PREFETCH_BYTES);
+        PendingResult.<Nothing>call(client, (engine, done) -> {
+            engine.openSession(SESSION);
+            engine.start();
+            engine.openConsumer(spec, done);
+        });
+    }
+
+    private boolean lookAhead(long deadlineNs) {
+        try {
+            if (next.isEmpty()) {
+                client.poll(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()))
+                        .ifPresent(event -> {
+                            if (event.failure().isPresent()) {
+                                throw ApiException.of(event.failure().get());
+                            }
+                            next = event.delivery();
+                            atEnd = next.isEmpty();
+                        });
+            }
+            return next.isPresent();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ApiException.of(Failure.closed());
+        }
+    }
+
+    /** The start of a large body; empty if the message has been consumed in the meantime. */
+    private Optional<ByteBuffer> bodyStart(Delivery delivery) {
+        try {
+            ByteBuffer start = ByteBuffer.allocate((int) Math.min(delivery.bodyBytes(), START_BYTES));
+            for (int i = 0; i < delivery.pieces() && start.hasRemaining(); i++) {
+                int index = i;
+                ByteBuffer piece = PendingResult.call(
+                        client,
+                        (engine, done) ->
+                                engine.fetchPiece(CONSUMER, delivery.lane(), delivery.sequence(), index, done));
+                start.put(piece.slice(piece.position(), Math.min(piece.remaining(), start.remaining())));
+            }
+            return Optional.of(start.flip());
+        } catch (ApiException e) {
+            if (e.status() == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

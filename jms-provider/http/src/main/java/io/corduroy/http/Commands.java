@@ -1,0 +1,93 @@
+package io.corduroy.http;
+
+import io.corduroy.broker.access.Permissions;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.server.admin.AdminAuthorizer.Caller;
+import io.corduroy.server.admin.AdminService;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Runs administrative verbs through the node's administration service, which authorizes them. */
+final class Commands {
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final int MAX_DETAILED_ROWS = 1_000;
+    private static final Map<AdminVerb, AdminVerb> DETAILS =
+            Map.of(AdminVerb.QUEUE_LIST, AdminVerb.QUEUE_STAT, AdminVerb.TOPIC_LIST, AdminVerb.TOPIC_STAT);
+
+    private final AdminService service;
+
+    Commands(AdminService service) {
+        this.service = service;
+    }
+
+    /** Only lists are paged: on a purge, {@code count} or {@code search} would look like a restriction. */
+    static List<Fields.Field> queryFields(AdminVerb verb) {
+        List<Fields.Field> fields = new ArrayList<>(isList(verb) ? Paging.FIELDS : List.of());
+        if (DETAILS.containsKey(verb)) {
+            fields.add(new Fields.Field(
+                    "details", "boolean", "Add the columns of the stat operation, for up to 1000 rows."));
+        }
+        return fields;
+    }
+
+    private static boolean isList(AdminVerb verb) {
+        return verb.key().endsWith(".list");
+    }
+
+    /** Checks an operation that is not a verb, and throws if it is denied. */
+    Permissions authorize(Caller caller, String operation, Function<Permissions, Optional<String>> rule) {
+        PendingResult<Permissions> result = new PendingResult<>();
+        service.authorize(caller, operation, rule, result);
+        return result.await(TIMEOUT);
+    }
+
+    Map<String, Object> run(Caller caller, AdminVerb verb, Map<String, ?> body, Map<String, String> parameters) {
+        Fields query = new Fields(parameters, queryFields(verb));
+        Paging paging = Paging.of(query, verb.columns());
+        AdminVerb stat = query.chooses("details", "false", "true") ? DETAILS.get(verb) : null;
+        if (stat != null && paging.count() > MAX_DETAILED_ROWS) {
+            throw ApiException.invalid("with \"details\", \"count\" is at most " + MAX_DETAILED_ROWS);
+        }
+        Map<String, String> arguments = new LinkedHashMap<>();
+        body.forEach((name, value) -> arguments.put(name, Fields.scalar(name, value)));
+        List<Map<String, String>> rows = start(caller, verb, arguments).await(TIMEOUT).stream()
+                .filter(paging::matches)
+                .toList();
+        List<Map<String, String>> page = isList(verb) ? paging.page(rows) : rows;
+        return Json.object("total", rows.size(), "rows", stat == null ? page : withDetails(caller, stat, page));
+    }
+
+    private List<Map<String, String>> withDetails(Caller caller, AdminVerb stat, List<Map<String, String>> page) {
+        List<PendingResult<List<Map<String, String>>>> pending = page.stream()
+                .map(row -> start(caller, stat, Map.of("name", row.getOrDefault("name", ""))))
+                .toList();
+        List<Map<String, String>> detailed = new ArrayList<>(page);
+        for (int i = 0; i < page.size(); i++) {
+            try {
+                detailed.set(i, pending.get(i).await(TIMEOUT).get(0));
+            } catch (ApiException e) {
+                if (e.status() != 403 && e.status() != 404) { // a forbidden or just deleted one keeps its short row
+                    throw e;
+                }
+            }
+        }
+        return detailed;
+    }
+
+    private PendingResult<List<Map<String, String>>> start(
+            Caller caller, AdminVerb verb, Map<String, String> arguments) {
+        PendingResult<List<Map<String, String>>> result = new PendingResult<>();
+        try {
+            service.execute(caller, verb.parse(arguments), result);
+        } catch (InvalidArgumentException e) {
+            throw ApiException.invalid(e.getMessage());
+        }
+        return result;
+    }
+}

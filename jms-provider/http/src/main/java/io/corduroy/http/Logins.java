@@ -1,0 +1,136 @@
+package io.corduroy.http;
+
+import io.corduroy.http.transport.Request;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
+import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.login.Identity;
+import io.corduroy.transport.TlsOptions;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Authenticates requests by password, client certificate or session token. A session keeps its credentials in memory and checks
+ * them again periodically, so it ends when the user is removed or the password changes. Never blocks.
+ */
+final class Logins {
+    static final String DISABLED =
+            "the HTTP API and the console are disabled: http.address is not a loopback address and authentication is off; set login.users";
+    private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(30);
+    private static final int MAX_SESSIONS = 1_000;
+
+    private final Authenticator authenticator;
+    private final boolean loopback;
+    private final boolean needsCertificate;
+    private final LongSupplier clockNs;
+    private final Map<String, Session> sessions = new ConcurrentHashMap<>();
+
+    private record Session(Authenticator.Login login, Identity identity, long checkedNs) {}
+
+    Logins(NodeConfig config, Authenticator authenticator, boolean loopback, LongSupplier clockNs) {
+        this.authenticator = authenticator;
+        this.loopback = loopback;
+        this.needsCertificate = config.get(Settings.TLS_CLIENT_AUTH) == TlsOptions.ClientAuth.NEED;
+        this.clockNs = clockNs;
+    }
+
+    CompletableFuture<Identity> authenticate(Request request) {
+        if (!loopback && !authenticator.vouches()) {
+            throw new ApiException(ErrorCode.NOT_AUTHORIZED, DISABLED);
+        }
+        if (needsCertificate && request.certificate().isEmpty()) {
+            throw new ApiException(
+                    ErrorCode.NOT_AUTHORIZED, "tls.client-auth is need: set http.tls and present a client certificate");
+        }
+        String token = credentials(request, "Bearer ");
+        if (token.isEmpty()) {
+            return identify(login(request));
+        }
+        long nowNs = clockNs.getAsLong();
+        Session session = sessions.get(token);
+        if (session == null || nowNs - session.checkedNs() > IDLE_NS) {
+            sessions.remove(token);
+            throw new ApiException(ErrorCode.AUTHENTICATION_FAILED, "the session has ended; sign in again");
+        }
+        if (nowNs - session.checkedNs() < RECHECK_NS) {
+            return CompletableFuture.completedFuture(session.identity());
+        }
+        return identify(session.login()).thenApply(identity -> {
+            sessions.replace(token, new Session(session.login(), identity, nowNs));
+            return identity;
+        });
+    }
+
+    /** The token for an authenticated request; empty if it needed no password. */
+    synchronized String open(Request request, Identity identity) {
+        if (credentials(request, "Basic ").isEmpty()) {
+            return credentials(request, "Bearer ");
+        }
+        long nowNs = clockNs.getAsLong();
+        sessions.values().removeIf(each -> nowNs - each.checkedNs() > IDLE_NS);
+        if (sessions.size() >= MAX_SESSIONS) { // the user's own oldest session goes first
+            sessions.entrySet().stream()
+                    .min(Map.Entry.comparingByValue(Comparator.comparing(
+                                    (Session each) -> !each.identity().equals(identity))
+                            .thenComparingLong(Session::checkedNs)))
+                    .ifPresent(oldest -> sessions.remove(oldest.getKey()));
+        }
+        String token = UUID.randomUUID().toString();
+        sessions.put(token, new Session(login(request), identity, nowNs));
+        return token;
+    }
+
+    void close(Request request) {
+        sessions.remove(credentials(request, "Bearer "));
+    }
+
+    private CompletableFuture<Identity> identify(Authenticator.Login login) {
+        return authenticator.identify(login).toCompletableFuture().thenApply(result -> {
+            if (result.verdict() == Authenticator.Verdict.BUSY) {
+                throw new ApiException(
+                        ErrorCode.RESOURCE_EXHAUSTED, "credentials cannot be checked now; try again later");
+            }
+            if (!result.isAccepted() || (!loopback && result.identity().isAnonymous())) {
+                throw new ApiException(
+                        ErrorCode.AUTHENTICATION_FAILED,
+                        login.user().isEmpty() ? "authentication is required" : "wrong user name or password");
+            }
+            return result.identity();
+        });
+    }
+
+    private static Authenticator.Login login(Request request) {
+        String pair = request.header("authorization").isEmpty() ? ":" : decode(credentials(request, "Basic "));
+        int colon = pair.indexOf(':');
+        if (colon < 0) {
+            throw new ApiException(
+                    ErrorCode.AUTHENTICATION_FAILED, "malformed Authorization header; use Basic or Bearer");
+        }
+        return new Authenticator.Login(
+                pair.substring(0, colon), pair.substring(colon + 1), request.peer(), request.certificate());
+    }
+
+    private static String decode(String base64) {
+        try {
+            return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException e) {
+            return ""; // reported as malformed
+        }
+    }
+
+    private static String credentials(Request request, String scheme) {
+        String header = request.header("authorization");
+        return header.regionMatches(true, 0, scheme, 0, scheme.length())
+                ? header.substring(scheme.length()).strip()
+                : "";
+    }
+}

@@ -1,0 +1,53 @@
+package io.corduroy.http;
+
+import io.corduroy.http.transport.HttpServer;
+import io.corduroy.server.HttpService;
+import io.corduroy.server.config.HttpSettings;
+import io.corduroy.server.config.ListenAddress;
+import io.corduroy.transport.Listener;
+import io.corduroy.transport.ReloadingTls;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The entry point of the module. */
+public final class ManagementHttp implements HttpService {
+    private static final Logger LOG = LoggerFactory.getLogger(ManagementHttp.class);
+
+    /** For the service loader. */
+    public ManagementHttp() {}
+
+    @Override
+    public Listener start(Context context) throws IOException {
+        ListenAddress address = context.config().get(HttpSettings.ADDRESS).orElseThrow();
+        InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
+        if (socket.isUnresolved()) {
+            throw new IOException("http.address " + address + ": no such host");
+        }
+        Optional<ReloadingTls> tls = context.tls().isPresent()
+                ? Optional.of(ReloadingTls.listening(context.tls().get()))
+                : Optional.empty();
+        boolean loopback = socket.getAddress().isLoopbackAddress();
+        if (!loopback && !context.authenticator().vouches()) {
+            LOG.warn(Logins.DISABLED);
+        } else if (!loopback && tls.isEmpty()) {
+            LOG.warn("passwords sent to http.address {} are not encrypted; set http.tls", address);
+        }
+        Router router =
+                new Router(context, new Logins(context.config(), context.authenticator(), loopback, System::nanoTime));
+        HttpServer server = new HttpServer(socket, tls, router::handle);
+        String url = (tls.isPresent() ? "https://" : "http://") + new ListenAddress(address.host(), server.port());
+        LOG.info("HTTP listening: url={}", url);
+        return new Running(url, server, router);
+    }
+
+    private record Running(String url, HttpServer server, Router router) implements Listener {
+        @Override
+        public void close() {
+            server.close();
+            router.close();
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.corduroy.http;
+
+import io.corduroy.broker.access.Right;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.server.HttpService;
+import io.corduroy.server.admin.AdminAuthorizer.Caller;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/** Pages through a backlog. The browser stays open between pages, so every page costs the same. */
+final class MessageBrowsing implements AutoCloseable {
+    static final List<Fields.Field> FIELDS = List.of(
+            new Fields.Field("name", "string", "Name of the queue or topic."),
+            new Fields.Field("kind", "string", "queue (default) or topic."),
+            new Fields.Field("selector", "string", "Only messages that match this JMS selector."),
+            new Fields.Field("retained", "boolean", "Include in-flight and retained messages. Always so for a topic."),
+            new Fields.Field("count", "integer", "Maximum number of messages, up to 100. Default: 25."),
+            new Fields.Field(
+                    "cursor",
+                    "string",
+                    "From the previous page, with the same arguments. Valid once, on this node, for five minutes."));
+    private static final int MAX_CURSORS = 32;
+    private static final Executor AFTER_EXPIRY = CompletableFuture.delayedExecutor(5, TimeUnit.MINUTES, Runnable::run);
+
+    private final HttpService.Context context;
+    private final Map<CursorKey, BrowseCursor> cursors = new LinkedHashMap<>(); // guarded by this; oldest first
+
+    private record CursorKey(String token, String user, BrowseCursor.Query query) {}
+
+    MessageBrowsing(HttpService.Context context) {
+        this.context = context;
+    }
+
+    Map<String, Object> page(Caller caller, Map<String, ?> body) {
+        Fields fields = new Fields(body, FIELDS);
+        DestinationName destination = fields.destination();
+        new Commands(context.node().administration())
+                .authorize(caller, "message.browse", user -> user.denial(Right.BROWSE, destination));
+        BrowseCursor.Query query = new BrowseCursor.Query(
+                destination, fields.text("selector").orElse(""), fields.chooses("retained", "false", "true"));
+        long count = fields.number("count", 1, 100, 25);
+        BrowseCursor cursor = fields.text("cursor")
+                .map(token -> take(new CursorKey(token, caller.user(), query))
+                        .orElseThrow(() -> new ApiException(
+                                410, "CURSOR_EXPIRED", "the cursor has expired; browse again from the start")))
+                .orElseGet(() -> new BrowseCursor(context.clients().get(), query));
+        try {
+            Map<String, Object> page = Json.object("rows", cursor.read(count));
+            if (cursor.isAtEnd()) {
+                cursor.close();
+            } else {
+                CursorKey key = new CursorKey(UUID.randomUUID().toString(), caller.user(), query);
+                keep(key, cursor);
+                page.put("cursor", key.token());
+            }
+            return page;
+        } catch (RuntimeException e) {
+            cursor.close();
+            throw e;
+        }
+    }
+
+    private synchronized Optional<BrowseCursor> take(CursorKey key) {
+        return Optional.ofNullable(cursors.remove(key));
+    }
+
+    private synchronized void keep(CursorKey key, BrowseCursor cursor) {
+        if (cursors.size() == MAX_CURSORS) {
+            take(cursors.keySet().iterator().next()).ifPresent(BrowseCursor::close);
+        }
+        cursors.put(key, cursor);
+        String token = key.token(); // the timer must not retain the selector
+        AFTER_EXPIRY.execute(() -> expire(token));
+    }
+
+    private synchronized void expire(String token) {
+        cursors.keySet().stream()
+                .filter(key -> key.token().equals(token))
+                .findAny()
+                .flatMap(this::take)
+                .ifPresent(BrowseCursor::close);
+    }
+
+    @Override
+    public synchronized void close() {
+        cursors.values().forEach(BrowseCursor::close);
+        cursors.clear();
+    }
+}

@@ -1,0 +1,132 @@
+package io.corduroy.http;
+
+import io.corduroy.broker.access.Permissions;
+import io.corduroy.broker.access.Right;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.Route;
+import io.corduroy.client.engine.SendCompletion;
+import io.corduroy.client.engine.SendRequest;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.message.BodyType;
+import io.corduroy.protocol.message.DuplicateDetection;
+import io.corduroy.protocol.message.MessageEncoder;
+import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.protocol.message.SenderProperties;
+import io.corduroy.server.HttpService;
+import io.corduroy.server.admin.AdminAuthorizer.Caller;
+import io.corduroy.server.admin.BlockingClient;
+import io.corduroy.server.config.Settings;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Sends one message for an HTTP user and waits until it is confirmed. */
+final class MessageSending {
+    static final List<Fields.Field> FIELDS = List.of(
+            new Fields.Field("name", "string", "Name of the queue or topic."),
+            new Fields.Field("kind", "string", "queue (default) or topic."),
+            new Fields.Field("text", "string", "Body of a TextMessage."),
+            new Fields.Field(
+                    "properties",
+                    "object",
+                    "JSON object of strings, numbers and booleans, such as {\"region\": \"EU\"}."),
+            new Fields.Field("base64", "string", "Body of a BytesMessage, instead of text."),
+            new Fields.Field("correlation-id", "string", "JMSCorrelationID."),
+            new Fields.Field("type", "string", "JMSType."),
+            new Fields.Field("group", "string", "JMSXGroupID."),
+            new Fields.Field("priority", "integer", "0 to 9. Default: 4."),
+            new Fields.Field("non-persistent", "boolean", "The message does not survive a restart."),
+            new Fields.Field("ttl-ms", "integer", "Time to live in milliseconds. Default: unlimited."),
+            new Fields.Field("delay-ms", "integer", "Delivery delay in milliseconds."));
+    private static final int SESSION = 1;
+    private static final int SEQUENCE = 1;
+    private static final long MAX_TIME_MS = TimeUnit.DAYS.toMillis(36_500);
+
+    private final HttpService.Context context;
+    private final SendRates rates = new SendRates();
+
+    MessageSending(HttpService.Context context) {
+        this.context = context;
+    }
+
+    Map<String, Object> send(Caller caller, Map<String, ?> body) {
+        Fields fields = new Fields(body, FIELDS);
+        DestinationName destination = fields.destination();
+        Permissions permissions = new Commands(context.node().administration())
+                .authorize(caller, "message.send", user -> user.denial(Right.SEND, destination));
+        rates.admit(caller.user(), permissions.maxRate(), System.nanoTime());
+        ByteBuffer message = encode(caller, fields);
+        String group = fields.text("group").orElse("");
+        try (BlockingClient client = context.clients().get()) {
+            Route route = PendingResult.call(client, (engine, done) -> {
+                engine.openSession(SESSION);
+                engine.route(SESSION, destination, false, done);
+            });
+            int partition = group.isEmpty() && DuplicateDetection.idOf(message) != null
+                    ? route.partitionForDuplicates()
+                    : route.partitionFor(group);
+            SendRequest request = new SendRequest(
+                    SESSION,
+                    destination,
+                    partition,
+                    SEQUENCE,
+                    false,
+                    !fields.chooses("non-persistent", "false", "true"),
+                    (int) fields.number("priority", 0, 9, 4),
+                    System.currentTimeMillis(),
+                    fields.number("ttl-ms", 0, MAX_TIME_MS, 0),
+                    fields.number("delay-ms", 0, MAX_TIME_MS, 0),
+                    group,
+                    0,
+                    message);
+            ProducerIdentity producer =
+                    PendingResult.call(client, (engine, done) -> engine.send(request, new Confirmation(done)));
+            return Json.object("id", new MessageIdentity(producer.logId(), producer.number(), SEQUENCE).toString());
+        }
+    }
+
+    private ByteBuffer encode(Caller caller, Fields fields) {
+        if (fields.text("text").isPresent() && fields.text("base64").isPresent()) {
+            throw ApiException.invalid("give either \"text\" or \"base64\"");
+        }
+        MessageFields message = new MessageFields().text(fields.text("text").orElse(""));
+        fields.text("correlation-id").ifPresent(message::correlationId);
+        fields.text("type").ifPresent(message::type);
+        fields.text("group").ifPresent(message::groupId);
+        if (context.config().get(Settings.LOGIN_POPULATE_USER_ID)
+                && !caller.user().isEmpty()) {
+            message.property(SenderProperties.USER_ID, caller.user());
+        }
+        try {
+            fields.text("base64")
+                    .ifPresent(text -> message.body(
+                            BodyType.BYTES, ByteBuffer.wrap(Base64.getDecoder().decode(text))));
+            fields.object("properties").forEach((name, value) -> {
+                if (name.toString().startsWith("JMS") && !name.equals(DuplicateDetection.PROPERTY)) {
+                    throw ApiException.invalid("property \"" + name + "\": names starting with JMS are reserved");
+                }
+                message.property(name.toString(), value);
+            });
+            return MessageEncoder.encode(message);
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid(e.getMessage());
+        }
+    }
+
+    private record Confirmation(Completion<ProducerIdentity> done) implements SendCompletion {
+        @Override
+        public void onConfirmed(ProducerIdentity identity) {
+            done.onDone(identity);
+        }
+
+        @Override
+        public void onFailed(Failure failure) {
+            done.onFailed(failure);
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.corduroy.http;
+
+import io.corduroy.client.compression.Algorithm;
+import io.corduroy.client.compression.CompressedBody;
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.message.BodyType;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.MalformedMessageException;
+import io.corduroy.protocol.message.ValueReader;
+import jakarta.jms.JMSException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A browsed message as JSON. Objects are never deserialized, and only the start of a body is decompressed. */
+final class MessageView {
+    static final List<Fields.Field> FIELDS = List.of(
+            new Fields.Field("id", "string", "JMSMessageID."),
+            new Fields.Field("timestamp", "string", "JMSTimestamp in ISO 8601."),
+            new Fields.Field("expires", "string", "JMSExpiration in ISO 8601."),
+            new Fields.Field("priority", "integer", "JMSPriority."),
+            new Fields.Field("persistent", "boolean", "JMSDeliveryMode."),
+            new Fields.Field("deliveries", "integer", "JMSXDeliveryCount of the next delivery."),
+            new Fields.Field("partition", "integer", "Partition that holds it."),
+            new Fields.Field("origin", "string", "Destination that it was moved from."),
+            new Fields.Field("reason", "string", "Why it was moved."),
+            new Fields.Field("correlation-id", "string", "JMSCorrelationID."),
+            new Fields.Field("reply-to", "string", "JMSReplyTo."),
+            new Fields.Field("type", "string", "JMSType."),
+            new Fields.Field("group", "string", "JMSXGroupID."),
+            new Fields.Field("properties", "array", "Properties with their Java types."),
+            new Fields.Field("body-type", "string", "none, text, bytes, map, stream or object."),
+            new Fields.Field("body-bytes", "integer", "Stored size of the body."),
+            new Fields.Field("truncated", "boolean", "Only the start of the body is shown, at most 64 KiB."),
+            new Fields.Field("text", "string", "A text body, or a map or stream with one entry per line."),
+            new Fields.Field("base64", "string", "Any other body."),
+            new Fields.Field("error", "string", "Why the message cannot be decoded."));
+    private static final int MAX_BODY_BYTES = 64 << 10;
+
+    private MessageView() {}
+
+    static Map<String, Object> of(Delivery delivery, ByteBuffer bodyStart) {
+        Origin origin = delivery.origin();
+        MessageIdentity id = origin.identity()
+                .orElseGet(
+                        () -> new MessageIdentity(delivery.logId(), delivery.producer(), delivery.producerSequence()));
+        Map<String, Object> row = Json.object(
+                "id",
+                id.toString(),
+                "timestamp",
+                time(delivery.timestampMs()),
+                "expires",
+                time(delivery.expirationMs()),
+                "priority",
+                delivery.priority(),
+                "persistent",
+                delivery.persistent(),
+                "deliveries",
+                delivery.deliveryCount(),
+                "partition",
+                delivery.partition(),
+                "origin",
+                origin.destination(),
+                "reason",
+                origin.reason());
+        row.values().removeIf(""::equals);
+        try {
+            EncodedMessage message = EncodedMessage.of(delivery.message());
+            message.correlationIdBytes().ifPresent(value -> row.put("correlation-id", textOf(value)));
+            message.correlationId().ifPresent(value -> row.put("correlation-id", value));
+            message.replyTo().ifPresent(value -> row.put("reply-to", Origin.textOf(value)));
+            message.type().ifPresent(value -> row.put("type", value));
+            message.groupId().ifPresent(value -> row.put("group", value));
+            List<Object> properties = new ArrayList<>();
+            message.forEachProperty((name, value) ->
+                    properties.add(Json.object("name", name, "type", typeOf(value), "value", textOf(value))));
+            row.put("properties", properties);
+            row.put("body-type", message.bodyType().name().toLowerCase(Locale.ROOT));
+            row.put("body-bytes", delivery.bodyBytes() + message.body().remaining());
+            addBody(
+                    row,
+                    message,
+                    delivery.pieces() == 0 ? message.body() : bodyStart,
+                    bodyStart.remaining() < delivery.bodyBytes());
+        } catch (MalformedMessageException | IOException | JMSException e) {
+            row.put("error", String.valueOf(e.getMessage()));
+        }
+        return row;
+    }
+
+    private static void addBody(Map<String, Object> row, EncodedMessage message, ByteBuffer stored, boolean partial)
+            throws IOException, JMSException {
+        byte[] bytes = new byte[stored.remaining()];
+        stored.duplicate().get(bytes);
+        InputStream raw = new ByteArrayInputStream(bytes);
+        boolean truncated;
+        try (InputStream in =
+                message.compression() == 0 ? raw : CompressedBody.inflating(Algorithm.of(message.compression()), raw)) {
+            bytes = in.readNBytes(MAX_BODY_BYTES);
+            truncated = partial || in.read() >= 0;
+        }
+        row.put("truncated", truncated);
+        BodyType type = message.bodyType();
+        if (type == BodyType.TEXT) {
+            row.put("text", new String(bytes, StandardCharsets.UTF_8));
+        } else if ((type == BodyType.MAP || type == BodyType.STREAM) && !truncated) {
+            row.put("text", entries(new ValueReader(ByteBuffer.wrap(bytes)), type == BodyType.MAP));
+        } else {
+            row.put("base64", Base64.getEncoder().encodeToString(bytes));
+        }
+    }
+
+    private static String entries(ValueReader reader, boolean named) {
+        List<String> lines = new ArrayList<>();
+        while (reader.hasNext()) {
+            String name = named ? reader.nextName() + " = " : "";
+            Object value = reader.nextValue();
+            lines.add(name + textOf(value) + " (" + typeOf(value) + ")");
+        }
+        return String.join("\n", lines);
+    }
+
+    private static String typeOf(@Nullable Object value) {
+        return value == null ? "null" : value.getClass().getSimpleName();
+    }
+
+    private static String textOf(@Nullable Object value) {
+        return value instanceof byte[] bytes ? "0x" + HexFormat.of().formatHex(bytes) : String.valueOf(value);
+    }
+
+    private static String time(long ms) {
+        return ms == 0 ? "" : Instant.ofEpochMilli(ms).toString();
+    }
+}

@@ -1,0 +1,167 @@
+package io.corduroy.http;
+
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationSetting;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Generates the OpenAPI description from the tables that also validate requests. */
+final class OpenApi {
+    private static final Map<String, Object> STRING = Map.of("type", "string");
+
+    private OpenApi() {}
+
+    static Map<String, Object> describe() {
+        Map<String, Object> paths = new LinkedHashMap<>();
+        for (AdminVerb verb : AdminVerb.values()) {
+            add(paths, verb.key(), verb.description(), arguments(verb), Commands.queryFields(verb), rows(verb));
+        }
+        add(
+                paths,
+                "message.send",
+                "Send a message to an existing queue or topic.",
+                schema(MessageSending.FIELDS, List.of("name")),
+                List.of(),
+                objectOf("id", STRING));
+        add(
+                paths,
+                "message.browse",
+                "Read a page of messages without consuming them.",
+                schema(MessageBrowsing.FIELDS, List.of("name")),
+                List.of(),
+                objectOf("rows", arrayOf(schema(MessageView.FIELDS, List.of("id"))), "cursor", STRING));
+        add(
+                paths,
+                "session.open",
+                "Exchange Basic credentials for a bearer token that is valid on this node.",
+                objectOf(),
+                List.of(),
+                objectOf(
+                        "token",
+                        STRING,
+                        "user",
+                        STRING,
+                        "node",
+                        Map.of("type", "integer"),
+                        "clustered",
+                        Map.of("type", "boolean")));
+        add(paths, "session.close", "Invalidate the bearer token.", objectOf(), List.of(), objectOf());
+        return Json.object(
+                "openapi",
+                "3.0.3",
+                "info",
+                Json.object("title", "Corduroy management API", "version", "1"),
+                "security",
+                List.of(Map.of("basic", List.of()), Map.of("bearer", List.of()), Map.of()),
+                "paths",
+                paths,
+                "components",
+                Json.object(
+                        "schemas",
+                        Map.of("Error", objectOf("code", STRING, "message", STRING)),
+                        "securitySchemes",
+                        Json.object(
+                                "basic",
+                                Json.object("type", "http", "scheme", "basic"),
+                                "bearer",
+                                Json.object("type", "http", "scheme", "bearer"))));
+    }
+
+    private static void add(
+            Map<String, Object> paths,
+            String key,
+            String summary,
+            Object body,
+            List<Fields.Field> query,
+            Object result) {
+        List<?> parameters = query.stream()
+                .map(field -> Json.object(
+                        "name",
+                        field.name(),
+                        "in",
+                        "query",
+                        "description",
+                        field.description(),
+                        "schema",
+                        Map.of("type", field.type())))
+                .toList();
+        Object responses = Json.object(
+                "200",
+                Json.object("description", "Success.", "content", content(result)),
+                "default",
+                Json.object(
+                        "description", "Failure.", "content", content(Map.of("$ref", "#/components/schemas/Error"))));
+        Object operation = Json.object(
+                "operationId",
+                key,
+                "tags",
+                List.of(key.substring(0, key.indexOf('.'))),
+                "summary",
+                summary,
+                "parameters",
+                parameters,
+                "requestBody",
+                Json.object("required", true, "content", content(body)),
+                "responses",
+                responses);
+        paths.put(Router.API + key.replace('.', '/'), Map.of("post", operation));
+    }
+
+    private static Map<String, Object> arguments(AdminVerb verb) {
+        List<Fields.Field> fields = new ArrayList<>();
+        Stream.concat(verb.required().stream(), verb.optional().stream())
+                .forEach(each -> fields.add(
+                        new Fields.Field(each.key(), each.isFlag() ? "boolean" : "string", each.description())));
+        if (verb.takesSettings()) {
+            for (DestinationSetting each : DestinationSetting.values()) {
+                fields.add(new Fields.Field(
+                        each.key(), "string", each.description() + " Allowed: " + each.allowed() + "."));
+            }
+        }
+        return schema(fields, verb.required().stream().map(AdminArgument::key).toList());
+    }
+
+    private static Map<String, Object> rows(AdminVerb verb) {
+        Map<String, String> descriptions = new HashMap<>();
+        Stream.of(DestinationSetting.values()).forEach(each -> descriptions.put(each.key(), each.description()));
+        Stream.of(AdminColumn.values()).forEach(each -> descriptions.put(each.key(), each.description()));
+        List<Fields.Field> columns = verb.columns().stream()
+                .map(key -> new Fields.Field(key, "string", descriptions.getOrDefault(key, "")))
+                .toList();
+        return objectOf("total", Map.of("type", "integer"), "rows", arrayOf(schema(columns, List.of())));
+    }
+
+    private static Map<String, Object> schema(List<Fields.Field> fields, List<String> required) {
+        Map<String, Object> properties = new LinkedHashMap<>();
+        for (Fields.Field field : fields) {
+            Map<String, Object> property = field.type().equals("array")
+                    ? arrayOf(objectOf("name", STRING, "type", STRING, "value", STRING))
+                    : Json.object("type", field.type());
+            property.put("description", field.description());
+            properties.put(field.name(), property);
+        }
+        Map<String, Object> schema = Json.object("type", "object", "properties", properties);
+        if (!required.isEmpty()) {
+            schema.put("required", required);
+        }
+        return schema;
+    }
+
+    private static Map<String, Object> objectOf(Object... properties) {
+        return Json.object("type", "object", "properties", Json.object(properties));
+    }
+
+    private static Map<String, Object> arrayOf(Object items) {
+        return Json.object("type", "array", "items", items);
+    }
+
+    private static Map<String, Object> content(Object schema) {
+        return Map.of("application/json", Map.of("schema", schema));
+    }
+}

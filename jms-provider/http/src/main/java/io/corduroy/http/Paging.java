@@ -1,0 +1,65 @@
+package io.corduroy.http;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Searches, sorts and pages the rows of a command. */
+record Paging(String search, String sort, long offset, long count) {
+    static final List<Fields.Field> FIELDS = List.of(
+            new Fields.Field(
+                    "search",
+                    "string",
+                    "Only rows whose name, or without a name column any cell, contains this text, ignoring case."),
+            new Fields.Field("sort", "string", "Column to sort by; with a leading minus, descending."),
+            new Fields.Field("offset", "integer", "Rows to skip."),
+            new Fields.Field("count", "integer", "Rows to return, up to 10000. Default: 1000."));
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+
+    private record Keyed(long number, String text, String name, Map<String, String> row) {}
+
+    static Paging of(Fields query, List<String> columns) {
+        Paging paging = new Paging(
+                query.text("search").orElse("").toLowerCase(Locale.ROOT),
+                query.text("sort").orElse(""),
+                query.number("offset", 0, Integer.MAX_VALUE, 0),
+                query.number("count", 1, 10_000, 1_000));
+        if (!paging.sort.isEmpty() && !columns.contains(paging.column())) {
+            throw ApiException.invalid("\"sort\" must be one of " + columns);
+        }
+        return paging;
+    }
+
+    private String column() {
+        return sort.startsWith("-") ? sort.substring(1) : sort;
+    }
+
+    boolean matches(Map<String, String> row) {
+        String name = row.get("name");
+        return search.isEmpty()
+                || (name == null ? row.values().stream() : Stream.of(name))
+                        .anyMatch(cell -> cell.toLowerCase(Locale.ROOT).contains(search));
+    }
+
+    List<Map<String, String>> page(List<Map<String, String>> rows) {
+        String column = column();
+        Comparator<Keyed> order = Comparator.comparingLong(Keyed::number).thenComparing(Keyed::text);
+        return rows.stream()
+                .map(row -> {
+                    String cell = row.getOrDefault(column, "");
+                    return new Keyed(
+                            NUMBER.matcher(cell).matches() ? Long.parseLong(cell) : -1,
+                            cell,
+                            row.getOrDefault("name", ""),
+                            row);
+                })
+                .sorted((sort.startsWith("-") ? order.reversed() : order).thenComparing(Keyed::name))
+                .skip(offset)
+                .limit(count)
+                .map(Keyed::row)
+                .toList();
+    }
+}

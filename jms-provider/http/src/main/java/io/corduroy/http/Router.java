@@ -1,0 +1,192 @@
+package io.corduroy.http;
+
+import io.corduroy.http.transport.Request;
+import io.corduroy.http.transport.Response;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.HttpService;
+import io.corduroy.server.admin.AdminAuthorizer;
+import io.corduroy.server.admin.AdminAuthorizer.Caller;
+import io.corduroy.server.config.Settings;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Dispatches requests. Health checks and metrics never wait behind API calls, and pending logins occupy no worker. */
+final class Router implements AutoCloseable {
+    static final String API = "/api/v1/";
+    private static final int API_THREADS = 16;
+    private static final int MAX_QUEUED = 64;
+    private static final String CONTENT_POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
+
+    private final HttpService.Context context;
+    private final Logins logins;
+    private final RequestGuard guard;
+    private final MessageBrowsing browsing;
+    private final Map<String, Operation> operations = new HashMap<>();
+    private final ThreadPoolExecutor apiThreads = pool("corduroy-http-api", API_THREADS);
+    private final ThreadPoolExecutor publicThread = pool("corduroy-http-public", 1);
+
+    private interface Operation {
+        Object run(Caller caller, Map<String, ?> body, Map<String, String> query);
+    }
+
+    Router(HttpService.Context context, Logins logins) {
+        this.context = context;
+        this.logins = logins;
+        guard = new RequestGuard(context.config());
+        browsing = new MessageBrowsing(context);
+        Commands commands = new Commands(context.node().administration());
+        for (AdminVerb verb : AdminVerb.values()) {
+            operations.put(path(verb), (caller, body, query) -> commands.run(caller, verb, body, query));
+        }
+        MessageSending sending = new MessageSending(context);
+        operations.put(API + "message/send", (caller, body, query) -> sending.send(caller, withoutQuery(body, query)));
+        operations.put(
+                API + "message/browse", (caller, body, query) -> browsing.page(caller, withoutQuery(body, query)));
+    }
+
+    static String path(AdminVerb verb) {
+        return API + verb.key().replace('.', '/');
+    }
+
+    CompletableFuture<Response> handle(Request request) {
+        return CompletableFuture.completedFuture(request)
+                .thenCompose(this::route)
+                .exceptionallyCompose(
+                        failure -> onFailure(request, Objects.requireNonNullElse(failure.getCause(), failure)))
+                .thenApply(response -> response.with("Content-Security-Policy", CONTENT_POLICY)
+                        .with("X-Content-Type-Options", "nosniff")
+                        .with("Cross-Origin-Resource-Policy", "same-origin")
+                        .with("Cache-Control", "no-store"));
+    }
+
+    private CompletableFuture<Response> route(Request request) {
+        String path = request.path();
+        if (path.equals("/health/live") || path.equals("/health/ready")) {
+            requireRead(request);
+            Optional<String> problem =
+                    path.endsWith("ready") ? context.notReady().get() : Optional.empty();
+            return CompletableFuture.completedFuture(
+                    problem.map(why -> Json.response(503, Json.object("status", "DOWN", "reason", why)))
+                            .orElseGet(() -> Json.response(200, Json.object("status", "UP"))));
+        }
+        guard.checkHost(request);
+        if (!isCall(path)) {
+            return CompletableFuture.supplyAsync(() -> read(request), publicThread);
+        }
+        if (!request.method().equals("POST")) {
+            throw new ApiException(405, "METHOD_NOT_ALLOWED", "use POST with a JSON object as the body");
+        }
+        RequestGuard.checkSameOrigin(request);
+        return call(request).thenApply(result -> Json.response(200, result));
+    }
+
+    private boolean isCall(String path) {
+        return operations.containsKey(path) || path.equals(API + "session/open") || path.equals(API + "session/close");
+    }
+
+    private CompletableFuture<?> call(Request request) {
+        Operation operation = operations.get(request.path());
+        if (operation != null) {
+            return logins.authenticate(request)
+                    .thenApplyAsync(
+                            identity -> operation.run(
+                                    new Caller(AdminAuthorizer.Source.HTTP, identity, request.peer()),
+                                    Json.parse(request.body()),
+                                    request.query()),
+                            apiThreads);
+        }
+        if (request.path().endsWith("close")) {
+            logins.close(request);
+            return CompletableFuture.completedFuture(Map.of());
+        }
+        return logins.authenticate(request)
+                .thenApply(identity -> Json.object(
+                        "token",
+                        logins.open(request, identity),
+                        "user",
+                        identity.user(),
+                        "node",
+                        context.config().get(Settings.NODE_ID),
+                        "clustered",
+                        context.node().clusterHealth().isPresent()));
+    }
+
+    private Response read(Request request) {
+        Response response = switch (request.path()) {
+            case "/metrics" ->
+                Response.of(
+                        200,
+                        "text/plain; version=0.0.4",
+                        context.node().metrics().text().getBytes(StandardCharsets.UTF_8));
+            case API + "openapi.json" -> Json.response(200, OpenApi.describe());
+            default ->
+                ConsoleAssets.find(request.path())
+                        .orElseThrow(
+                                () -> new ApiException(404, "NOT_FOUND", "no such path; see " + API + "openapi.json"));
+        };
+        requireRead(request);
+        return response;
+    }
+
+    private CompletableFuture<Response> onFailure(Request request, Throwable failure) {
+        if (failure instanceof RejectedExecutionException) {
+            return onFailure(
+                    request,
+                    new ApiException(ErrorCode.RESOURCE_EXHAUSTED, "too many pending requests; try again later"));
+        }
+        if (!(failure instanceof ApiException rejected)) {
+            return CompletableFuture.failedFuture(failure);
+        }
+        Response response = rejected.response();
+        // A Basic challenge would open the browser's password prompt over the console's form.
+        String scheme = request.header("x-requested-with").isEmpty() ? "Basic" : "Bearer";
+        return CompletableFuture.completedFuture(
+                switch (response.status()) {
+                    case 401 -> response.with("WWW-Authenticate", scheme + " realm=\"Corduroy\", charset=\"UTF-8\"");
+                    case 405 -> response.with("Allow", isCall(request.path()) ? "POST" : "GET, HEAD");
+                    default -> response;
+                });
+    }
+
+    private static void requireRead(Request request) {
+        if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
+            throw new ApiException(405, "METHOD_NOT_ALLOWED", "use GET");
+        }
+    }
+
+    private static Map<String, ?> withoutQuery(Map<String, ?> body, Map<String, String> query) {
+        if (!query.isEmpty()) {
+            throw ApiException.invalid("this operation takes no query parameters; put arguments in the JSON body");
+        }
+        return body;
+    }
+
+    private static ThreadPoolExecutor pool(String name, int threads) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threads, threads, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(MAX_QUEUED), task -> {
+                    Thread thread = new Thread(task, name);
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
+    }
+
+    @Override
+    public void close() {
+        apiThreads.shutdownNow();
+        publicThread.shutdownNow();
+        browsing.close();
+    }
+}

@@ -1,0 +1,5 @@
+/** Metrics, health checks, the management API and the console over HTTP. The Java classes are internal. */
+@NullMarked
+package io.corduroy.http;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,97 @@
+package io.corduroy.http.transport;
+
+import io.corduroy.transport.ReloadingTls;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Accepts HTTP connections on an event loop that no partition uses. */
+public final class HttpServer implements AutoCloseable {
+    private static final int MAX_CONNECTIONS = 256;
+    private static final int MAX_BODY_BYTES = 256 << 10;
+    private static final int MAX_LINE_BYTES = 16 << 10;
+
+    private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("corduroy-http", true), NioIoHandler.newFactory());
+    private final Set<HttpConnection> connections = new HashSet<>(); // on the loop only
+    private final int port;
+
+    /**
+     * Starts listening.
+     *
+     * @param handler called on the event loop, so it must not block
+     * @throws IOException if the address cannot be bound
+     */
+    public HttpServer(
+            InetSocketAddress address,
+            Optional<ReloadingTls> tls,
+            Function<Request, CompletableFuture<Response>> handler)
+            throws IOException {
+        ChannelFuture bound = new ServerBootstrap()
+                .group(loop)
+                .channel(NioServerSocketChannel.class)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        HttpConnection connection = new HttpConnection(channel, handler);
+                        tls.ifPresent(keys -> channel.pipeline().addLast(new SslHandler(keys.newEngine())));
+                        channel.pipeline()
+                                .addLast(
+                                        new HttpServerCodec(MAX_LINE_BYTES, MAX_LINE_BYTES, MAX_LINE_BYTES),
+                                        new HttpObjectAggregator(MAX_BODY_BYTES, true),
+                                        connection);
+                        connections.add(connection);
+                        ChannelFuture unused =
+                                channel.closeFuture().addListener(closed -> connections.remove(connection));
+                        closeSurplus();
+                    }
+                })
+                .bind(address)
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            close();
+            throw new IOException(
+                    "http.address: cannot listen on " + address + ": "
+                            + bound.cause().getMessage(),
+                    bound.cause());
+        }
+        port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+    }
+
+    /** Closes the longest idle connection, not the new one: idle clients must not lock out health probes. */
+    private void closeSurplus() {
+        if (connections.size() > MAX_CONNECTIONS) {
+            connections.stream()
+                    .min(Comparator.comparingLong(HttpConnection::nanosToTimeout))
+                    .ifPresent(HttpConnection::close);
+        }
+    }
+
+    /** The bound port. */
+    public int port() {
+        return port;
+    }
+
+    @Override
+    public void close() {
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
+    }
+}

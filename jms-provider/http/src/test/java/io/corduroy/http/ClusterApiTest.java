@@ -1,0 +1,39 @@
+package io.corduroy.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("full")
+class ClusterApiTest {
+    @Test
+    void anyNodeServesAllPartitionsAndIsReadyOnlyWithAQuorum(@TempDir Path directory) throws IOException {
+        String nodes = TestNode.clusterNodes();
+        try (TestNode first = TestNode.member(1, nodes, directory)) {
+            assertThat(first.get("/health/live").status()).isEqualTo(200);
+            assertThat(first.get("/health/ready").status()).isEqualTo(503);
+            try (TestNode second = TestNode.member(2, nodes, directory)) {
+                try (TestNode third = TestNode.member(3, nodes, directory)) {
+                    List.of(first, second, third).forEach(each -> each.awaitReadiness(200));
+                    first.ok("queue/create", "name", "spread", "partitions", 3);
+                    IntStream.range(0, 12).forEach(i -> second.ok("message/send", "name", "spread", "group", i));
+
+                    assertThat(third.ok("message/browse", "name", "spread").column("partition"))
+                            .hasSize(12)
+                            .contains("1", "2", "3");
+                }
+                assertThat(first.stat("spread", "messages")).isEqualTo("12");
+                assertThat(first.ok("message/browse", "name", "spread").rows()).hasSize(12);
+                first.awaitReadiness(200);
+            }
+            first.awaitReadiness(503);
+            assertThat(first.ok("cluster/status").rows()).hasSize(3);
+        }
+    }
+}
