@@ -39,7 +39,8 @@ public final class LogToConsole extends ContextAwareBase implements Configurator
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.toLevel(System.getenv("CORDUROY_LOG"), Level.INFO));
         root.addAppender(console);
-        context.getLogger("io.netty").setLevel(Level.WARN);
+        context.getLogger("io.corduroy.audit").setLevel(Level.INFO); // whatever CORDUROY_LOG says
+context.getLogger("io.netty").setLevel(Level.WARN);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 

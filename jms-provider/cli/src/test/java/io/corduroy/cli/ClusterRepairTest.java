@@ -142,7 +142,7 @@ class ClusterRepairTest {
 
     // Nodes
 
-    private static int freePorts() {
+    static int freePorts() {
         while (true) {
             int first = ThreadLocalRandom.current().nextInt(10_000, 32_000);
             if (IntStream.range(first, first + PORTS).allMatch(ClusterRepairTest::isFree)) {
