@@ -222,7 +222,7 @@ final class CommandRouter implements ClientFrame.CommandHandler {
                 || consumer.isClosed()) { // its session may be closed by another thread: nothing more comes
             client().link.send(new ServerFrame.Drained(partition, command.requestId(), command.consumerId()));
         } else {
-            consumer.drain(command.requestId());
+            consumer.drain(partition, command.requestId());
         }
     }
 

@@ -106,7 +106,8 @@ final class LargeSends {
                     "piece " + (next - 1) + " has " + body.lastPieceBytes + " bytes; only the last may have fewer than "
                             + MIN_PIECE_BYTES);
         }
-        if (before + length > config.maxBodyBytes()) {
+        // A forwarded body was accepted once; rejecting it under a lower limit would block its outbox.
+if (before + length > config.maxBodyBytes() && !client.instance.isInternal()) {
             return new Refusal(
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "the body has more than " + before + " bytes, the limit is " + config.maxBodyBytes());

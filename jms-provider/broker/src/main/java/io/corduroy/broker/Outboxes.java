@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import org.jspecify.annotations.Nullable;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
@@ -58,7 +59,8 @@ final class Outboxes {
     /** An outbox that may hold messages. */
     private static final class Active {
         final List<Waiter> waiters = new ArrayList<>();
-        boolean running;
+        int unappliedMoves;
+boolean running;
         long retryAtMs;
         long reportAtMs = Long.MAX_VALUE;
     }
@@ -90,12 +92,21 @@ final class Outboxes {
         Destination here = state.destination(target);
         boolean direct = here == null
                 ? placement.isHere(target)
-                : deletions.admit(here) && (here.settings().partitions() == 1 || !source.hasHadGroups());
+                : deletions.admit(here) && (here.settings().partitions() == 1 || !mayHaveGroups(source));
         // Groups have a fixed partition, and no message may overtake those in the outbox.
-        return direct && !active.containsKey(outboxOf(target)) ? target : open(target);
+        return direct && !isInUse(outboxOf(target)) ? target : open(target);
     }
 
-    /** The outbox of a target, created if necessary. */
+    /** The state records groups of persistent messages only. */
+private static boolean mayHaveGroups(Destination source) {
+for (int number = LaneRange.FIRST_VOLATILE; number < LaneRange.LANES; number++) {
+Lane lane = source.laneIfPresent(number);
+if (lane != null && lane.liveCount() > 0) { return true; }
+}
+return source.hasHadGroups();
+}
+
+/** The outbox of a target, created if necessary. */
     DestinationName open(DestinationName target) {
         DestinationName name = outboxOf(target);
         Destination outbox = state.destination(name);
@@ -112,7 +123,13 @@ final class Outboxes {
         return name;
     }
 
-    private DestinationName outboxOf(DestinationName target) {
+    /** After a restart an outbox holds messages before the first scan has activated it. */
+private boolean isInUse(DestinationName name) {
+Destination outbox = state.destination(name);
+return active.containsKey(name) || (outbox != null && !isEmpty(outbox));
+}
+
+private DestinationName outboxOf(DestinationName target) {
         String name = target.name();
         if (name.length() > MAX_TARGET_LENGTH) {
             name = name.substring(0, MAX_TARGET_LENGTH) + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
@@ -127,25 +144,34 @@ final class Outboxes {
             List<LaneRange> durable,
             List<LaneRange> volatiles,
             DestinationName to) {
-        Destination target = state.destination(to);
-        if ((target == null || !deletions.admit(target))
-                && to.kind() == DestinationName.Kind.QUEUE
-                && !to.isOutbox()
-                && placement.isHere(to)) {
-            journal.createDestination(to, 0, Map.of());
-        }
-        if (!durable.isEmpty()) {
-            journal.append(journal.write.moved(reason, from.id(), to, durable));
-        }
-        journal.whenApplied(() -> {
-            if (!volatiles.isEmpty()) {
-                state.volatileChanges().move(reason, from, volatiles, to);
-            }
-            if (to.isOutbox()) {
-                activate(to);
-            }
-        });
-    }
+prepare(to);
+if (!durable.isEmpty()) {
+journal.append(journal.write.moved(reason, from.id(), to, durable));
+}
+if (!volatiles.isEmpty()) {
+journal.whenApplied(() -> state.volatileChanges().move(reason, from, volatiles, to));
+}
+onMoved(to);
+}
+
+/** The queue that is about to receive messages; null if it does not exist yet, in which case it is created. */
+@Nullable Destination prepare(DestinationName queue) {
+Destination target = state.destination(queue);
+if (target != null && deletions.admit(target)) { return target; }
+if (queue.kind() == DestinationName.Kind.QUEUE && !queue.isOutbox() && placement.isHere(queue)) {
+journal.createDestination(queue, 0, Map.of());
+}
+return null;
+}
+
+/** An outbox is active from the append of a move, so that no direct move overtakes it. */
+void onMoved(DestinationName to) {
+if (to.isOutbox()) {
+Active outbox = activate(to);
+outbox.unappliedMoves++;
+journal.whenApplied(() -> outbox.unappliedMoves--);
+}
+}
 
     private Active activate(DestinationName outbox) {
         return active.computeIfAbsent(outbox, name -> new Active());
@@ -192,7 +218,7 @@ final class Outboxes {
             }
         }
         if (outbox == null || isEmpty(outbox)) {
-            active.remove(name);
+            if (each.unappliedMoves == 0) { active.remove(name); }
         } else if (running < MAX_RUNNING && journal.nowMs() >= each.retryAtMs) {
             if (hasUndecidedTransfer(outbox)) {
                 onFailed(name, each, "an earlier transfer is still in doubt");

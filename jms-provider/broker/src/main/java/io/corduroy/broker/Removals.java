@@ -7,23 +7,22 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes messages out of a subscription because they expired or cannot be consumed: to the queue that settings
  * name for that (through {@link Outboxes} if it is on another partition), which is created when it is needed, or to nowhere.
  */
 final class Removals {
-    private static final Logger LOG = LoggerFactory.getLogger(Removals.class);
     private static final int FIRST_TRANSIENT = LaneRange.FIRST_VOLATILE;
 
     private final PartitionState state;
     private final Journal journal;
     private final Placement placement;
     private final Outboxes outboxes;
+private final DeadLetterCopies copies;
 
-    Removals(PartitionState state, Journal journal, Placement placement, Outboxes outboxes) {
+    Removals(PartitionState state, Journal journal, Placement placement, Outboxes outboxes, DeadLetterCopies copies) {
+this.copies = copies;
         this.outboxes = outboxes;
         this.state = state;
         this.journal = journal;
@@ -54,38 +53,30 @@ final class Removals {
      * @param named the queue that settings name for the reason; empty for none
      */
     void remove(MoveReason reason, String named, Subscription subscription, List<LaneRange> ranges) {
-        List<LaneRange> durable = new ArrayList<>();
-        List<LaneRange> toMove = new ArrayList<>();
-        List<LaneRange> toForget = new ArrayList<>();
-        boolean moves = !named.isEmpty() && !isThereAlready(named, subscription);
-        for (LaneRange range : ranges) {
-            if (subscription.isDurable(range.lane())) {
-                durable.add(range);
-            } else if (moves && range.lane() >= FIRST_TRANSIENT) {
-                toMove.add(range);
-            } else { // what is durable for others only: a volatile subscription cannot write a record about it
-                toForget.add(range);
-            }
-        }
-        if (moves) {
-            outboxes.move(reason, subscription, durable, toMove, localQueue(subscription, named));
-        } else if (!durable.isEmpty()) {
-            journal.append(journal.write.removed(reason, subscription.id(), durable));
-        }
-        toForget.forEach(range -> state.volatileChanges().remove(reason, subscription, range));
-        if (moves && !toForget.isEmpty()) {
-            warn(reason, subscription, toForget, named);
-        }
-    }
+List<LaneRange> durable = new ArrayList<>();
+List<LaneRange> volatiles = new ArrayList<>();
+boolean moves = !named.isEmpty() && !isThereAlready(named, subscription);
+for (LaneRange range : ranges) {
+if (subscription.isDurable(range.lane())) {
+durable.add(range);
+} else if (!moves) {
+state.volatileChanges().remove(reason, subscription, range);
+} else if (range.lane() >= FIRST_TRANSIENT) {
+volatiles.add(range);
+} else {
+copies.add(reason, subscription, range, () -> persistingQueue(named));
+}
+}
+if (!moves && !durable.isEmpty()) {
+journal.append(journal.write.removed(reason, subscription.id(), durable));
+} else if (!durable.isEmpty() || !volatiles.isEmpty()) {
+boolean persists = volatiles.stream().anyMatch(range -> range.lane() >= LaneRange.FIRST_PERSISTENT_FOR_NOBODY);
+outboxes.move(reason, subscription, durable, volatiles, persists ? persistingQueue(named) : localQueue(subscription, named));
+}
+}
 
-    private static void warn(MoveReason reason, Subscription subscription, List<LaneRange> forgotten, String target) {
-        LOG.warn(
-                "messages of a non-durable subscription are gone, not moved: destination={} subscription={} reason={} messages={}"
-                        + " target={}; they are stored for the topic's durable subscriptions only",
-                subscription.destination().name(),
-                subscription.spec(),
-                reason,
-                forgotten.stream().mapToLong(LaneRange::count).sum(),
-                target);
-    }
+/** For PERSISTENT messages in the transient log: forwarding makes them durable, even if the target is on this partition. */
+private DestinationName persistingQueue(String named) {
+return outboxes.canForward() ? outboxes.open(queue(named)) : placement.queueHere(named);
+}
 }

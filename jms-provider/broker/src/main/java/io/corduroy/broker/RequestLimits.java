@@ -18,6 +18,7 @@ final class RequestLimits {
     static final int MAX_SUBSCRIPTIONS_PER_TOPIC = 32_000;
 
     private static final int ENDPOINT_BYTES = 800;
+private static final int REGISTRATION_BYTES = 48;
 
     final MemoryLimits memory;
     private final boolean autoCreate;
@@ -115,14 +116,14 @@ final class RequestLimits {
         return null;
     }
 
-    private static int openCount(AttachedClient client) {
-        return client.consumers.size() + client.client().producerCount();
+    private int openCount(AttachedClient client) {
+return Math.max(client.consumers.size(), state.dispatchHistory().registrationCount(client.client())) + client.client().producerCount();
     }
 
     private Usage sessions() {
         Usage usage = new Usage();
         state.clients().forEach(durable -> {
-            usage.add((long) ENDPOINT_BYTES * durable.producerCount() + durable.gapBytes());
+            usage.add((long) ENDPOINT_BYTES * durable.producerCount() + durable.gapBytes() + (long) REGISTRATION_BYTES * state.dispatchHistory().registrationCount(durable));
             AttachedClient client = clients.find(durable.instance());
             if (client != null) {
                 client.consumers.forEach(

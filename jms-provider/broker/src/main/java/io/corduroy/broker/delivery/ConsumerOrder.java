@@ -7,7 +7,8 @@ import java.util.List;
  * How far one consumer has got in each lane, so that it sees a lane in send order (Jakarta Messaging 3.1, 6.2.9).
  *
  * <p>Messages that were dispatched to it and came back unseen are reserved for it: a competitor that has received later
- * messages does not get them. The reservation ends when the consumer closes or takes nothing for {@link Recalls#STALL_MS}.
+ * messages does not get them. The reservation ends when the consumer closes, or takes nothing for {@link Recalls#STALL_MS}
+ * and its client confirms the stall.
  */
 final class ConsumerOrder {
     private final LaneEnds dispatched = new LaneEnds();

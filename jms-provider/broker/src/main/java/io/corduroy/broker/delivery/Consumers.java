@@ -47,16 +47,18 @@ public final class Consumers {
         return found;
     }
 
-    /** Until when a message is reserved for a consumer that would see it in order; 0 if it is not. */
-    long reservedUntilMs(int lane, long sequence, Predicate<Consumer> selects) {
+    /** The consumer with the latest reservation for a message; null if none has one. */
+    @Nullable Consumer reserving(int lane, long sequence, Predicate<Consumer> selects) {
+Consumer found = null;
         long untilMs = 0;
         for (Consumer each : all) {
             long ownMs = each.isClosed() ? 0 : each.order.reservedUntilMs(lane, sequence);
             if (ownMs > untilMs && selects.test(each)) {
                 untilMs = ownMs;
+found = each;
             }
         }
-        return untilMs;
+        return found;
     }
 
     void addIfForgotten(Consumer consumer) {

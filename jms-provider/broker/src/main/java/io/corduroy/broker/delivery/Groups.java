@@ -75,7 +75,13 @@ final class Groups {
         return custody == null || custody.isLeftTo(consumer);
     }
 
-    /** A consumer has processed a message of a group, which sticks to it from now on. */
+    /** Whether a message of the group waits only for the record of its rollback. */
+boolean isReturning(long group) {
+Custody custody = isGroup(group) ? custodies.get(group) : null;
+return custody != null && custody.includes(Holder.Nobody.RETURNING);
+}
+
+/** A consumer has processed a message of a group, which sticks to it from now on. */
     void prefer(long group, Consumer consumer) {
         if (!isGroup(group) || consumer.isClosed()) {
             return;

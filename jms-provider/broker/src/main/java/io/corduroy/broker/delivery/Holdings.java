@@ -60,7 +60,9 @@ final class Holdings implements GroupReader.Learner {
         return groups.mayTake(consumer, group);
     }
 
-    /** Whether others have finished what they have of a subscription with an exclusive consumer. */
+    boolean isReturning(long group) { return groups.isReturning(group); }
+
+/** Whether others have finished what they have of a subscription with an exclusive consumer. */
     boolean isLeftTo(Consumer exclusive) {
         return all == null || all.isLeftTo(exclusive);
     }

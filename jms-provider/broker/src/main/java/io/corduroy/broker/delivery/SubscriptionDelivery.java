@@ -243,7 +243,9 @@ public final class SubscriptionDelivery
             timers.reviewReserved();
             return;
         }
-        unseen.forEach(
+        consumer.order.renew(dispatcher.port.nowMs());
+timers.reviewReserved();
+unseen.forEach(
                 range -> consumer.order.reserve(range.lane(), range.lastSequence() + 1, dispatcher.port.nowMs()));
     }
 
@@ -280,7 +282,7 @@ public final class SubscriptionDelivery
     }
 
     /** Whether something waits for clients of the epoch before, which may hold it. */
-    private boolean isWithholding() {
+    public boolean isWithholding() {
         if (!dispatcher.isWithholding(subscription) || !subscription.isDurable()) {
             return false;
         }
@@ -431,7 +433,9 @@ public final class SubscriptionDelivery
         timers.recall(consumers.all().size() > 1 && exclusive == null);
     }
 
-    void onAlarm(long dueMs) {
+    long nowMs() { return dispatcher.port.nowMs(); }
+
+void onAlarm(long dueMs) {
         timers.onAlarm(dueMs);
     }
 
@@ -534,7 +538,10 @@ public final class SubscriptionDelivery
         if (group == Groups.NONE
                 ? timers.isReserved(consumer, lane, sequence, other -> matches(other.selector(), origin))
                 : !holdings.mayTake(consumer, group)) {
-            consumer.skipped(lane, sequence);
+            if (holdings.isReturning(group) && consumers.openCount() == 1) {
+return Step.HELD_UP; // an only consumer sees all groups in send order
+}
+consumer.skipped(lane, sequence);
             return Step.LOOKED;
         }
         if (timers.mustSettleFirst(consumer, lane, sequence)) {

@@ -9,8 +9,10 @@ final class Credits {
 
     private final Wire wire;
     private final Registry registry;
+private final BrokerWaits waits;
 
-    Credits(Wire wire, Registry registry) {
+    Credits(Wire wire, Registry registry, BrokerWaits waits) {
+this.waits = waits;
         this.wire = wire;
         this.registry = registry;
     }
@@ -50,7 +52,15 @@ final class Credits {
         return true;
     }
 
-    private void sendCredit(ConsumerState consumer, long count) {
+    /** Credit ahead of the answer to a recall, even none, tells the broker that the consumer has not stalled. */
+void reportIfBlocked(ConsumerState consumer) {
+boolean blocked = waits.delays(consumer.spec.sessionId()) || wire.attachments().stream().anyMatch(Attachment::hasWaiting);
+if (blocked && wire.isLive(consumer.partition())) {
+wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.id(), 0));
+}
+}
+
+private void sendCredit(ConsumerState consumer, long count) {
         if (count > 0 && consumer.state == ConsumerState.State.OPEN && wire.isLive(consumer.partition())) {
             wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.id(), (int) count));
         }

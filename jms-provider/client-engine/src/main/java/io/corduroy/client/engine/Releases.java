@@ -62,7 +62,8 @@ final class Releases {
     void onRecall(ConsumerState consumer) {
         List<LaneRange> unseen = ShareSequence.inLanes(outbox.recall(consumer.id(), consumer::isFromHere));
         consumer.onRecalled(unseen.stream().mapToLong(LaneRange::count).sum());
-        submit(consumer, false, unseen, Completion.ignored()); // an empty one, too: it is waited for
+        credits.reportIfBlocked(consumer);
+submit(consumer, false, unseen, Completion.ignored()); // an empty one, too: it is waited for
     }
 
     /** A delivery has crossed with the end of a consumer, or of a pull. */
