@@ -507,9 +507,12 @@ final class Administration {
         if (from.name().equals(to)) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, "messages of " + to + " are there already");
         }
-if (dispatcher.of(from.subscriptions().get(0)).isWithholding()) {
-throw new Refused(ErrorCode.IN_USE, from.name() + " is waiting for its consumers to reconnect, which may be processing these messages; retry after delivery.grace-period");
-}
+        if (dispatcher.of(from.subscriptions().get(0)).isWithholding()) {
+            throw new Refused(
+                    ErrorCode.IN_USE,
+                    from.name()
+                            + " is waiting for its consumers to reconnect, which may be processing these messages; retry after delivery.grace-period");
+        }
 
         remove(
                 asked,

@@ -107,7 +107,7 @@ final class LargeSends {
                             + MIN_PIECE_BYTES);
         }
         // A forwarded body was accepted once; rejecting it under a lower limit would block its outbox.
-if (before + length > config.maxBodyBytes() && !client.instance.isInternal()) {
+        if (before + length > config.maxBodyBytes() && !client.instance.isInternal()) {
             return new Refusal(
                     ErrorCode.MESSAGE_TOO_LARGE,
                     "the body has more than " + before + " bytes, the limit is " + config.maxBodyBytes());

@@ -1,6 +1,5 @@
 package io.corduroy.broker;
 
-import org.jspecify.annotations.Nullable;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +60,7 @@ final class Outboxes {
     private static final class Active {
         final List<Waiter> waiters = new ArrayList<>();
         int unappliedMoves;
-boolean running;
+        boolean running;
         long retryAtMs;
         long reportAtMs = Long.MAX_VALUE;
     }
@@ -98,15 +98,17 @@ boolean running;
     }
 
     /** The state records groups of persistent messages only. */
-private static boolean mayHaveGroups(Destination source) {
-for (int number = LaneRange.FIRST_VOLATILE; number < LaneRange.LANES; number++) {
-Lane lane = source.laneIfPresent(number);
-if (lane != null && lane.liveCount() > 0) { return true; }
-}
-return source.hasHadGroups();
-}
+    private static boolean mayHaveGroups(Destination source) {
+        for (int number = LaneRange.FIRST_VOLATILE; number < LaneRange.LANES; number++) {
+            Lane lane = source.laneIfPresent(number);
+            if (lane != null && lane.liveCount() > 0) {
+                return true;
+            }
+        }
+        return source.hasHadGroups();
+    }
 
-/** The outbox of a target, created if necessary. */
+    /** The outbox of a target, created if necessary. */
     DestinationName open(DestinationName target) {
         DestinationName name = outboxOf(target);
         Destination outbox = state.destination(name);
@@ -124,12 +126,12 @@ return source.hasHadGroups();
     }
 
     /** After a restart an outbox holds messages before the first scan has activated it. */
-private boolean isInUse(DestinationName name) {
-Destination outbox = state.destination(name);
-return active.containsKey(name) || (outbox != null && !isEmpty(outbox));
-}
+    private boolean isInUse(DestinationName name) {
+        Destination outbox = state.destination(name);
+        return active.containsKey(name) || (outbox != null && !isEmpty(outbox));
+    }
 
-private DestinationName outboxOf(DestinationName target) {
+    private DestinationName outboxOf(DestinationName target) {
         String name = target.name();
         if (name.length() > MAX_TARGET_LENGTH) {
             name = name.substring(0, MAX_TARGET_LENGTH) + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
@@ -144,34 +146,37 @@ private DestinationName outboxOf(DestinationName target) {
             List<LaneRange> durable,
             List<LaneRange> volatiles,
             DestinationName to) {
-prepare(to);
-if (!durable.isEmpty()) {
-journal.append(journal.write.moved(reason, from.id(), to, durable));
-}
-if (!volatiles.isEmpty()) {
-journal.whenApplied(() -> state.volatileChanges().move(reason, from, volatiles, to));
-}
-onMoved(to);
-}
+        prepare(to);
+        if (!durable.isEmpty()) {
+            journal.append(journal.write.moved(reason, from.id(), to, durable));
+        }
+        if (!volatiles.isEmpty()) {
+            journal.whenApplied(() -> state.volatileChanges().move(reason, from, volatiles, to));
+        }
+        onMoved(to);
+    }
 
-/** The queue that is about to receive messages; null if it does not exist yet, in which case it is created. */
-@Nullable Destination prepare(DestinationName queue) {
-Destination target = state.destination(queue);
-if (target != null && deletions.admit(target)) { return target; }
-if (queue.kind() == DestinationName.Kind.QUEUE && !queue.isOutbox() && placement.isHere(queue)) {
-journal.createDestination(queue, 0, Map.of());
-}
-return null;
-}
+    /** The queue that is about to receive messages; null if it does not exist yet, in which case it is created. */
+    @Nullable
+    Destination prepare(DestinationName queue) {
+        Destination target = state.destination(queue);
+        if (target != null && deletions.admit(target)) {
+            return target;
+        }
+        if (queue.kind() == DestinationName.Kind.QUEUE && !queue.isOutbox() && placement.isHere(queue)) {
+            journal.createDestination(queue, 0, Map.of());
+        }
+        return null;
+    }
 
-/** An outbox is active from the append of a move, so that no direct move overtakes it. */
-void onMoved(DestinationName to) {
-if (to.isOutbox()) {
-Active outbox = activate(to);
-outbox.unappliedMoves++;
-journal.whenApplied(() -> outbox.unappliedMoves--);
-}
-}
+    /** An outbox is active from the append of a move, so that no direct move overtakes it. */
+    void onMoved(DestinationName to) {
+        if (to.isOutbox()) {
+            Active outbox = activate(to);
+            outbox.unappliedMoves++;
+            journal.whenApplied(() -> outbox.unappliedMoves--);
+        }
+    }
 
     private Active activate(DestinationName outbox) {
         return active.computeIfAbsent(outbox, name -> new Active());
@@ -218,7 +223,9 @@ journal.whenApplied(() -> outbox.unappliedMoves--);
             }
         }
         if (outbox == null || isEmpty(outbox)) {
-            if (each.unappliedMoves == 0) { active.remove(name); }
+            if (each.unappliedMoves == 0) {
+                active.remove(name);
+            }
         } else if (running < MAX_RUNNING && journal.nowMs() >= each.retryAtMs) {
             if (hasUndecidedTransfer(outbox)) {
                 onFailed(name, each, "an earlier transfer is still in doubt");

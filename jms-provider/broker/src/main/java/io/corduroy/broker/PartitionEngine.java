@@ -60,7 +60,7 @@ public final class PartitionEngine {
     private final AdminTables tables;
     private final Clockwork clockwork;
     private final Outboxes outboxes;
-private final DeadLetterCopies copies;
+    private final DeadLetterCopies copies;
     private final PolicyReplication policies;
     private final Redelivery redelivery;
     private final OldestMessages oldest;
@@ -114,7 +114,7 @@ private final DeadLetterCopies copies;
         Deletions deletions = new Deletions(state, journal, dispatcher);
         outboxes = new Outboxes(partition, state, journal, placement, deletions, shell);
         copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
-Removals removals = new Removals(state, journal, placement, outboxes, copies);
+        Removals removals = new Removals(state, journal, placement, outboxes, copies);
         redelivery = new Redelivery(state, journal, removals);
         inDoubt = new InDoubt(partition, state, journal, shell);
         Decider decider = new Decider(partition, state.preparations(), journal, shell);
@@ -386,7 +386,7 @@ Removals removals = new Removals(state, journal, placement, outboxes, copies);
             outboxes.run();
             boolean more = clockwork.run();
             more |= chores.run();
-more |= copies.run();
+            more |= copies.run();
             more |= replication.mayHandOut() && dispatcher.run(TURNS_PER_RUN);
             if (more || clockwork.hasFound()) {
                 shell.continueSoon();

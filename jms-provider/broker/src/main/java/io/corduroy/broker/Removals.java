@@ -19,10 +19,10 @@ final class Removals {
     private final Journal journal;
     private final Placement placement;
     private final Outboxes outboxes;
-private final DeadLetterCopies copies;
+    private final DeadLetterCopies copies;
 
     Removals(PartitionState state, Journal journal, Placement placement, Outboxes outboxes, DeadLetterCopies copies) {
-this.copies = copies;
+        this.copies = copies;
         this.outboxes = outboxes;
         this.state = state;
         this.journal = journal;
@@ -53,30 +53,36 @@ this.copies = copies;
      * @param named the queue that settings name for the reason; empty for none
      */
     void remove(MoveReason reason, String named, Subscription subscription, List<LaneRange> ranges) {
-List<LaneRange> durable = new ArrayList<>();
-List<LaneRange> volatiles = new ArrayList<>();
-boolean moves = !named.isEmpty() && !isThereAlready(named, subscription);
-for (LaneRange range : ranges) {
-if (subscription.isDurable(range.lane())) {
-durable.add(range);
-} else if (!moves) {
-state.volatileChanges().remove(reason, subscription, range);
-} else if (range.lane() >= FIRST_TRANSIENT) {
-volatiles.add(range);
-} else {
-copies.add(reason, subscription, range, () -> persistingQueue(named));
-}
-}
-if (!moves && !durable.isEmpty()) {
-journal.append(journal.write.removed(reason, subscription.id(), durable));
-} else if (!durable.isEmpty() || !volatiles.isEmpty()) {
-boolean persists = volatiles.stream().anyMatch(range -> range.lane() >= LaneRange.FIRST_PERSISTENT_FOR_NOBODY);
-outboxes.move(reason, subscription, durable, volatiles, persists ? persistingQueue(named) : localQueue(subscription, named));
-}
-}
+        List<LaneRange> durable = new ArrayList<>();
+        List<LaneRange> volatiles = new ArrayList<>();
+        boolean moves = !named.isEmpty() && !isThereAlready(named, subscription);
+        for (LaneRange range : ranges) {
+            if (subscription.isDurable(range.lane())) {
+                durable.add(range);
+            } else if (!moves) {
+                state.volatileChanges().remove(reason, subscription, range);
+            } else if (range.lane() >= FIRST_TRANSIENT) {
+                volatiles.add(range);
+            } else {
+                copies.add(reason, subscription, range, () -> persistingQueue(named));
+            }
+        }
+        if (!moves && !durable.isEmpty()) {
+            journal.append(journal.write.removed(reason, subscription.id(), durable));
+        } else if (!durable.isEmpty() || !volatiles.isEmpty()) {
+            boolean persists =
+                    volatiles.stream().anyMatch(range -> range.lane() >= LaneRange.FIRST_PERSISTENT_FOR_NOBODY);
+            outboxes.move(
+                    reason,
+                    subscription,
+                    durable,
+                    volatiles,
+                    persists ? persistingQueue(named) : localQueue(subscription, named));
+        }
+    }
 
-/** For PERSISTENT messages in the transient log: forwarding makes them durable, even if the target is on this partition. */
-private DestinationName persistingQueue(String named) {
-return outboxes.canForward() ? outboxes.open(queue(named)) : placement.queueHere(named);
-}
+    /** For PERSISTENT messages in the transient log: forwarding makes them durable, even if the target is on this partition. */
+    private DestinationName persistingQueue(String named) {
+        return outboxes.canForward() ? outboxes.open(queue(named)) : placement.queueHere(named);
+    }
 }

@@ -18,7 +18,7 @@ final class RequestLimits {
     static final int MAX_SUBSCRIPTIONS_PER_TOPIC = 32_000;
 
     private static final int ENDPOINT_BYTES = 800;
-private static final int REGISTRATION_BYTES = 48;
+    private static final int REGISTRATION_BYTES = 48;
 
     final MemoryLimits memory;
     private final boolean autoCreate;
@@ -117,13 +117,16 @@ private static final int REGISTRATION_BYTES = 48;
     }
 
     private int openCount(AttachedClient client) {
-return Math.max(client.consumers.size(), state.dispatchHistory().registrationCount(client.client())) + client.client().producerCount();
+        return Math.max(client.consumers.size(), state.dispatchHistory().registrationCount(client.client()))
+                + client.client().producerCount();
     }
 
     private Usage sessions() {
         Usage usage = new Usage();
         state.clients().forEach(durable -> {
-            usage.add((long) ENDPOINT_BYTES * durable.producerCount() + durable.gapBytes() + (long) REGISTRATION_BYTES * state.dispatchHistory().registrationCount(durable));
+            usage.add((long) ENDPOINT_BYTES * durable.producerCount()
+                    + durable.gapBytes()
+                    + (long) REGISTRATION_BYTES * state.dispatchHistory().registrationCount(durable));
             AttachedClient client = clients.find(durable.instance());
             if (client != null) {
                 client.consumers.forEach(

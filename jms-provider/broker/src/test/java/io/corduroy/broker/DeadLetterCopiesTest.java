@@ -1,48 +1,49 @@
 package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 import java.util.Map;
-import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.SubscriptionSpec;
+import org.junit.jupiter.api.Test;
 
 /** Messages of the partition's log reach the dead-letter queue from non-durable subscriptions. */
 class DeadLetterCopiesTest {
-@Test
-void eachSubscriptionLeavesAWholeCopyEvenIfItEndsAtOnce() {
-TestPartition partition = TestPartition.atLevel(1);
-TestClient client = TestClient.attached(partition);
-client.done(client.admin("topic.create", Map.of("name", "news", "max-deliveries", "1")));
-int topic = client.open(TestClient.NEWS);
-long producer = client.producer(1);
-long liveBefore = partition.liveRecords();
-for (int consumer = 1; consumer <= 2; consumer++) {
-client.subscribe(consumer, topic, new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false), "");
-}
-LargeBody body = new LargeBody(1, 3);
-body.pieces(producer, 1, true).forEach(client::tell);
-client.ask(body.send(producer, 1, topic, 0, true), ServerFrame.SendConfirmed.class);
+    @Test
+    void eachSubscriptionLeavesAWholeCopyEvenIfItEndsAtOnce() {
+        TestPartition partition = TestPartition.atLevel(1);
+        TestClient client = TestClient.attached(partition);
+        client.done(client.admin("topic.create", Map.of("name", "news", "max-deliveries", "1")));
+        int topic = client.open(TestClient.NEWS);
+        long producer = client.producer(1);
+        long liveBefore = partition.liveRecords();
+        for (int consumer = 1; consumer <= 2; consumer++) {
+            client.subscribe(consumer, topic, new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false), "");
+        }
+        LargeBody body = new LargeBody(1, 3);
+        body.pieces(producer, 1, true).forEach(client::tell);
+        client.ask(body.send(producer, 1, topic, 0, true), ServerFrame.SendConfirmed.class);
 
-for (ServerFrame.Deliver each : client.takeDeliveries()) {
-client.tell(new ClientFrame.Release(1, client.nextRequest(), 1, each.consumerId(), true, TestClient.rangesOf(List.of(each))));
-client.closeConsumer(each.consumerId(), List.of());
-}
+        for (ServerFrame.Deliver each : client.takeDeliveries()) {
+            client.tell(new ClientFrame.Release(
+                    1, client.nextRequest(), 1, each.consumerId(), true, TestClient.rangesOf(List.of(each))));
+            client.closeConsumer(each.consumerId(), List.of());
+        }
 
-client.consume(3, client.open(new DestinationName(DestinationName.Kind.QUEUE, "DLQ")), 10);
-List<ServerFrame.Deliver> dead = client.takeDeliveries();
-assertThat(dead).hasSize(2);
-for (ServerFrame.Deliver each : dead) {
-assertThat(each.origin().destination()).isEqualTo("topic://news");
-assertThat(each.origin().reason()).isEqualTo("DELIVERIES_USED_UP");
-assertThat(LargeBody.fetch(client, each)).isEqualTo(body.bytes);
-client.acknowledge(3, List.of(each));
-}
-assertThat(partition.liveRecords()).isEqualTo(liveBefore);
-assertThat(partition.engine.state().largeMessages(true).isEmpty()).isTrue();
-partition.assertRebuilt();
-}
+        client.consume(3, client.open(new DestinationName(DestinationName.Kind.QUEUE, "DLQ")), 10);
+        List<ServerFrame.Deliver> dead = client.takeDeliveries();
+        assertThat(dead).hasSize(2);
+        for (ServerFrame.Deliver each : dead) {
+            assertThat(each.origin().destination()).isEqualTo("topic://news");
+            assertThat(each.origin().reason()).isEqualTo("DELIVERIES_USED_UP");
+            assertThat(LargeBody.fetch(client, each)).isEqualTo(body.bytes);
+            client.acknowledge(3, List.of(each));
+        }
+        assertThat(partition.liveRecords()).isEqualTo(liveBefore);
+        assertThat(partition.engine.state().largeMessages(true).isEmpty()).isTrue();
+        partition.assertRebuilt();
+    }
 }

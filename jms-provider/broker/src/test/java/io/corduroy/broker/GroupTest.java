@@ -172,33 +172,37 @@ class GroupTest {
         assertThat(other.takeTexts()).isEmpty();
     }
 
-@Test
-void aGroupStaysWithItsConsumerEvenForMessagesThatItsSelectorRejects() {
-client.done(client.consumer(1, 1, queue, "JMSPriority = 4", 10));
-sendTo("a", "a1");
-client.acknowledge(1, client.takeDeliveries());
-other.consume(1, queue, 10);
-client.tell(SendDraft.like(client.message(producer, client.nextSequence(producer), queue, 0, true, 3, TestClient.text("a2"))).groupId("a").frame());
-sendTo("a", "a3");
-assertThat(client.takeTexts()).containsExactly("a3");
-assertThat(other.takeTexts()).isEmpty();
+    @Test
+    void aGroupStaysWithItsConsumerEvenForMessagesThatItsSelectorRejects() {
+        client.done(client.consumer(1, 1, queue, "JMSPriority = 4", 10));
+        sendTo("a", "a1");
+        client.acknowledge(1, client.takeDeliveries());
+        other.consume(1, queue, 10);
+        client.tell(SendDraft.like(client.message(
+                        producer, client.nextSequence(producer), queue, 0, true, 3, TestClient.text("a2")))
+                .groupId("a")
+                .frame());
+        sendTo("a", "a3");
+        assertThat(client.takeTexts()).containsExactly("a3");
+        assertThat(other.takeTexts()).isEmpty();
 
-client.closeConsumer(1, List.of());
+        client.closeConsumer(1, List.of());
 
-assertThat(other.takeTexts()).containsExactly("a3", "a2");
-}
+        assertThat(other.takeTexts()).containsExactly("a3", "a2");
+    }
 
-@Test
-void aRollbackLetsNoOtherGroupPassAtAnOnlyConsumer() {
-sendTo("a", "a1", "a2");
-sendTo("b", "b1");
-client.consume(1, queue, 1);
+    @Test
+    void aRollbackLetsNoOtherGroupPassAtAnOnlyConsumer() {
+        sendTo("a", "a1", "a2");
+        sendTo("b", "b1");
+        client.consume(1, queue, 1);
 
-client.tell(new ClientFrame.Release(1, client.nextRequest(), 1, 1, true, TestClient.rangesOf(client.takeDeliveries())));
-client.tell(new ClientFrame.Credit(1, 1, 3));
-partition.turn();
-partition.settle();
+        client.tell(new ClientFrame.Release(
+                1, client.nextRequest(), 1, 1, true, TestClient.rangesOf(client.takeDeliveries())));
+        client.tell(new ClientFrame.Credit(1, 1, 3));
+        partition.turn();
+        partition.settle();
 
-assertThat(client.takeTexts()).containsExactly("a1", "a2", "b1");
-}
+        assertThat(client.takeTexts()).containsExactly("a1", "a2", "b1");
+    }
 }

@@ -1,10 +1,10 @@
 package io.corduroy.broker;
 
-import io.corduroy.protocol.frame.ServerFrame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import java.util.List;
 import java.util.Map;
@@ -156,8 +156,8 @@ class OrderAcrossEpochsTest {
         behind.resumed();
         assertThat(ahead.deliveries()).isEmpty();
         partition.advance(5_000);
-assertThat(behind.all(ServerFrame.Recall.class)).hasSize(1);
-behind.release(1, false, List.of());
+        assertThat(behind.all(ServerFrame.Recall.class)).hasSize(1);
+        behind.release(1, false, List.of());
 
         assertThat(ahead.takeTexts()).containsExactly("0");
     }

@@ -153,31 +153,31 @@ class RecallTest {
         assertThat(recalls()).isEqualTo(1);
     }
 
-@Test
-void aConsumerThatWaitsForTheBrokerKeepsItsMessagesUntilItStalls() {
-share(2, idle);
-partition.advance(STALL_MS);
-slow.credit(1, 0);
-release(pushedAhead.subList(1, 4));
-partition.advance(10 * STALL_MS);
-assertThat(idle.takeTexts()).as("time alone ends no reservation").isEmpty();
-assertThat(recalls()).isEqualTo(2);
+    @Test
+    void aConsumerThatWaitsForTheBrokerKeepsItsMessagesUntilItStalls() {
+        share(2, idle);
+        partition.advance(STALL_MS);
+        slow.credit(1, 0);
+        release(pushedAhead.subList(1, 4));
+        partition.advance(10 * STALL_MS);
+        assertThat(idle.takeTexts()).as("time alone ends no reservation").isEmpty();
+        assertThat(recalls()).isEqualTo(2);
 
-release(List.of());
+        release(List.of());
 
-assertThat(idle.takeTexts()).containsExactly("b", "c", "d");
-}
+        assertThat(idle.takeTexts()).containsExactly("b", "c", "d");
+    }
 
-@Test
-void anAcknowledgmentThatAnOutageDelayedDisprovesTheStall() {
-share(2, idle);
-partition.advance(STALL_MS);
-slow.acknowledge(1, pushedAhead.subList(0, 1));
-release(pushedAhead.subList(1, 4));
-assertThat(idle.takeTexts()).isEmpty();
+    @Test
+    void anAcknowledgmentThatAnOutageDelayedDisprovesTheStall() {
+        share(2, idle);
+        partition.advance(STALL_MS);
+        slow.acknowledge(1, pushedAhead.subList(0, 1));
+        release(pushedAhead.subList(1, 4));
+        assertThat(idle.takeTexts()).isEmpty();
 
-slow.credit(1, 3);
+        slow.credit(1, 3);
 
-assertThat(slow.takeTexts()).containsExactly("b", "c", "d");
-}
+        assertThat(slow.takeTexts()).containsExactly("b", "c", "d");
+    }
 }

@@ -68,6 +68,7 @@ public final class ClusterSimulation implements Run {
             settings = RandomSettings.withManyDeadLetters(settings);
         }
         newDestinations = settings.broker().newDestinations();
+        ledger.useSettings(newDestinations);
         long travelUs = chance.pick(List.of(50L, 500L, 5_000L));
         cluster = new SimulatedCluster(world, network, settings, ledger, nodes, travelUs, mutant);
         quietUs = SOON_US + (settings.broker().graceMs() + world.clockErrorMs()) * 1_000;
@@ -150,7 +151,7 @@ public final class ClusterSimulation implements Run {
         cluster.compareStates();
         cluster.atRest().forEach(PartitionAtRest::requireNothingInDoubt);
         cluster.atRest().forEach(PartitionAtRest::requireInOrder);
-        new FinalJudgment(world, ledger, cluster::life, newDestinations).judge();
+        new FinalJudgment(world, ledger, cluster::life).judge();
         new RetainedJudgment(world, ledger).judge(PartitionAtRest.retainedOn(cluster.atRest()));
     }
 

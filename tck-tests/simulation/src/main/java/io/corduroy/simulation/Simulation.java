@@ -56,6 +56,7 @@ public final class Simulation implements Run {
         NodeSettings settings =
                 RandomSettings.of(chance, retention, spreads, world.chance("backlogs"), partitions, longestRecord);
         newDestinations = settings.broker().newDestinations();
+        ledger.useSettings(newDestinations);
         node = new SimulatedNode(world, network, settings, ledger, mutant);
         Scenario scenario = new Scenario(
                         chance,
@@ -86,7 +87,7 @@ public final class Simulation implements Run {
             node.compareWithReplay();
             node.atRest().forEach(PartitionAtRest::requireNothingInDoubt);
             node.atRest().forEach(PartitionAtRest::requireInOrder);
-            new FinalJudgment(world, ledger, any -> node.life(), newDestinations).judge();
+            new FinalJudgment(world, ledger, any -> node.life()).judge();
             new RetainedJudgment(world, ledger).judge(PartitionAtRest.retainedOn(node.atRest()));
         }
         return this;

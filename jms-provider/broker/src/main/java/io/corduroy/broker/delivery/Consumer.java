@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Consumer implements Holder {
     static final int NOTHING_UNSEEN = 10;
-private static final int MAX_DRAINS = 8;
+    private static final int MAX_DRAINS = 8;
 
     private final ConsumerLink link;
     private final int id;
@@ -212,7 +212,7 @@ private static final int MAX_DRAINS = 8;
 
     /** Takes more deliveries; never more than an int holds, whatever the client says. */
     public void addCredit(int add) {
-onActive();
+        onActive();
         credit = (int) Math.min(Integer.MAX_VALUE, (long) credit + Math.max(0, add));
         signal();
     }
@@ -224,15 +224,15 @@ onActive();
     /** Answers when everything that can be delivered has been. */
     public void drain(long requestId) {
         drains.add(requestId);
-signal();
-}
+        signal();
+    }
 
-/** The same with a limit: beyond it, the oldest request is answered at once. */
-public void drain(int partition, long requestId) {
-drain(requestId);
-if (drains.size() > MAX_DRAINS) { // one thread receives at a time, so the oldest call has timed out
-link.send(new ServerFrame.Drained(partition, drains.remove(0), id));
-}
+    /** The same with a limit: beyond it, the oldest request is answered at once. */
+    public void drain(int partition, long requestId) {
+        drain(requestId);
+        if (drains.size() > MAX_DRAINS) { // one thread receives at a time, so the oldest call has timed out
+            link.send(new ServerFrame.Drained(partition, drains.remove(0), id));
+        }
     }
 
     boolean isDrained() {
@@ -294,12 +294,14 @@ link.send(new ServerFrame.Drained(partition, drains.remove(0), id));
     }
 
     /** Credit or an acknowledgment shows that it is not stalled, also if that crosses a recall. */
-private void onActive() {
-recalledAsStalled = false;
-if (delivery != null) { activeMs = delivery.nowMs(); }
-}
+    private void onActive() {
+        recalledAsStalled = false;
+        if (delivery != null) {
+            activeMs = delivery.nowMs();
+        }
+    }
 
-/** Whether any consumer may have what it returns for the current recall. */
+    /** Whether any consumer may have what it returns for the current recall. */
     boolean isRecalledAsStalled() {
         return recalledAsStalled;
     }
@@ -407,7 +409,7 @@ if (delivery != null) { activeMs = delivery.nowMs(); }
     /** Its client says that the application has seen messages, whether or not it still holds them. */
     public void onSeen(List<LaneRange> ranges) {
         order.onSeen(ranges);
-onActive();
+        onActive();
     }
 
     /**

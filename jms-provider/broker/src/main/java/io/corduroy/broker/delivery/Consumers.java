@@ -48,14 +48,15 @@ public final class Consumers {
     }
 
     /** The consumer with the latest reservation for a message; null if none has one. */
-    @Nullable Consumer reserving(int lane, long sequence, Predicate<Consumer> selects) {
-Consumer found = null;
+    @Nullable
+    Consumer reserving(int lane, long sequence, Predicate<Consumer> selects) {
+        Consumer found = null;
         long untilMs = 0;
         for (Consumer each : all) {
             long ownMs = each.isClosed() ? 0 : each.order.reservedUntilMs(lane, sequence);
             if (ownMs > untilMs && selects.test(each)) {
                 untilMs = ownMs;
-found = each;
+                found = each;
             }
         }
         return found;

@@ -39,15 +39,17 @@ final class DispatchTimers {
             return false;
         }
         Consumer owner = consumers.reserving(lane, sequence, selects);
-if (owner == null) { return false; }
-long nowMs = dispatcher.port.nowMs();
-long untilMs = owner.order.reservedUntilMs(lane, sequence);
-if (untilMs <= nowMs) { // only its client can tell a stall from an outage
-if (!owner.isRecalled() && owner.link().isWritable()) {
-owner.recall(dispatcher.port.partition(), nowMs, true);
-}
-untilMs = nowMs + Recalls.STALL_MS;
-}
+        if (owner == null) {
+            return false;
+        }
+        long nowMs = dispatcher.port.nowMs();
+        long untilMs = owner.order.reservedUntilMs(lane, sequence);
+        if (untilMs <= nowMs) { // only its client can tell a stall from an outage
+            if (!owner.isRecalled() && owner.link().isWritable()) {
+                owner.recall(dispatcher.port.partition(), nowMs, true);
+            }
+            untilMs = nowMs + Recalls.STALL_MS;
+        }
         skippedReserved = true;
         alarmAt(untilMs);
         return true;

@@ -76,12 +76,12 @@ final class Groups {
     }
 
     /** Whether a message of the group waits only for the record of its rollback. */
-boolean isReturning(long group) {
-Custody custody = isGroup(group) ? custodies.get(group) : null;
-return custody != null && custody.includes(Holder.Nobody.RETURNING);
-}
+    boolean isReturning(long group) {
+        Custody custody = isGroup(group) ? custodies.get(group) : null;
+        return custody != null && custody.includes(Holder.Nobody.RETURNING);
+    }
 
-/** A consumer has processed a message of a group, which sticks to it from now on. */
+    /** A consumer has processed a message of a group, which sticks to it from now on. */
     void prefer(long group, Consumer consumer) {
         if (!isGroup(group) || consumer.isClosed()) {
             return;

@@ -60,9 +60,11 @@ final class Holdings implements GroupReader.Learner {
         return groups.mayTake(consumer, group);
     }
 
-    boolean isReturning(long group) { return groups.isReturning(group); }
+    boolean isReturning(long group) {
+        return groups.isReturning(group);
+    }
 
-/** Whether others have finished what they have of a subscription with an exclusive consumer. */
+    /** Whether others have finished what they have of a subscription with an exclusive consumer. */
     boolean isLeftTo(Consumer exclusive) {
         return all == null || all.isLeftTo(exclusive);
     }

@@ -244,8 +244,8 @@ public final class SubscriptionDelivery
             return;
         }
         consumer.order.renew(dispatcher.port.nowMs());
-timers.reviewReserved();
-unseen.forEach(
+        timers.reviewReserved();
+        unseen.forEach(
                 range -> consumer.order.reserve(range.lane(), range.lastSequence() + 1, dispatcher.port.nowMs()));
     }
 
@@ -433,9 +433,11 @@ unseen.forEach(
         timers.recall(consumers.all().size() > 1 && exclusive == null);
     }
 
-    long nowMs() { return dispatcher.port.nowMs(); }
+    long nowMs() {
+        return dispatcher.port.nowMs();
+    }
 
-void onAlarm(long dueMs) {
+    void onAlarm(long dueMs) {
         timers.onAlarm(dueMs);
     }
 
@@ -539,9 +541,9 @@ void onAlarm(long dueMs) {
                 ? timers.isReserved(consumer, lane, sequence, other -> matches(other.selector(), origin))
                 : !holdings.mayTake(consumer, group)) {
             if (holdings.isReturning(group) && consumers.openCount() == 1) {
-return Step.HELD_UP; // an only consumer sees all groups in send order
-}
-consumer.skipped(lane, sequence);
+                return Step.HELD_UP; // an only consumer sees all groups in send order
+            }
+            consumer.skipped(lane, sequence);
             return Step.LOOKED;
         }
         if (timers.mustSettleFirst(consumer, lane, sequence)) {

@@ -16,11 +16,11 @@ public final class RelocatedRecord {
     /** A message that may not be delivered yet: destination, lane, {@link #address} where it was. */
     public static final int SCHEDULED = 3;
 
-/** Only in the transient log, a dead letter copied from the partition's log: destination, lane, {@link MoveReason}. */
-public static final int COPY = 4;
+    /** Only in the transient log, a dead letter copied from the partition's log: destination, lane, {@link MoveReason}. */
+    public static final int COPY = 4;
 
-/** Only in the transient log, a chunk of the next {@link #COPY}: its length, its number, 0. */
-public static final int COPIED_PIECE = 5;
+    /** Only in the transient log, a chunk of the next {@link #COPY}: its length, its number, 0. */
+    public static final int COPIED_PIECE = 5;
 
     /** No head is longer. */
     public static final int MAX_HEAD_BYTES = 1 + 5 * Varints.MAX_BYTES;

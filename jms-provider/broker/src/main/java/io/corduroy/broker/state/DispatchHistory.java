@@ -40,12 +40,12 @@ public final class DispatchHistory {
     }
 
     /** How many subscriptions are recorded for a client, including deleted ones that are not pruned yet. */
-public int registrationCount(Client client) {
-Registrations known = byClient.get(client.number());
-return known == null ? 0 : known.subscriptions.size();
-}
+    public int registrationCount(Client client) {
+        Registrations known = byClient.get(client.number());
+        return known == null ? 0 : known.subscriptions.size();
+    }
 
-/** The ids of all subscriptions for which {@link #mayHold} is true, ascending. */
+    /** The ids of all subscriptions for which {@link #mayHold} is true, ascending. */
     public long[] subscriptionsOf(Client client) {
         Registrations known = byClient.get(client.number());
         return known == null ? state.subscriptions().sortedKeys() : existing(known);

@@ -1,11 +1,11 @@
 package io.corduroy.broker.state;
 
-import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.log.RecordBatch;
-import java.util.Objects;
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.schedule.DelayedMessage;
+import io.corduroy.log.RecordBatch;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -144,10 +144,10 @@ public final class Holders {
 
     /** Gives a holder its new address, if it still needs the record. */
     void relocate(boolean transientLog, RelocatedRecord head, long position, int recordIndex) {
-if (transientLog && head.holder() == RelocatedRecord.COPIED_PIECE) {
-lanes.largeMessages(true).addCopied(head.part(), (int) head.owner(), position, recordIndex);
-return;
-}
+        if (transientLog && head.holder() == RelocatedRecord.COPIED_PIECE) {
+            lanes.largeMessages(true).addCopied(head.part(), (int) head.owner(), position, recordIndex);
+            return;
+        }
         long old = positionOf(transientLog, head.holder(), head.owner(), head.part(), head.item());
         if (old == Lane.NONE) {
             return;
@@ -180,14 +180,14 @@ return;
         }
     }
 
-/** Enqueues a dead letter that was copied to the transient log. */
-void applyCopy(RelocatedRecord head, RecordBatch batch, int index) {
-MessageRecord message = new MessageRecord();
-message.read(batch.record(index), batch.baseTimestampMs());
-LargeMessages large = lanes.largeMessages(true);
-large.bindCopied(message.producer(), message.sequence(), batch.position(), index);
-Destination target = Objects.requireNonNull(destinations.get(head.owner()));
-lanes.enqueueUnread(target, head.part(), batch.position(), index, 0, 0, null);
-Objects.requireNonNull(target.laneIfPresent(head.part())).setMoveReasonOfLast(1 + (int) head.item());
-}
+    /** Enqueues a dead letter that was copied to the transient log. */
+    void applyCopy(RelocatedRecord head, RecordBatch batch, int index) {
+        MessageRecord message = new MessageRecord();
+        message.read(batch.record(index), batch.baseTimestampMs());
+        LargeMessages large = lanes.largeMessages(true);
+        large.bindCopied(message.producer(), message.sequence(), batch.position(), index);
+        Destination target = Objects.requireNonNull(destinations.get(head.owner()));
+        lanes.enqueueUnread(target, head.part(), batch.position(), index, 0, 0, null);
+        Objects.requireNonNull(target.laneIfPresent(head.part())).setMoveReasonOfLast(1 + (int) head.item());
+    }
 }

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LargeMessages {
     /** The producer number under which the chunks of a copied dead letter wait for their message. */
-private static final long COPIER = Long.MAX_VALUE;
+    private static final long COPIER = Long.MAX_VALUE;
 
-private final Liveness liveness;
+    private final Liveness liveness;
     private final NumberMap<LargeMessage> openByProducer = new NumberMap<>();
     private final NumberMap<NumberMap<LargeMessage>> all = new NumberMap<>();
     // For look-ups only, never iterated.
@@ -250,30 +250,32 @@ private final Liveness liveness;
 
     // Copies from the other log
 
-void addCopied(int piece, int lengthBytes, long position, int recordIndex) {
-add(COPIER, 0, piece, lengthBytes, position, recordIndex);
-}
+    void addCopied(int piece, int lengthBytes, long position, int recordIndex) {
+        add(COPIER, 0, piece, lengthBytes, position, recordIndex);
+    }
 
-/** Binds the copied chunks, if any, to a record. Copies of the same message share one body. */
-void bindCopied(long producer, long sequence, long position, int recordIndex) {
-LargeMessage copied = open(COPIER);
-if (copied == null) { return; }
-LargeMessage body = of(producer, sequence);
-if (body == null) {
-body = new LargeMessage(producer, sequence);
-for (int i = 0; i < copied.pieces(); i++) {
-body.add(copied.positionOf(i), copied.recordIndexOf(i), 0);
-liveness.addLive(copied.positionOf(i));
-}
-body.restoreLength(copied.bodyBytes());
-body.open = false;
-put(body);
-}
-refer(new Address(position, recordIndex), body);
-dropOpen(COPIER);
-}
+    /** Binds the copied chunks, if any, to a record. Copies of the same message share one body. */
+    void bindCopied(long producer, long sequence, long position, int recordIndex) {
+        LargeMessage copied = open(COPIER);
+        if (copied == null) {
+            return;
+        }
+        LargeMessage body = of(producer, sequence);
+        if (body == null) {
+            body = new LargeMessage(producer, sequence);
+            for (int i = 0; i < copied.pieces(); i++) {
+                body.add(copied.positionOf(i), copied.recordIndexOf(i), 0);
+                liveness.addLive(copied.positionOf(i));
+            }
+            body.restoreLength(copied.bodyBytes());
+            body.open = false;
+            put(body);
+        }
+        refer(new Address(position, recordIndex), body);
+        dropOpen(COPIER);
+    }
 
-// Looking
+    // Looking
 
     public boolean isEmpty() {
         return all.isEmpty();

@@ -197,7 +197,11 @@ public final class PartitionState {
 
     private void relocate(boolean transientLog, RecordBatch batch, int index, ByteBuffer record) {
         relocated.readHead(record);
-        if (transientLog && relocated.holder() == RelocatedRecord.COPY) { holders.applyCopy(relocated, batch, index); } else { holders.relocate(transientLog, relocated, batch.position(), index); }
+        if (transientLog && relocated.holder() == RelocatedRecord.COPY) {
+            holders.applyCopy(relocated, batch, index);
+        } else {
+            holders.relocate(transientLog, relocated, batch.position(), index);
+        }
     }
 
     private void release(boolean transientLog, long timeMs, int atMost) {

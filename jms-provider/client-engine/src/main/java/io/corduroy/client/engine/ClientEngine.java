@@ -38,7 +38,7 @@ public final class ClientEngine {
     private final Wire wire;
     private final Registry registry = new Registry();
     private final BrokerWaits waits = new BrokerWaits();
-private final ConnectionLife life;
+    private final ConnectionLife life;
     private final FrameReader reader;
     private final Openings openings;
     private final Sessions sessions;
@@ -134,7 +134,7 @@ private final ConnectionLife life;
     /** A frame has come. Its payload need not stay valid after this call. */
     public void onFrame(int link, ServerFrame frame, long nowMs) {
         waits.onFrame(nowMs);
-if (links.isOrdinary(link, frame)) {
+        if (links.isOrdinary(link, frame)) {
             reader.read(frame, nowMs);
         } else {
             links.onFrame(link, frame, nowMs).forEach(passed -> reader.read(passed, nowMs));
@@ -165,9 +165,13 @@ if (links.isOrdinary(link, frame)) {
 
     // Sessions and destinations. A session may be closed by one thread while another one asks something of it.
 
-    private int sessionOf(int consumerId) { return registry.anyShare(consumerId).map(share -> share.spec.sessionId()).orElse(BrokerWaits.CONNECTION); }
+    private int sessionOf(int consumerId) {
+        return registry.anyShare(consumerId)
+                .map(share -> share.spec.sessionId())
+                .orElse(BrokerWaits.CONNECTION);
+    }
 
-private boolean failsWithout(int sessionId, Completion<?> completion) {
+    private boolean failsWithout(int sessionId, Completion<?> completion) {
         if (life.failsAtOnce(completion)) {
             return true;
         }
@@ -181,7 +185,7 @@ private boolean failsWithout(int sessionId, Completion<?> completion) {
     /** Opens a session; nobody is asked. */
     public void openSession(int sessionId) {
         sessions.open(sessionId);
-waits.onSessionOpened(sessionId);
+        waits.onSessionOpened(sessionId);
     }
 
     /**
@@ -191,7 +195,7 @@ waits.onSessionOpened(sessionId);
     public void closeSession(int sessionId, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
             waits.onSessionClosed(sessionId);
-sessions.close(sessionId, completion);
+            sessions.close(sessionId, completion);
         }
     }
 
@@ -274,7 +278,8 @@ sessions.close(sessionId, completion);
             ByteBuffer bytes,
             Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
-            sends.sendPiece(sessionId, partition, sequence, piece, persistent, bytes, waits.track(sessionId, completion));
+            sends.sendPiece(
+                    sessionId, partition, sequence, piece, persistent, bytes, waits.track(sessionId, completion));
         }
     }
 
@@ -341,7 +346,8 @@ sessions.close(sessionId, completion);
     public void acknowledgeThrough(
             int sessionId, int consumerId, boolean transacted, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
-            acknowledgments.acknowledgeThrough(sessionId, consumerId, transacted, ranges, waits.track(sessionId, completion));
+            acknowledgments.acknowledgeThrough(
+                    sessionId, consumerId, transacted, ranges, waits.track(sessionId, completion));
         }
     }
 

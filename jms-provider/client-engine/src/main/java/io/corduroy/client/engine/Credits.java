@@ -9,10 +9,10 @@ final class Credits {
 
     private final Wire wire;
     private final Registry registry;
-private final BrokerWaits waits;
+    private final BrokerWaits waits;
 
     Credits(Wire wire, Registry registry, BrokerWaits waits) {
-this.waits = waits;
+        this.waits = waits;
         this.wire = wire;
         this.registry = registry;
     }
@@ -53,14 +53,15 @@ this.waits = waits;
     }
 
     /** Credit ahead of the answer to a recall, even none, tells the broker that the consumer has not stalled. */
-void reportIfBlocked(ConsumerState consumer) {
-boolean blocked = waits.delays(consumer.spec.sessionId()) || wire.attachments().stream().anyMatch(Attachment::hasWaiting);
-if (blocked && wire.isLive(consumer.partition())) {
-wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.id(), 0));
-}
-}
+    void reportIfBlocked(ConsumerState consumer) {
+        boolean blocked = waits.delays(consumer.spec.sessionId())
+                || wire.attachments().stream().anyMatch(Attachment::hasWaiting);
+        if (blocked && wire.isLive(consumer.partition())) {
+            wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.id(), 0));
+        }
+    }
 
-private void sendCredit(ConsumerState consumer, long count) {
+    private void sendCredit(ConsumerState consumer, long count) {
         if (count > 0 && consumer.state == ConsumerState.State.OPEN && wire.isLive(consumer.partition())) {
             wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.id(), (int) count));
         }

@@ -63,7 +63,7 @@ final class Releases {
         List<LaneRange> unseen = ShareSequence.inLanes(outbox.recall(consumer.id(), consumer::isFromHere));
         consumer.onRecalled(unseen.stream().mapToLong(LaneRange::count).sum());
         credits.reportIfBlocked(consumer);
-submit(consumer, false, unseen, Completion.ignored()); // an empty one, too: it is waited for
+        submit(consumer, false, unseen, Completion.ignored()); // an empty one, too: it is waited for
     }
 
     /** A delivery has crossed with the end of a consumer, or of a pull. */

@@ -1,31 +1,32 @@
 package io.corduroy.client.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import io.corduroy.protocol.frame.ServerFrame;
+
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import org.junit.jupiter.api.Test;
 
 /** The answer to a recall says whether the session waits for the broker. */
 class BrokerWaitsTest extends EngineFixture {
-private boolean deniesAStallAfter(long ms) {
-broker.nowMs += ms;
-broker.received.clear();
-engine.onFrame(1, new ServerFrame.Recall(1, 1), broker.nowMs);
-broker.run();
-assertThat(broker.sent(ClientFrame.Release.class)).isOne();
-return broker.received.contains(new ClientFrame.Credit(1, 1, 0));
-}
+    private boolean deniesAStallAfter(long ms) {
+        broker.nowMs += ms;
+        broker.received.clear();
+        engine.onFrame(1, new ServerFrame.Recall(1, 1), broker.nowMs);
+        broker.run();
+        assertThat(broker.sent(ClientFrame.Release.class)).isOne();
+        return broker.received.contains(new ClientFrame.Credit(1, 1, 0));
+    }
 
-@Test
-void aBlockedCommitIsNoStall() {
-connect();
-openConsumer(1, 10);
-transactedSend("a");
-broker.run();
-engine.commit(1, new Outcome<>());
+    @Test
+    void aBlockedCommitIsNoStall() {
+        connect();
+        openConsumer(1, 10);
+        transactedSend("a");
+        broker.run();
+        engine.commit(1, new Outcome<>());
 
-assertThat(deniesAStallAfter(5_000)).as("during the commit").isTrue();
-assertThat(deniesAStallAfter(10)).as("just after it").isTrue();
-assertThat(deniesAStallAfter(5_000)).as("idle since").isFalse();
-}
+        assertThat(deniesAStallAfter(5_000)).as("during the commit").isTrue();
+        assertThat(deniesAStallAfter(10)).as("just after it").isTrue();
+        assertThat(deniesAStallAfter(5_000)).as("idle since").isFalse();
+    }
 }

@@ -64,6 +64,7 @@ final class ConsumerSlot {
         Inbox opening = new Inbox(session, consumerId, name, subscription, plan.prefetch());
         inbox = opening;
         client.register(opening);
+        client.ledger.opening(subscription, this, name);
         if (plan.kind().isShared()) {
             client.ledger.reassignments().onCompetingConsumer(name, client.config.instance(), consumerId);
         }
@@ -87,7 +88,7 @@ final class ConsumerSlot {
                                 client.replyAddresses.add(plan.destination());
                             }
                             if (plan.kind() != Kind.QUEUE) {
-                                client.ledger.exists(subscription);
+                                client.ledger.exists(subscription, name);
                             }
                             client.ledger.totals().count("consumers");
                             session.proceed();
@@ -109,7 +110,7 @@ final class ConsumerSlot {
                 ledger.subscribing(
                         plan.destination(), "of " + client.name + " consumer " + consumerId, false, plan.colour());
             case SHARED -> {
-                // It comes and goes with its consumers: nobody can say what it is owed.
+                // It comes and goes with its consumers: it is owed what is sent while one of them stays open.
                 SubscriptionRecord shared =
                         ledger.subscribing(plan.destination(), "shared " + prefix + plan.name(), false, plan.colour());
                 ledger.ended(shared);
@@ -152,7 +153,7 @@ final class ConsumerSlot {
         }
         closing.state = Inbox.State.CLOSING;
         if (!closing.subscription.isDurable()) {
-            client.ledger.ended(closing.subscription);
+            client.ledger.ended(closing.subscription, closing.name);
         }
         client.ledger.totals().add("unseen at close", closing.unseenCount());
         client.engine.closeConsumer(

@@ -60,7 +60,7 @@ final class Sender {
      * before, then partitions other than the keeper hear of either part when they do.
      */
     void send(BranchRecord branch, int work) {
-        send(Optional.of(branch.unit()), session.name() + " in " + branch.id() + "/" + work);
+        send(Optional.of(branch.unit()), session.name() + SentMessage.Facts.IN_BRANCH + branch.id() + "/" + work);
     }
 
     private void send(Optional<UnitOfWork> unit, String ordered) {

@@ -197,7 +197,7 @@ public final class SimulatedClient {
     private void forgetSubscriptions() {
         for (Inbox inbox : inboxes.values()) {
             if (!inbox.subscription.outlivesItsClient()) {
-                ledger.ended(inbox.subscription);
+                ledger.ended(inbox.subscription, inbox.name);
             }
         }
     }
@@ -259,7 +259,7 @@ public final class SimulatedClient {
             Inbox inbox = inbox(consumerId);
             ledger.totals().count("revocations");
             if (!inbox.subscription.outlivesItsClient()) {
-                ledger.ended(inbox.subscription);
+                ledger.ended(inbox.subscription, inbox.name);
             }
             return inbox.dropUnseen(which);
         }
@@ -291,7 +291,7 @@ public final class SimulatedClient {
             ledger.totals().count("consumers closed by the broker");
             world.note("consumer closed", name + " " + consumerId + ": " + failure, consumerId);
             if (!inbox.subscription.outlivesItsClient()) {
-                ledger.ended(inbox.subscription);
+                ledger.ended(inbox.subscription, inbox.name);
             }
         }
 

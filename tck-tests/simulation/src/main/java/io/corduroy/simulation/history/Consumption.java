@@ -34,7 +34,11 @@ public final class Consumption {
     }
 
     boolean mayBeAcknowledged() {
-        return movedAway || isAcknowledged() || attempts.stream().anyMatch(AcknowledgmentAttempt::mayHaveWorked);
+        return movedAway || mayBeConsumed();
+    }
+
+    boolean mayBeConsumed() {
+        return isAcknowledged() || attempts.stream().anyMatch(AcknowledgmentAttempt::mayHaveWorked);
     }
 
     /** Whether who had it last has rolled back: then it is there for who had it before, and has asked to acknowledge it. */

@@ -1,9 +1,8 @@
 package io.corduroy.simulation.history;
 
-import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.simulation.world.World;
-import java.util.function.Function;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -13,21 +12,15 @@ public final class FinalJudgment {
     private final World world;
     private final Ledger ledger;
     private final IntToLongFunction life;
-    private final Function<DestinationName, DestinationSettings> settings;
+    private final Map<Long, Integer> deadLettersNeeded = new HashMap<>();
 
     /**
      * @param life in which each partition is now: what was not persistent is owed only if it was sent in this one
-     * @param settings of the destinations
      */
-    public FinalJudgment(
-            World world,
-            Ledger ledger,
-            IntToLongFunction life,
-            Function<DestinationName, DestinationSettings> settings) {
+    public FinalJudgment(World world, Ledger ledger, IntToLongFunction life) {
         this.world = world;
         this.ledger = ledger;
         this.life = life;
-        this.settings = settings;
     }
 
     public void judge() {
@@ -48,17 +41,22 @@ public final class FinalJudgment {
         Consumption consumption = subscription.consumptions.get(message.number);
         if (consumption == null) {
             world.violated("lost: " + message + " never came to " + subscription.name());
-        } else if (!consumption.mayBeAcknowledged() && !mayBeForgotten(consumption)) {
+        } else if (!consumption.mayBeAcknowledged()) {
             world.violated("lost: " + message + " was seen " + consumption.timesSeen
                     + " times, not acknowledged, and did not come again to " + subscription.name());
+        } else if (!consumption.mayBeConsumed()) {
+            judgeDeadLetter(consumption);
         }
     }
 
-    /** What is stored for durable subscriptions only does not get to the dead letters from one that is not. */
-    private boolean mayBeForgotten(Consumption consumption) {
-        SubscriptionRecord subscription = consumption.subscription;
-        boolean exhausted = settings.apply(subscription.destination()).isExhausted(consumption.lastCount);
-        return exhausted && !subscription.durable && consumption.message.facts.persistent();
+    /** Each subscription that gave a message up needs a dead letter of its own. */
+    private void judgeDeadLetter(Consumption consumption) {
+        SentMessage message = consumption.message;
+        if (consumption.timesSeen == 0) {
+            world.violated("lost: " + message + " never came to " + consumption.subscription.name());
+        } else if (deadLettersNeeded.merge(message.number, 1, Integer::sum) > message.deadLetters.size()) {
+            world.violated("lost: " + consumption + " was not acknowledged and has no dead letter of its own");
+        }
     }
 
     /** All of a transaction's messages have come, or none; and if any has, what was acknowledged with them did not return. */

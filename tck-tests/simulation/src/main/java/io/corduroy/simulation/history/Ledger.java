@@ -2,6 +2,7 @@ package io.corduroy.simulation.history;
 
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -50,6 +52,8 @@ public final class Ledger {
 
     private final Reassignments reassignments = new Reassignments();
     private final Map<ClientInstanceId, String> clientIds = new HashMap<>();
+    private Function<DestinationName, DestinationSettings> settings = any -> DestinationSettings.DEFAULTS;
+    private final SenderOrder senderOrder = new SenderOrder();
     private long tick;
 
     private final int partitions;
@@ -63,6 +67,11 @@ public final class Ledger {
         this.partitions = partitions;
         this.world = world;
         this.totals = totals;
+    }
+
+    /** Sets the settings that the destinations of this run have. */
+    public void useSettings(Function<DestinationName, DestinationSettings> ofDestinations) {
+        settings = ofDestinations;
     }
 
     public Totals totals() {
@@ -143,14 +152,29 @@ public final class Ledger {
                 topic + "/" + name, key -> new SubscriptionRecord(topic, name, durable, colour, ++tick));
     }
 
+    /** A consumer is being opened; {@code slot} is the same for consumers that replace each other in a session. */
+    public void opening(SubscriptionRecord subscription, Object slot, String consumer) {
+        subscription.consumers.add(slot);
+        if (!subscription.durable) {
+            subscription.keepers.put(consumer, Long.MAX_VALUE);
+        }
+    }
+
     /** It exists: what is sent from now on is owed to it. */
-    public void exists(SubscriptionRecord subscription) {
+    public void exists(SubscriptionRecord subscription, String consumer) {
         subscription.existsTick = Math.min(subscription.existsTick, ++tick);
+        subscription.keepers.replace(consumer, tick);
     }
 
     /** It is deleted, or died with its connection or with the broker's memory. */
     public void ended(SubscriptionRecord subscription) {
         subscription.ended = true;
+    }
+
+    /** A consumer no longer keeps its subscription alive; others may. */
+    public void ended(SubscriptionRecord subscription, String consumer) {
+        ended(subscription);
+        subscription.keepers.remove(consumer);
     }
 
     /** The broker has lost its memory, and with it all subscriptions that are not durable. */
@@ -162,7 +186,10 @@ public final class Ledger {
     public void onCrash(Predicate<DestinationName> there) {
         subscriptions.values().stream()
                 .filter(s -> !s.durable && there.test(s.destination))
-                .forEach(this::ended);
+                .forEach(lost -> {
+                    ended(lost);
+                    lost.keepers.clear();
+                });
     }
 
     // Receiving
@@ -179,6 +206,14 @@ public final class Ledger {
                 && message.facts.timeToLiveMs() > 0
                 && world.nowMs() - world.clockErrorMs() >= message.sentAtMs + message.facts.timeToLiveMs()) {
             world.violated("handed out after it had expired: " + message + " for " + subscription);
+        }
+    }
+
+    /** A dead letter is dispatched; {@code entry} is the same for its redeliveries only. */
+    public void dispatchedAsDeadLetter(long number, String entry) {
+        SentMessage message = messages.get(number);
+        if (message != null) {
+            message.deadLetters.add(entry);
         }
     }
 
@@ -338,6 +373,15 @@ public final class Ledger {
     private void judgeOrder(SentMessage message, SubscriptionRecord subscription, Sight sight) {
         if (message.facts.deliveryDelayMs() > 0) {
             return; // takes its place when it is due
+        }
+        if (subscription.consumers.size() == 1) {
+            totals.count("deliveries judged for order across groups");
+            boolean delaysRedelivery = settings.apply(subscription.destination).delayAfterDeliveriesMs(1) > 0;
+            senderOrder
+                    .overtaker(message, sight.consumer)
+                    .filter(later -> !SenderOrder.waitedForItsGroup(message, subscription, delaysRedelivery))
+                    .ifPresent(later -> world.violated("out of order: the only consumer " + sight.consumer + " got "
+                            + message + " after " + later));
         }
         if (!message.facts.group().isEmpty()) {
             judgeRising(message, groupKey(message, subscription, sight.life), sight);

@@ -1,7 +1,9 @@
 package io.corduroy.simulation.history;
 
 import io.corduroy.protocol.DestinationName;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 
@@ -22,7 +24,15 @@ public final class SentMessage {
             int colour,
             String group,
             long timeToLiveMs,
-            long deliveryDelayMs) {}
+            long deliveryDelayMs) {
+        /** Separates the session from the branch in {@link #session}. */
+        public static final String IN_BRANCH = " in ";
+
+        String sender() {
+            int end = session.indexOf(IN_BRANCH);
+            return end < 0 ? session : session.substring(0, end);
+        }
+    }
 
     final long number;
     final Facts facts;
@@ -34,6 +44,9 @@ public final class SentMessage {
 
     /** The partitions that it was forwarded to, each with its life at the time. */
     final TreeMap<Integer, Long> forwardedInLives = new TreeMap<>();
+
+    /** The queue entries under which it was dispatched as a dead letter. */
+    final Set<String> deadLetters = new HashSet<>();
 
     boolean handedOut;
     /** An application has received it at the destination that it was sent to. */

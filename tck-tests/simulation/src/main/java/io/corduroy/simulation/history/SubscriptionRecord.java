@@ -1,6 +1,10 @@
 package io.corduroy.simulation.history;
 
 import io.corduroy.protocol.DestinationName;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 
@@ -23,6 +27,12 @@ public final class SubscriptionRecord {
 
     /** It is deleted, or lost with the memory of a crashed broker: nothing is owed to it any more. */
     boolean ended;
+
+    /** Who has ever consumed from it; a consumer that is closed and reopened counts once. */
+    final Set<Object> consumers = new HashSet<>();
+
+    /** Of a non-durable subscription: its uninterrupted consumers, each with the tick since when it keeps it alive. */
+    final Map<String, Long> keepers = new HashMap<>();
 
     private final String name;
 
@@ -55,6 +65,10 @@ public final class SubscriptionRecord {
         return durable && !destination.kind().isTemporary();
     }
 
+    private boolean existsSince(long tick) {
+        return (!ended && existsTick <= tick) || keepers.values().stream().anyMatch(since -> since <= tick);
+    }
+
     boolean selects(SentMessage message) {
         return message.facts.destination().equals(destination)
                 && (colour == ALL_COLOURS || colour == message.facts.colour());
@@ -68,8 +82,7 @@ public final class SubscriptionRecord {
      */
     boolean isOwedIfItExists(SentMessage message, IntToLongFunction life, long byMs) {
         return selects(message)
-                && !ended
-                && message.sentTick >= existsTick
+                && existsSince(message.sentTick)
                 && (message.facts.timeToLiveMs() == 0 || message.sentAtMs + message.facts.timeToLiveMs() > byMs)
                 && ((message.facts.persistent() && durable) || message.sawNoCrash(life));
     }

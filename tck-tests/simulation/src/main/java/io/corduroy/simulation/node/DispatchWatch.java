@@ -415,6 +415,9 @@ public final class DispatchWatch {
         ledger.reassignments()
                 .onDispatched(known.subscription, Letter.numberOf(deliver.message()), client, deliver.consumerId());
         Owed message = new Owed(known.subscription, deliver.lane(), deliver.sequence());
+        if (deliver.origin().isElsewhere() && !client.isInternal()) {
+            ledger.dispatchedAsDeadLetter(Letter.numberOf(deliver.message()), partition + " " + message);
+        }
         if (acknowledged.everything.contains(message)) {
             world.violated("dispatched again although its acknowledgment was answered: " + message + " to " + consumer);
         }
