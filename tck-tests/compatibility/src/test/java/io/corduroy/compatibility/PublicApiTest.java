@@ -25,7 +25,7 @@ final class PublicApiTest {
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.addIncludeFromArgument(Optional.of("io.corduroy"), false);
         options.setIgnoreMissingClasses(true); // APIs that an application server provides
-        options.setOutputOnlyBinaryIncompatibleModifications(true);
+        options.setOutputOnlyModifications(true);
 
         List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
                 .compare(archives(Build.released()), archives(Build.current()));
@@ -33,7 +33,9 @@ final class PublicApiTest {
         assertThat(classes)
                 .extracting(JApiClass::getFullyQualifiedName)
                 .contains("io.corduroy.client.CorduroyConnectionFactory", "io.corduroy.ra.CorduroyResourceAdapter");
-        List<JApiClass> broken = classes.stream()
+        // japicmp can also report package-private constructors and new classes; no released program uses either.
+classes.forEach(each -> each.getConstructors().removeIf(constructor -> constructor.getAccessModifier().getOldModifier().equals(Optional.of(AccessModifier.PACKAGE_PROTECTED))));
+        List<JApiClass> broken = classes.stream().filter(each -> each.getOldClass().isPresent())
                 .filter(each -> !each.isBinaryCompatible() || !each.isSourceCompatible())
                 .toList();
         assertThat(broken)
