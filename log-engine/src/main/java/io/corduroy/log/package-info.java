@@ -37,6 +37,8 @@
  *
  * A position is a byte address: a segment begins where the one before it ended, wherever that was, and a batch never spans two. The size is part of
  * the name because segments get their full size before they get their name, so that a shorter file is known to have been cut.
+ *
+ * <p>Internal; not a supported API.
  */
 @NullMarked
 package io.corduroy.log;

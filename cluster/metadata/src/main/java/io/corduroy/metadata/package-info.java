@@ -33,6 +33,8 @@
  *
  * <p>A later version adds records and fields of a higher level only when the cluster is at that level (decisions/0003). Reports are said before anybody knows the other's level: they only
  * grow at the end, and who does not know what stands there skips it.
+ *
+ * <p>Internal; not a supported API.
  */
 @NullMarked
 package io.corduroy.metadata;

@@ -7,6 +7,8 @@
  *
  * <p>Nothing here has a thread, a clock, a socket or a file: the time is an argument, a log is driven by who owns it, and what is to be sent or saved goes to the
  * {@link io.corduroy.replication.ReplicaOutbox}.
+ *
+ * <p>Internal; not a supported API.
  */
 @NullMarked
 package io.corduroy.replication;

@@ -1,4 +1,8 @@
-/** One partition as the server and the simulator drive it: commands in, frames and tasks out, nothing else. */
+/**
+ * One partition as the server and the simulator drive it: commands in, frames and tasks out, nothing else.
+ *
+ * <p>Internal; not a supported API.
+ */
 @NullMarked
 package io.corduroy.broker;
 

@@ -1,4 +1,8 @@
-/** The {@code corduroy} command: starts a server, administers one, moves messages and looks into logs. */
+/**
+ * The {@code corduroy} command: starts a server, administers one, moves messages and looks into logs.
+ *
+ * <p>Internal; not a supported API.
+ */
 @NullMarked
 package io.corduroy.cli;
 

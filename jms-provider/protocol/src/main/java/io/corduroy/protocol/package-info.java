@@ -1,4 +1,8 @@
-/** What client and broker say to each other, in values: identities, error codes, limits and the metadata image. */
+/**
+ * What client and broker say to each other, in values: identities, error codes, limits and the metadata image.
+ *
+ * <p>Internal; only {@code AdminVerb} is supported.
+ */
 @NullMarked
 package io.corduroy.protocol;
 

@@ -1,4 +1,8 @@
-/** The resource adapter as an application server configures, starts and recovers it (Jakarta Connectors 2.1). */
+/**
+ * The resource adapter as an application server configures, starts and recovers it (Jakarta Connectors 2.1).
+ *
+ * <p>Internal; only the classes that deployments and JMX name are supported.
+ */
 @NullMarked
 package io.corduroy.ra;
 

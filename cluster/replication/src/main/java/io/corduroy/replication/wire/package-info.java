@@ -29,6 +29,8 @@
  * <p>All other frames are of the newest version that both ends have named in their HELLO. A number never gets a second layout: what has to look otherwise in a later version gets a new
  * number, which is sent only on links of that version. So frames of all versions are read by one reader. A note may be passed on to a third node: what stands in it depends on the cluster's
  * level, not on a link.
+ *
+ * <p>Internal; not a supported API.
  */
 @NullMarked
 package io.corduroy.replication.wire;

@@ -68,6 +68,8 @@
  *
  * <p>Numbers of clients, producers, destinations and subscriptions are given by the state machine when it applies the
  * record that creates them: 1, 2, 3 …, never used twice.
+ *
+ * <p>Internal; not a supported API.
  */
 @NullMarked
 package io.corduroy.broker.record;

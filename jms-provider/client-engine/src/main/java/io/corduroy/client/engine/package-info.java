@@ -1,4 +1,8 @@
-/** What a connection knows and decides, without threads, locks, clock or sockets: requests, credit, transactions, resumption. */
+/**
+ * What a connection knows and decides, without threads, locks, clock or sockets: requests, credit, transactions, resumption.
+ *
+ * <p>Internal; not a supported API.
+ */
 @NullMarked
 package io.corduroy.client.engine;
 

@@ -8,6 +8,8 @@
  * </pre>
  *
  * <p>So a body can be written and read with the memory for one chunk, and what does not shrink costs nothing to read.
+ *
+ * <p>Internal; not a supported API.
  */
 @NullMarked
 package io.corduroy.client.compression;

@@ -1,4 +1,8 @@
-/** Messages as applications hold them: headers, properties and the five kinds of body (Jakarta Messaging 3.1, chapter 3). */
+/**
+ * Messages as applications hold them: headers, properties and the five kinds of body (Jakarta Messaging 3.1, chapter 3).
+ *
+ * <p>Internal; not a supported API.
+ */
 @NullMarked
 package io.corduroy.client.message;
 

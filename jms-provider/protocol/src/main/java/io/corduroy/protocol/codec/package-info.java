@@ -36,6 +36,8 @@
  * <p>A reader takes exactly these bytes: an unknown type, an ordinal or number out of its range, a count or length that
  * the rest of the frame cannot hold, and bytes left over are errors that name the frame and the field. Why, and how a
  * later version adds to it: {@code decisions/0001-frames.md}.
+ *
+ * <p>Internal; not a supported API.
  */
 @NullMarked
 package io.corduroy.protocol.codec;

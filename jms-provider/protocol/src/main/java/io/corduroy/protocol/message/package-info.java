@@ -39,6 +39,8 @@
  *
  * <p>The broker never looks into a body. What it needs, headers and properties, {@link
  * io.corduroy.protocol.message.EncodedMessage} finds without decoding the rest.
+ *
+ * <p>Internal; not a supported API.
  */
 @NullMarked
 package io.corduroy.protocol.message;

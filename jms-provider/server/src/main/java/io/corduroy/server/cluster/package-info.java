@@ -1,4 +1,8 @@
-/** A node among others: links between them, a replica of each partition, and whose turn it is to lead. */
+/**
+ * A node among others: links between them, a replica of each partition, and whose turn it is to lead.
+ *
+ * <p>Internal; not a supported API.
+ */
 @NullMarked
 package io.corduroy.server.cluster;
 

@@ -1,4 +1,8 @@
-/** Clients at the door: what they may say in which order, and whose reading stops when a partition is full. */
+/**
+ * Clients at the door: what they may say in which order, and whose reading stops when a partition is full.
+ *
+ * <p>Internal; not a supported API.
+ */
 @NullMarked
 package io.corduroy.server.link;
 

@@ -1,4 +1,8 @@
-/** Who may come in: users and their passwords' hashes in a file that the command line edits. */
+/**
+ * Who may come in: users and their passwords' hashes in a file that the command line edits.
+ *
+ * <p>Internal; only the JAAS login modules are supported.
+ */
 @NullMarked
 package io.corduroy.server.login;
 

@@ -1,4 +1,8 @@
-/** Drives a partition's pure engine on its loop, and does for it on threads what it may not do itself. */
+/**
+ * Drives a partition's pure engine on its loop, and does for it on threads what it may not do itself.
+ *
+ * <p>Internal; not a supported API.
+ */
 @NullMarked
 package io.corduroy.server.partition;
 

@@ -1,4 +1,8 @@
-/** How messages come to message-driven beans. */
+/**
+ * How messages come to message-driven beans.
+ *
+ * <p>Internal; only the activation spec and the MXBean are supported.
+ */
 @NullMarked
 package io.corduroy.ra.inbound;
 

@@ -1,4 +1,8 @@
-/** What an operator sees of the resource adapter, and can do with it, by JMX. */
+/**
+ * What an operator sees of the resource adapter, and can do with it, by JMX.
+ *
+ * <p>Internal; not a supported API.
+ */
 @NullMarked
 package io.corduroy.ra.operation;
 

@@ -1,2 +1,6 @@
-/** What TomEE lacks to end transactions that a crash of it has left prepared. */
+/**
+ * What TomEE lacks to end transactions that a crash of it has left prepared.
+ *
+ * <p>Internal; not a supported API.
+ */
 package io.corduroy.ra.tomee;
