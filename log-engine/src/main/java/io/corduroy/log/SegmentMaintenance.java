@@ -101,7 +101,7 @@ final class SegmentMaintenance {
 
     void end(MaintenanceTask.Result result) {
         if (maintenance == null) {
-            throw new IllegalStateException("no maintenance is under way");
+            throw new IllegalStateException("no maintenance is in progress");
         }
         maintenance = null;
         boolean wasFull = space.isDiskFull();

@@ -22,7 +22,7 @@ final class PinnedCertificates implements X509TrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         if (chain.length == 0 || !leaves.contains(chain[0])) {
-            throw new CertificateException("the peer's certificate differs from ours, and no other is trusted");
+            throw new CertificateException("the peer's certificate differs from this node's, and no other is trusted");
         }
     }
 

@@ -24,7 +24,7 @@ public record LaneRange(int lane, long firstSequence, long lastSequence) {
     public LaneRange {
         if (lane < 0 || lane >= LANES || firstSequence < 0 || lastSequence < firstSequence) {
             throw new IllegalArgumentException(
-                    "lane " + lane + ", sequences " + firstSequence + " to " + lastSequence + " are no range");
+                    "lane " + lane + ", sequences " + firstSequence + " to " + lastSequence + " are not a valid range");
         }
     }
 

@@ -21,7 +21,7 @@ public record Spread(List<Integer> partitions) {
     public Spread {
         partitions = List.copyOf(partitions);
         if (partitions.isEmpty()) {
-            throw new IllegalArgumentException("a destination lives on one partition at least");
+            throw new IllegalArgumentException("a destination requires at least one partition");
         }
     }
 

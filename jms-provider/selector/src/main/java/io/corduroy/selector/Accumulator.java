@@ -32,7 +32,7 @@ final class Accumulator extends Number {
             case LONG -> setExact(common, operator.apply(a.longValue(), b.longValue()));
             case FLOAT -> setApproximate(common, operator.apply(a.floatValue(), b.floatValue()));
             case DOUBLE -> setApproximate(common, operator.apply(a.doubleValue(), b.doubleValue()));
-            case NONE -> throw new IllegalStateException("arithmetic on something else than numbers");
+            case NONE -> throw new IllegalStateException("arithmetic on a non-numeric value");
         };
     }
 
@@ -44,7 +44,7 @@ final class Accumulator extends Number {
             case LONG -> setExact(promoted, negative ? -number.longValue() : number.longValue());
             case FLOAT -> setApproximate(promoted, negative ? -number.floatValue() : number.floatValue());
             case DOUBLE -> setApproximate(promoted, negative ? -number.doubleValue() : number.doubleValue());
-            case NONE -> throw new IllegalStateException("a sign before something else than a number");
+            case NONE -> throw new IllegalStateException("a sign before a non-numeric value");
         };
     }
 

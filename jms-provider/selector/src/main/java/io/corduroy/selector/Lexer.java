@@ -60,8 +60,7 @@ final class Lexer {
             int quote = text.indexOf('\'', from);
             if (quote < 0) {
                 throw new SelectorException(
-                        start + 1,
-                        "found a string without an end, expected a closing ' (a quote inside is written '')");
+                        start + 1, "found an unterminated string, expected a closing ' (a quote inside is written '')");
             }
             value.append(text, from, quote);
             boolean isDoubled = quote + 1 < text.length() && text.charAt(quote + 1) == '\'';

@@ -338,7 +338,7 @@ final class Parser {
     private Expression inBrackets() throws SelectorException {
         if (++depth > Selector.MAX_DEPTH) {
             throw new SelectorException(
-                    token.column(), "found more than " + Selector.MAX_DEPTH + " brackets within each other");
+                    token.column(), "found more than " + Selector.MAX_DEPTH + " nested parentheses");
         }
         advance();
         Expression inner = or();
@@ -359,7 +359,7 @@ final class Parser {
         if (expression instanceof Operand.Constant constant && constant.constant() instanceof Boolean value) {
             return new Condition.Always(Truth.of(value));
         }
-        throw new SelectorException(column, "found a value, expected something that is true or false");
+        throw new SelectorException(column, "found a value, expected a boolean expression");
     }
 
     private static Operand operand(Expression expression) {

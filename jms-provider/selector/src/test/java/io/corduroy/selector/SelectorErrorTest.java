@@ -22,7 +22,7 @@ class SelectorErrorTest {
                 "``|1|found the end, expected a literal, an identifier or (",
                 "`   `|4|found the end, expected a literal, an identifier or (",
                 "a =|4|found the end, expected a literal, an identifier or (",
-                "a = 'blue|5|found a string without an end, expected a closing ' (a quote inside is written '')",
+                "a = 'blue|5|found an unterminated string, expected a closing ' (a quote inside is written '')",
                 "a = 'it's'|9|found \"s\", expected AND, OR, an operator or the end",
                 "(a = 1|7|found the end, expected an operator or )",
                 "a = 1)|6|found \")\", expected AND, OR, an operator or the end",
@@ -37,10 +37,10 @@ class SelectorErrorTest {
                 "a NOT = 1|7|found \"=\", expected BETWEEN, IN or LIKE after NOT",
                 "a BETWEEN 1 OR 2|13|found \"OR\", expected AND and the upper bound of BETWEEN",
                 "TRUE = 0|8|found a literal of another type than the other side, expected TRUE or FALSE on both sides",
-                "5|1|found a value, expected something that is true or false",
-                "a = 1 AND b + 1|11|found a value, expected something that is true or false",
-                "'x' OR a|1|found a value, expected something that is true or false",
-                "NOT 5|5|found a value, expected something that is true or false",
+                "5|1|found a value, expected a boolean expression",
+                "a = 1 AND b + 1|11|found a value, expected a boolean expression",
+                "'x' OR a|1|found a value, expected a boolean expression",
+                "NOT 5|5|found a value, expected a boolean expression",
                 "a = 1 # 2|7|found #, expected a literal, an identifier or an operator",
                 "a = 1 -- c|7|found --, expected no comment (to subtract a negative number write a space between)",
                 "a = 9223372036854775808|5|found 9223372036854775808, which does not fit into a Java long"
@@ -105,7 +105,7 @@ class SelectorErrorTest {
         assertThatCode(() -> Selector.parse(nested(Selector.MAX_DEPTH))).doesNotThrowAnyException();
         assertThatThrownBy(() -> Selector.parse(nested(Selector.MAX_DEPTH + 1)))
                 .isInstanceOf(SelectorException.class)
-                .hasMessage("selector, column 201: found more than 200 brackets within each other");
+                .hasMessage("selector, column 201: found more than 200 nested parentheses");
         assertThatThrownBy(() -> Selector.parse("(".repeat(60_000))).isInstanceOf(SelectorException.class);
     }
 

@@ -34,8 +34,13 @@ final class PublicApiTest {
                 .extracting(JApiClass::getFullyQualifiedName)
                 .contains("io.corduroy.client.CorduroyConnectionFactory", "io.corduroy.ra.CorduroyResourceAdapter");
         // japicmp can also report package-private constructors and new classes; no released program uses either.
-classes.forEach(each -> each.getConstructors().removeIf(constructor -> constructor.getAccessModifier().getOldModifier().equals(Optional.of(AccessModifier.PACKAGE_PROTECTED))));
-        List<JApiClass> broken = classes.stream().filter(each -> each.getOldClass().isPresent())
+        classes.forEach(each -> each.getConstructors()
+                .removeIf(constructor -> constructor
+                        .getAccessModifier()
+                        .getOldModifier()
+                        .equals(Optional.of(AccessModifier.PACKAGE_PROTECTED))));
+        List<JApiClass> broken = classes.stream()
+                .filter(each -> each.getOldClass().isPresent())
                 .filter(each -> !each.isBinaryCompatible() || !each.isSourceCompatible())
                 .toList();
         assertThat(broken)

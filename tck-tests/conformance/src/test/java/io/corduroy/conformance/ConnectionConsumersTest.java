@@ -179,7 +179,7 @@ class ConnectionConsumersTest {
 
     @Test
     void tellsTheExceptionListenerOfASessionOfAnotherConnection() throws Exception {
-        assertToldAndServedAfterwards(() -> of(sender), "has to be one of the connection");
+        assertToldAndServedAfterwards(() -> of(sender), "must belong to the connection");
     }
 
     @Test

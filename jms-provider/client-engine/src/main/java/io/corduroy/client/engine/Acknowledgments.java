@@ -70,13 +70,13 @@ final class Acknowledgments {
     }
 
     private static Failure unknown() {
-        return Failure.refused(ErrorCode.DELIVERY_UNKNOWN, "the consumer is gone, and with it what it had delivered");
+        return Failure.refused(ErrorCode.DELIVERY_UNKNOWN, "the consumer is closed and its messages were released");
     }
 
     private static Failure doubtful() {
         return Failure.refused(
                 ErrorCode.DELIVERY_UNKNOWN,
-                "the connection was lost for so long that NON_PERSISTENT messages among these may have been given to others,"
+                "the disconnect exceeded the grace period: NON_PERSISTENT messages may have gone to other consumers"
                         + " and be delivered twice; the rest is acknowledged");
     }
 

@@ -520,7 +520,7 @@ public final class ClientEngine {
         } else if (uplink.isReady()) { // of interest above all when some partition has no leader
             wire.sendNow(request);
         } else {
-            completion.onFailed(Failure.outcomeUnknown("the link to the broker is being sought; try again"));
+            completion.onFailed(Failure.outcomeUnknown("the client is reconnecting to the broker; try again"));
         }
     }
 

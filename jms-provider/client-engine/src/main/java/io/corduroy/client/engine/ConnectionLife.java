@@ -98,7 +98,8 @@ final class ConnectionLife {
 
     void onTimer(long nowMs) {
         if (!uplink.onTimer(nowMs)) {
-            connectionFailed("no broker could serve it within the reconnect timeout; at last: " + uplink.lastLoss());
+            connectionFailed(
+                    "no broker could serve the request within the reconnect timeout; last error: " + uplink.lastLoss());
         }
     }
 

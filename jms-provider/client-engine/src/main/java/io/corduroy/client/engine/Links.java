@@ -100,7 +100,7 @@ final class Links {
 
     /** Connects to a node of which nothing is known but its address; other links are none of the engine's any more. */
     void connect(int uplinkNumber, String address) {
-        closeAll("another link is sought");
+        closeAll("reconnecting");
         uplink = uplinkNumber;
         first = open(address, UNKNOWN_NODE);
     }
@@ -115,7 +115,7 @@ final class Links {
     void send(int uplinkNumber, ClientFrame frame) {
         NodeLink own = first;
         if (own == null || uplinkNumber != uplink) {
-            throw new IllegalStateException("link " + uplinkNumber + " is gone, now it is " + uplink);
+            throw new IllegalStateException("link " + uplinkNumber + " is closed; the current link is " + uplink);
         }
         if (frame instanceof Attach attach) {
             ways.computeIfAbsent(attach.partition(), Way::new).seek(attach);
@@ -354,7 +354,7 @@ final class Links {
     }
 
     private boolean onGone(NodeLink link, String why) {
-        LOG.debug("a link is gone: address={} why={}", link.address, why);
+        LOG.debug("link closed: address={} reason={}", link.address, why);
         if (link == first) {
             Optional<NodeLink> heir = findHeir();
             if (heir.isEmpty()) {
@@ -436,8 +436,9 @@ final class Links {
         }
         ownWakeAtMs = NEVER;
         if (heldWelcome != null && nowMs - heldSinceMs >= LET_IN_MS) {
-            closeAll("nobody lets us in");
-            return Optional.of("the node that knows whether \"" + clientIdNow() + "\" is free cannot be reached");
+            closeAll("no node accepts the connection");
+            return Optional.of(
+                    "the node that checks whether client ID \"" + clientIdNow() + "\" is free cannot be reached");
         }
         tried.clear();
         settle();

@@ -93,6 +93,6 @@ final class PendingPiece implements Outgoing {
 
     @Override
     public String describe() {
-        return "piece " + piece + " of a large message";
+        return "chunk " + piece + " of a large message";
     }
 }

@@ -23,7 +23,7 @@ final class Resumption {
 
     private static final Failure ROLLED_BACK = Failure.refused(
             ErrorCode.TRANSACTION_ROLLED_BACK,
-            "the connection was lost for so long that the broker rolled the transaction back; do the work again");
+            "the connection was lost for so long that the broker rolled the transaction back; retry the transaction");
 
     private final Wire wire;
     private final Registry registry;
@@ -54,7 +54,7 @@ final class Resumption {
     }
 
     private void onAttachFailed(Attachment attachment, Failure failure) {
-        LOG.debug("cannot attach: partition={} why={}", attachment.partition, failure);
+        LOG.debug("cannot attach: partition={} reason={}", attachment.partition, failure);
         attachment.takeWaiting().forEach(request -> request.onFailed(failure));
         attachment.onDetached(List.of());
         registry.producersOn(attachment.partition).forEach(producer -> producer.failAll(failure));
@@ -72,12 +72,12 @@ final class Resumption {
             registry.consumersOn(attachment.partition).forEach(ConsumerState::onGivenUp);
         }
         if (attachment.onEpoch(attached.epoch())) {
-            LOG.info("a new epoch of the partition: partition={} epoch={}", attachment.partition, attached.epoch());
+            LOG.info("partition epoch changed: partition={} epoch={}", attachment.partition, attached.epoch());
             registry.onEpochChanged(attachment.partition);
             dropOvertaken(attachment.partition);
         }
         if (forgotten) {
-            LOG.info("the broker has forgotten this client: partition={}", attachment.partition);
+            LOG.info("the broker has discarded this client's state: partition={}", attachment.partition);
             forgetWithIt(attachment);
         }
         for (ProducerState producer : registry.producersOn(attachment.partition)) {

@@ -58,7 +58,7 @@ final class Sends {
         if (found.isEmpty()) {
             Failure failure = Failure.refused(
                     ErrorCode.DESTINATION_UNKNOWN,
-                    request.destination() + " was made anew and is spread over other partitions; send again");
+                    request.destination() + " was recreated and has different partitions; send again");
             if (request.transacted()) {
                 session.transaction().onFailedAt(request.partition(), failure);
             }

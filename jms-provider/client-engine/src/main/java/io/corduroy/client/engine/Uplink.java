@@ -255,7 +255,7 @@ final class Uplink {
         }
         if (isOutOfTime(nowMs)) {
             if (state != State.WAITING) {
-                links.close(link, "out of time");
+                links.close(link, "timed out");
             }
             change(State.ENDED, "no broker was found in time");
             return false;
@@ -264,7 +264,7 @@ final class Uplink {
             connectNext(nowMs);
         } else if (state != State.WAITING && nowMs >= passOverAtMs) {
             passedOver = true;
-            return restart(config.addresses().get(nextAddress) + " does not answer", nowMs);
+            return restart(config.addresses().get(nextAddress) + " does not respond", nowMs);
         } else {
             wake();
         }

@@ -70,7 +70,7 @@ final class Way {
     Attach ask(int newLink, long leadersEpoch) {
         Attach question = attach;
         if (question == null) {
-            throw new IllegalStateException("nothing is to be said to partition " + partition);
+            throw new IllegalStateException("cannot send to partition " + partition);
         }
         link = newLink;
         epoch = leadersEpoch;

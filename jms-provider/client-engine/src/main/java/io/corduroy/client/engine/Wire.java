@@ -111,7 +111,7 @@ final class Wire {
         for (Request request : lost) { // now that all are detached: whoever hears of it may ask for something else
             request.onFailed(
                     Failure.outcomeUnknown(
-                            "the link to the broker was lost before the answer came; look whether it was done, then repeat it"));
+                            "the link to the broker was lost before the response arrived; check whether the request took effect before retrying"));
         }
     }
 
@@ -160,6 +160,6 @@ final class Wire {
     }
 
     static Failure unexpected(ServerFrame answer) {
-        return Failure.refused(ErrorCode.PROTOCOL, "the broker answered with an unexpected frame: " + answer);
+        return Failure.refused(ErrorCode.PROTOCOL, "the broker responded with an unexpected frame: " + answer);
     }
 }

@@ -77,7 +77,7 @@ final class CorduroyContextConsumer implements JMSConsumer {
                 return null;
             }
             if (!hasBodyOf(message, type)) {
-                throw new MessageFormatRuntimeException("the body of the message is none, or not of " + type.getName());
+                throw new MessageFormatRuntimeException("the message has no body of " + type.getName());
             }
             return message.getBody(type);
         } catch (JMSException e) {

@@ -77,7 +77,7 @@ final class PropertiesContext extends ReadOnlyContext {
     private List<Binding> children(String name) throws NamingException {
         Object listed = lookup(name);
         if (!(listed instanceof PropertiesContext context)) {
-            throw new NotContextException("\"" + prefix + name + "\" is no context");
+            throw new NotContextException("\"" + prefix + name + "\" is not a context");
         }
         Map<String, Binding> children = new TreeMap<>();
         for (String whole : context.bindings.keySet()) {

@@ -63,7 +63,7 @@ abstract class ReadOnlyContext implements Context {
     // Nothing can be bound.
 
     private static OperationNotSupportedException readOnly() {
-        return new OperationNotSupportedException("this context is read-only: its properties say what is bound");
+        return new OperationNotSupportedException("this context is read-only: its properties define the bindings");
     }
 
     @Override

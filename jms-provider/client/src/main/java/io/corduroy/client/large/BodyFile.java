@@ -32,7 +32,7 @@ final class BodyFile implements LargeBody {
                 file.close();
                 Files.deleteIfExists(path);
             } catch (IOException e) {
-                LOG.warn("a temporary file stays behind: {}", path, e);
+                LOG.warn("cannot delete a temporary file: {}", path, e);
             }
         }
     }
@@ -48,7 +48,7 @@ final class BodyFile implements LargeBody {
         try {
             Files.delete(path); // the bytes stay as long as the file is open
         } catch (IOException e) {
-            LOG.debug("the temporary file keeps its name until the message goes: {}", path, e); // as on Windows
+            LOG.debug("cannot unlink a temporary file while its message is in use: {}", path, e); // as on Windows
         }
         return body;
     }

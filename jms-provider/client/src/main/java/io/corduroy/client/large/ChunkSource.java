@@ -52,7 +52,7 @@ public abstract class ChunkSource {
             return EncodedMessage.of(encoded).body().remaining();
         } catch (MalformedMessageException e) {
             throw JmsExceptions.withCause(
-                    new JMSException("the message cannot be cut into pieces: " + e.getMessage()), e);
+                    new JMSException("the message cannot be split into chunks: " + e.getMessage()), e);
         }
     }
 

@@ -199,7 +199,7 @@ public final class ConnectionCore implements EngineOutbox {
     private void requireNotOnLoop() throws JMSException {
         if (loop.inLoop()) {
             throw new jakarta.jms.IllegalStateException(
-                    "this call waits for the broker and cannot be made on the thread that talks to it");
+                    "this call waits for the broker and cannot be made on the client's I/O thread");
         }
     }
 
@@ -459,7 +459,7 @@ public final class ConnectionCore implements EngineOutbox {
     @Override
     public void onReconnected() {
         status.onReconnected();
-        LOG.info("connected to the broker again");
+        LOG.info("reconnected to the broker");
     }
 
     @Override

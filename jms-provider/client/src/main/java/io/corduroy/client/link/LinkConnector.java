@@ -111,7 +111,7 @@ public interface LinkConnector extends AutoCloseable {
                 try {
                     return overTcp(url, options);
                 } catch (JMSException e) {
-                    throw new IllegalStateException("without TLS there is nothing that could fail", e);
+                    throw new IllegalStateException("unexpected TLS failure on a plaintext connection", e);
                 }
             }
 

@@ -356,7 +356,7 @@ public class CorduroyMessage implements Message {
         Object body = bodyAs(requested);
         if (body == null) {
             throw new MessageFormatException(
-                    "the body of a " + getClass().getSimpleName() + " cannot be had as " + requested.getName());
+                    "the body of a " + getClass().getSimpleName() + " cannot be read as " + requested.getName());
         }
         return requested.cast(body);
     }

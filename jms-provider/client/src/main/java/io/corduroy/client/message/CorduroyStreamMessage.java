@@ -49,7 +49,7 @@ public final class CorduroyStreamMessage extends CorduroyMessage implements Stre
         Object value = peek();
         if (bytesRead != NO_BYTES_BEGUN) {
             throw new MessageFormatException(
-                    "a byte array has been read in part; call readBytes until it returns less than it was given room for");
+                    "a byte array has been read in part; call readBytes until it returns less than the buffer length");
         }
         return value;
     }
@@ -142,7 +142,7 @@ public final class CorduroyStreamMessage extends CorduroyMessage implements Stre
         }
         if (!(value instanceof byte[] bytes)) {
             Conversions.toBytes(value); // says what it is
-            throw new IllegalStateException("a value that is no byte array was taken for one");
+            throw new IllegalStateException("the current value is not a byte array");
         }
         boolean isFirst = bytesRead == NO_BYTES_BEGUN;
         if (!isFirst && bytesRead == bytes.length) {

@@ -47,6 +47,6 @@ public final class DefaultConnectionProvider implements ConnectionProvider {
                 && its.isOf(ours)) {
             return new CorduroyContext(ours, new AtomicInteger(1), JMSContext.AUTO_ACKNOWLEDGE, its);
         }
-        throw new IllegalArgumentException("not a connection of this provider, and a session of it: " + session);
+        throw new IllegalArgumentException("expected a Corduroy XA connection and one of its sessions: " + session);
     }
 }

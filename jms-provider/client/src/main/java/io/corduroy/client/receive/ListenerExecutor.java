@@ -216,7 +216,7 @@ public final class ListenerExecutor {
                 }
                 source.onIdle();
                 if (gate.waitOnce(0)) {
-                    LOG.debug("the thread of session {} was interrupted and goes on", threadName);
+                    LOG.debug("the thread of session {} was interrupted and continues", threadName);
                 }
             }
         }

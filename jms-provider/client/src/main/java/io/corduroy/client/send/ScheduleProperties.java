@@ -61,7 +61,7 @@ public final class ScheduleProperties {
             return message.getLongProperty(name);
         } catch (NumberFormatException e) {
             throw new JMSException(
-                    name + " is \"" + message.getObjectProperty(name) + "\", expected are milliseconds",
+                    name + " is \"" + message.getObjectProperty(name) + "\", expected milliseconds",
                     "INVALID_ARGUMENT");
         }
     }

@@ -28,7 +28,7 @@ public final class SendWindow {
                 Thread.currentThread().interrupt();
                 throw JmsExceptions.withCause(
                         new JMSException(
-                                "interrupted while waiting for room in the send window; the message was not sent",
+                                "interrupted while waiting for space in the send window; the message was not sent",
                                 "INTERRUPTED"),
                         e);
             }

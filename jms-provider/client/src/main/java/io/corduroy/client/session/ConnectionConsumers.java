@@ -43,8 +43,7 @@ final class ConnectionConsumers {
             throw new JMSException("a connection consumer needs a ServerSessionPool");
         }
         if (maxMessages < 1) {
-            throw new JMSException("maxMessages is " + maxMessages
-                    + ": a connection consumer has to be allowed to assign 1 message or more to a session at a time");
+            throw new JMSException("maxMessages is " + maxMessages + ": a connection consumer requires at least 1");
         }
         DestinationName name = destination.destinationName();
         int consumerId = connection.nextConsumerId();

@@ -76,7 +76,7 @@ final class CorduroyBrowser implements QueueBrowser {
         if (destination instanceof CorduroyQueue queue) {
             return queue;
         }
-        throw new IllegalStateException(destination + " is no queue");
+        throw new IllegalStateException(destination + " is not a queue");
     }
 
     @Override
@@ -198,7 +198,7 @@ final class CorduroyBrowser implements QueueBrowser {
         @Override
         public Message nextElement() {
             if (!hasMoreElements()) {
-                throw new NoSuchElementException("the browser has shown everything");
+                throw new NoSuchElementException("the browser has no more messages");
             }
             Message message = next.orElseThrow();
             next = Optional.empty();

@@ -463,7 +463,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
     public Enumeration<Message> browseRetained(Session session, Destination destination, String selector)
             throws JMSException {
         if (!(session instanceof CorduroySession ours) || !ours.isOf(this)) {
-            throw new IllegalStateException("the session is none of this connection");
+            throw new IllegalStateException("the session belongs to another connection");
         }
         return ours.browse(CorduroyDestination.ofOurs(destination), selector, Mode.BROWSE_RETAINED)
                 .getEnumeration();

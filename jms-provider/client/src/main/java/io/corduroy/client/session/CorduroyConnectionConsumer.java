@@ -310,7 +310,11 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     }
 
     private void fail(JMSException why, long pauseMs) {
-        LOG.warn("a connection consumer cannot serve and waits: destination={} pauseMs={}", destination, pauseMs, why);
+        LOG.warn(
+                "connection consumer cannot deliver, backing off: destination={} pauseMs={}",
+                destination,
+                pauseMs,
+                why);
         connection.tell(why);
         long deadlineNs = System.nanoTime() + pauseMs * 1_000_000;
         synchronized (lock) {
@@ -350,7 +354,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         try {
             lock.wait(timeoutMs);
         } catch (InterruptedException e) {
-            LOG.debug("the thread of connection consumer {} was interrupted and goes on", id);
+            LOG.debug("the thread of connection consumer {} was interrupted and continues", id);
         }
     }
 
@@ -386,8 +390,8 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         Session session = server.getSession();
         Optional<CorduroySession> ours = CorduroySession.ofOurs(session);
         if (ours.isEmpty() || !ours.get().isOf(connection)) {
-            throw new IllegalStateException("the session of a ServerSession has to be one of the connection that the"
-                    + " connection consumer of " + destination + " is of (11.2.2), and is " + session);
+            throw new IllegalStateException("the session of a ServerSession must belong to the connection that the"
+                    + " connection consumer of " + destination + " uses (11.2.2), but is " + session);
         }
         return ours.get();
     }

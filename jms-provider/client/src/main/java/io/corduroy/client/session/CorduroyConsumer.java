@@ -248,7 +248,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
             }
             if (deliveries.seen.isAutomatic() && !holds(condition, message, next.get())) {
                 deliveries.putBack(this, next.get());
-                throw new MessageFormatException("the body of the message is none, or not of that type; it stays");
+                throw new MessageFormatException("the message has no body of the requested type and was not consumed");
             }
             deliveries.seen.onReceived(this, next.get());
             return message;

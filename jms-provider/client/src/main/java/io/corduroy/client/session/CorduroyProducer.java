@@ -198,7 +198,7 @@ public final class CorduroyProducer implements QueueSender, TopicPublisher {
 
     public static void requireTimeToLive(long value) throws JMSException {
         if (value < 0) {
-            throw new JMSException("a time to live of " + value + " ms is negative; 0 is for ever");
+            throw new JMSException("a time to live of " + value + " ms is negative; 0 means unlimited");
         }
     }
 

@@ -30,7 +30,7 @@ public final class ServerSessionMessages {
     private static final Logger LOG = LoggerFactory.getLogger(ServerSessionMessages.class);
 
     private static final String NO_LISTENER = "the session of a ServerSession has no message listener; call"
-            + " Session.setMessageListener before the pool gives it out (11.2.1)";
+            + " Session.setMessageListener before the pool returns it (11.2.1)";
 
     private final ConnectionCore core;
     private final CorduroySession session;
@@ -72,8 +72,7 @@ public final class ServerSessionMessages {
     void load(CorduroyConnectionConsumer from, List<Delivery> batch) throws IllegalStateException {
         synchronized (deliveries.lock) {
             if (deliveries.isClosed()) {
-                throw new IllegalStateException(
-                        "the session of a ServerSession is closed; its pool has to leave it out");
+                throw new IllegalStateException("the session of a ServerSession is closed; remove it from its pool");
             }
             if (listener == null) {
                 throw new IllegalStateException(NO_LISTENER);
@@ -191,7 +190,7 @@ public final class ServerSessionMessages {
             LOG.warn(
                     "the listener of an application server's session has thrown; the message of {} {}",
                     loaded.from().destination(),
-                    deliveries.seen.isAutomatic() ? "is delivered again" : "stays unacknowledged",
+                    deliveries.seen.isAutomatic() ? "will be redelivered" : "stays unacknowledged",
                     e);
             return false;
         }

@@ -339,9 +339,10 @@ final class SessionDeliveries implements ListenerExecutor.Source {
             return Optional.of(session.messageOf(delivery, destination));
         } catch (JMSException | RuntimeException | Error e) {
             if (e instanceof JMSException said && LargeBodyFetcher.isLost(said)) {
-                LOG.debug("a message of {} was taken back while its body was fetched, and comes again", destination);
+                LOG.debug(
+                        "a message of {} was recalled while its body was fetched and will be redelivered", destination);
             } else {
-                LOG.error("a message of {} cannot be read for its listener, and goes back", destination, e);
+                LOG.error("a message of {} cannot be read for its listener and is released", destination, e);
             }
             return Optional.empty();
         }
@@ -370,7 +371,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
             LOG.warn(
                     "a listener on {} has thrown; the message {}",
                     consumer.destination(),
-                    automatic ? "is delivered again" : "stays unacknowledged",
+                    automatic ? "will be redelivered" : "stays unacknowledged",
                     e);
         }
         if (automatic) {

@@ -299,8 +299,8 @@ public final class SessionSends {
         if (bytes > limits.maxFrameBytes() - FRAME_OVERHEAD_BYTES) {
             throw new JMSException(
                     "the headers and properties of the message make " + bytes
-                            + " bytes with what else cannot be cut into"
-                            + " pieces, the broker takes frames of at most " + limits.maxFrameBytes()
+                            + " bytes that cannot be split into"
+                            + " chunks, the broker takes frames of at most " + limits.maxFrameBytes()
                             + "; put large values into the body",
                     "MESSAGE_TOO_LARGE");
         }

@@ -29,8 +29,8 @@ final class SubscriptionSpecs {
     private static void requireLocalKnown(CorduroyConnection connection, boolean noLocal) throws JMSException {
         if (noLocal && connection.sharesLink() && connection.clientIdOrEmpty().isEmpty()) {
             throw new JMSException(
-                    "noLocal is not to be had on connections that share their link, which are one client to the broker;"
-                            + " say sharedLink=false in the URL");
+                    "noLocal is not supported on connections that share their link, which are one client to the broker;"
+                            + " set sharedLink=false in the URL");
         }
     }
 
@@ -40,7 +40,7 @@ final class SubscriptionSpecs {
         CorduroyDestination ours = CorduroyDestination.ofOurs(topic);
         CorduroySession.requireName(name, "subscription");
         if (kind.isDurable() && ours.destinationName().kind().isTemporary()) {
-            throw new InvalidDestinationException("a durable subscription on a temporary topic is of no use (4.2)");
+            throw new InvalidDestinationException("a durable subscription on a temporary topic is not allowed (4.2)");
         }
         requireLocalKnown(connection, noLocal);
         String clientId = connection.clientIdOrEmpty();

@@ -145,7 +145,7 @@ final class UnacknowledgedMessages {
         try {
             giveBack(returning);
         } catch (JMSException e) {
-            LOG.warn("a message could not be given back: {}", e.getMessage());
+            LOG.warn("cannot release a message: {}", e.getMessage());
         }
     }
 
@@ -190,7 +190,7 @@ final class UnacknowledgedMessages {
                 engine.acknowledgeThrough(sessionId, consumerId, false, ranges, completion);
             });
         } catch (JMSException e) {
-            LOG.warn("an acknowledgment was not confirmed; the message may come again: {}", e.getMessage());
+            LOG.warn("an acknowledgment was not confirmed; the message may be redelivered: {}", e.getMessage());
         }
     }
 

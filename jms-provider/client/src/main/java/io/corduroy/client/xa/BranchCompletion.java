@@ -149,7 +149,7 @@ final class BranchCompletion {
                 throw undoPrepared(List.of(only), e);
             }
             branch.end(); // whether it is committed, only the broker knows
-            throw XAErrors.of(XAException.XAER_RMFAIL, "the broker is out of reach, the outcome not known", e);
+            throw XAErrors.of(XAException.XAER_RMFAIL, "the broker is unreachable; the outcome is unknown", e);
         }
         finish(BranchState.COMMITTED);
     }
@@ -184,20 +184,20 @@ final class BranchCompletion {
         branch.end();
         return decided
                 ? undone(why)
-                : XAErrors.of(XAException.XAER_RMFAIL, "the broker is out of reach, the outcome not known", why);
+                : XAErrors.of(XAException.XAER_RMFAIL, "the broker is unreachable; the outcome is unknown", why);
     }
 
     private boolean isRolledBackBy(BranchRequests reached) {
         try {
             return !reached.decide(branch.keeper(), id, false).isCommitted();
         } catch (XAException e) {
-            LOG.debug("cannot undo what is prepared of {}: {}", id, e.getMessage());
+            LOG.debug("cannot roll back the prepared work of {}: {}", id, e.getMessage());
             return false;
         }
     }
 
     private XAException undone(JMSException why) {
-        LOG.debug("a branch is undone: {}", id, why);
+        LOG.debug("XA branch rolled back: {}", id, why);
         return XAErrors.isRefusal(why)
                 ? XAErrors.of(XAException.XA_RBROLLBACK, id + " was rolled back", why)
                 : XAErrors.of(XAException.XA_RBCOMMFAIL, "the work is lost with the connection", why);

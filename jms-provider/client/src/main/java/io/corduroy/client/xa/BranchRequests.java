@@ -35,7 +35,7 @@ final class BranchRequests {
                 identity = BranchRequests.<Long>call(
                         core, (engine, completion) -> completion.onDone(engine.brokerIdentity()));
             } catch (JMSException e) {
-                throw XAErrors.of(XAException.XAER_RMFAIL, "the broker is out of reach", e);
+                throw XAErrors.of(XAException.XAER_RMFAIL, "the broker is unreachable", e);
             }
         }
         return identity;
@@ -80,7 +80,7 @@ final class BranchRequests {
                 outcome = there == BranchState.UNKNOWN ? outcome : there;
             }
         } catch (JMSException e) {
-            throw XAErrors.of(XAException.XAER_RMFAIL, "cannot decide about " + id, e);
+            throw XAErrors.of(XAException.XAER_RMFAIL, "cannot commit or roll back " + id, e);
         }
         return outcome;
     }
@@ -90,7 +90,7 @@ final class BranchRequests {
         try {
             return call(core, (engine, completion) -> engine.decideBranch(partition, id, commit, completion));
         } catch (JMSException e) {
-            throw XAErrors.of(XAException.XAER_RMFAIL, "cannot decide about " + id, e);
+            throw XAErrors.of(XAException.XAER_RMFAIL, "cannot commit or roll back " + id, e);
         }
     }
 
@@ -101,6 +101,6 @@ final class BranchRequests {
     /** A transaction manager's thread may be interrupted for reasons of its own: that decides nothing. */
     static <T> T call(ConnectionCore core, BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
         Optional<T> answer = core.askQuietly(FOR_EVER_MS, question);
-        return answer.orElseThrow(() -> new JMSException("no answer from the broker", "CONNECTION_LOST"));
+        return answer.orElseThrow(() -> new JMSException("no response from the broker", "CONNECTION_LOST"));
     }
 }

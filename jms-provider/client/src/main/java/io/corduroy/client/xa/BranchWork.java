@@ -44,7 +44,7 @@ record BranchWork(CorduroyXASession session, int number, Map<Integer, List<LaneR
                     session.core(),
                     (engine, completion) -> engine.finishCommitted(session.id(), number, keeper, completion));
         } catch (JMSException e) {
-            LOG.debug("a branch is committed, and a connection with work of it lost: {}", e.getMessage());
+            LOG.debug("XA branch committed, but a participating connection was lost: {}", e.getMessage());
         }
     }
 
@@ -59,7 +59,7 @@ record BranchWork(CorduroyXASession session, int number, Map<Integer, List<LaneR
                 session.redeliver(held);
             }
         } catch (JMSException e) {
-            LOG.debug("messages of an undone branch come again later: {}", e.getMessage());
+            LOG.debug("messages of a rolled-back XA branch will be redelivered later: {}", e.getMessage());
         }
     }
 }

@@ -87,7 +87,8 @@ public final class CorduroyXAConnection extends CorduroyConnection implements XA
         synchronized (workLock) {
             left = true;
             if (reachable && !undecided.isEmpty()) {
-                LOG.debug("closed, and kept for {} undecided pieces of work in branches", undecided.size());
+                LOG.debug(
+                        "connection closed; its link stays open for {} incomplete units of XA work", undecided.size());
                 limit = BranchTimer.after(KEPT_SECONDS, this::giveUp);
                 return;
             }
@@ -97,7 +98,7 @@ public final class CorduroyXAConnection extends CorduroyConnection implements XA
 
     private void giveUp() {
         LOG.warn(
-                "a closed connection had undecided work in branches for {} seconds; what is not prepared is undone",
+                "a closed connection had incomplete XA branches for {} seconds; unprepared work is rolled back",
                 KEPT_SECONDS);
         Set<CorduroyXASession> abandoned;
         synchronized (workLock) {

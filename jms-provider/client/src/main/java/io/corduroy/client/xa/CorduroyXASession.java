@@ -103,13 +103,13 @@ public final class CorduroyXASession extends CorduroySession
     private TransactionInProgressException notHere(String what) throws JMSException {
         requireOpen();
         return new TransactionInProgressException(
-                what + " is the transaction manager's: this session's transactions are global ones");
+                what + " is not allowed on an XA session; use the transaction manager");
     }
 
     @Override
     public void recover() throws JMSException {
         requireOpen();
-        throw new IllegalStateException("a session of global transactions cannot recover; they are rolled back");
+        throw new IllegalStateException("an XA session cannot recover; roll back the transaction instead");
     }
 
     // For resource adapters; the resource's lock orders these calls with start and end

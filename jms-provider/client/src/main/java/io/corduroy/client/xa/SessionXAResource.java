@@ -217,7 +217,7 @@ final class SessionXAResource implements BrokerResource {
             }
             branch.onTimedOut();
             if (branch.isLeft()) {
-                LOG.warn("a branch has taken longer than its time-out and is rolled back: {}", branch.key.id());
+                LOG.warn("XA branch timed out and is rolled back: {}", branch.key.id());
                 new BranchCompletion(broker, branch).undoWork();
             }
         }
@@ -247,7 +247,7 @@ final class SessionXAResource implements BrokerResource {
     @Override
     public boolean setTransactionTimeout(int seconds) throws XAException {
         if (seconds < 0) {
-            throw XAErrors.of(XAException.XAER_INVAL, "a time-out of " + seconds + " seconds");
+            throw XAErrors.of(XAException.XAER_INVAL, "invalid timeout of " + seconds + " seconds");
         }
         timeoutSeconds = seconds;
         return true;

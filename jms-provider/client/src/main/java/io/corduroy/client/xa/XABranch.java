@@ -113,7 +113,7 @@ final class XABranch {
 
     void requireLeft() throws XAException {
         if (!isLeft()) {
-            throw XAErrors.of(XAException.XAER_PROTO, key.id() + " has a session in it; end that first");
+            throw XAErrors.of(XAException.XAER_PROTO, key.id() + " is still associated with a session; call end first");
         }
     }
 
@@ -152,7 +152,7 @@ final class XABranch {
     /** Why it can only be rolled back. */
     XAException rollbackOnly() {
         return timedOut
-                ? XAErrors.of(XAException.XA_RBTIMEOUT, key.id() + " has taken longer than its time-out")
+                ? XAErrors.of(XAException.XA_RBTIMEOUT, key.id() + " has timed out")
                 : XAErrors.of(XAException.XA_RBROLLBACK, key.id() + " was ended with TMFAIL");
     }
 }

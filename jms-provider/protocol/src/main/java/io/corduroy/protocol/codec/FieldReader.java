@@ -250,7 +250,7 @@ final class FieldReader {
         for (int i = 0; i < count; i++) {
             String name = string("name of an argument", Limits.NAME_BYTES);
             if (arguments.put(name, string(name, Limits.TEXT_BYTES)) != null) {
-                throw new MalformedFrameException("argument " + name + " is there twice");
+                throw new MalformedFrameException("argument " + name + " occurs twice");
             }
         }
         return Collections.unmodifiableMap(arguments);
@@ -268,7 +268,7 @@ final class FieldReader {
         for (int i = 0; i < columnCount; i++) {
             String column = string("column", Limits.NAME_BYTES);
             if (!columns.add(column)) {
-                throw new MalformedFrameException("column " + column + " is there twice");
+                throw new MalformedFrameException("column " + column + " occurs twice");
             }
         }
         int rowCount = columnCount == 0 ? number("rows", 0) : count("rows", columnCount);
@@ -294,7 +294,7 @@ final class FieldReader {
         long first = longNumber("first sequence");
         long last = first + longNumber("length of a range");
         if (last < 0) {
-            throw new MalformedFrameException("a range from sequence " + first + " ends beyond all numbers");
+            throw new MalformedFrameException("a range from sequence " + first + " overflows");
         }
         return new LaneRange(lane, first, last);
     }

@@ -72,7 +72,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
         FrameType type = FrameType.of(in.octet("frame type"));
         try {
             if (!type.isSaidBy(peer)) {
-                throw new MalformedFrameException("not a frame for this end of a link to receive");
+                throw new MalformedFrameException("the frame is not valid in this direction");
             }
             Frame frame = type.read(in);
             if (in.remaining() > 0 && !type.precedesVersion()) {

@@ -102,7 +102,7 @@ class HostileFramePropertyTest {
             if (!(frame instanceof Heartbeat)) {
                 assertThatThrownBy(() -> wrong.decode(bytes))
                         .isInstanceOf(MalformedFrameException.class)
-                        .hasMessageContaining("not a frame for this end");
+                        .hasMessageContaining("not valid in this direction");
             }
         }
     }

@@ -1,6 +1,2 @@
-/**
- * What TomEE lacks to end transactions that a crash of it has left prepared.
- *
- * <p>Internal; not a supported API.
- */
+/** What TomEE lacks to end transactions that a crash of it has left prepared. */
 package io.corduroy.ra.tomee;
