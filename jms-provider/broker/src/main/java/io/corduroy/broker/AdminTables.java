@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.delivery.Diagnosis;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.state.Client;
@@ -106,6 +107,19 @@ final class AdminTables {
         return row(verb, cells);
     }
 
+    List<Map<String, String>> diagnosis(Destination queue, long nowMs) {
+        return Diagnosis.of(delivery(queue.subscriptions().get(0)), nowMs).stream()
+                .map(finding -> {
+                    Map<AdminColumn, String> cells = new LinkedHashMap<>();
+                    cells.put(AdminColumn.PARTITION, Integer.toString(partition));
+                    cells.put(AdminColumn.REASON, finding.reason());
+                    cells.put(AdminColumn.MESSAGES, Long.toString(finding.messages()));
+                    cells.put(AdminColumn.DETAIL, finding.detail());
+                    return row(AdminVerb.QUEUE_DIAGNOSE, cells);
+                })
+                .toList();
+    }
+
     Map<String, String> affected(AdminVerb verb, long count) {
         return row(verb, Map.of(AdminColumn.AFFECTED, Long.toString(count)));
     }
@@ -134,6 +148,8 @@ final class AdminTables {
         cells.put(AdminColumn.LIVE_BYTES, Long.toString((long) liveBytes));
         cells.put(AdminColumn.BATCHES, Long.toString(batches));
         cells.put(AdminColumn.FORCES, Long.toString(forces));
+        cells.put(AdminColumn.SENT, Long.toString(state.traffic().sent()));
+        cells.put(AdminColumn.ACKNOWLEDGED, Long.toString(state.traffic().acknowledged()));
         cells.put(
                 AdminColumn.DESTINATIONS, Integer.toString(state.destinations().size()));
         cells.put(AdminColumn.MESSAGES, Long.toString(sums[0]));
@@ -158,7 +174,7 @@ final class AdminTables {
         return oldestMs == OldestMessage.NONE ? "" : Long.toString(Math.max(0, nowMs - oldestMs));
     }
 
-    private static String kind(DestinationName.Kind kind) {
+    static String kind(DestinationName.Kind kind) {
         return words(kind.name());
     }
 

@@ -20,6 +20,7 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -27,9 +28,11 @@ import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,7 @@ final class Administration {
     private final DeliveryPort port;
     private final Chores chores;
     private final AdminTables tables;
+    private final ClientTables clientTables;
     private final TransactionTable transactions;
     private final GlobalBranches branches;
     private final Placement placement;
@@ -76,6 +80,7 @@ final class Administration {
         this.port = port;
         this.chores = chores;
         this.tables = tables;
+        this.clientTables = new ClientTables(partition, clients);
         this.transactions = transactions;
         this.branches = branches;
         this.placement = placement;
@@ -131,7 +136,15 @@ final class Administration {
         switch (asked.verb()) {
             case QUEUE_CREATE -> createDestination(asked, DestinationName.Kind.QUEUE);
             case TOPIC_CREATE -> createDestination(asked, DestinationName.Kind.TOPIC);
-            case QUEUE_ALTER, TOPIC_ALTER -> alter(asked);
+            case QUEUE_ALTER, TOPIC_ALTER -> alter(asked, asked.request().settings());
+            case QUEUE_PAUSE -> alter(asked, Map.of(DestinationSetting.PAUSED.key(), "true"));
+            case QUEUE_RESUME -> alter(asked, Map.of(DestinationSetting.PAUSED.key(), "false"));
+            case QUEUE_DIAGNOSE ->
+                answer(asked, tables.diagnosis(destination(asked, AdminArgument.NAME), journal.nowMs()));
+            case CONNECTION_LIST -> answer(asked, clientTables.connections());
+            case CONNECTION_CLOSE -> closeConnection(asked);
+            case CONSUMER_LIST ->
+                answer(asked, clientTables.consumers(asked.request(), pattern(asked), journal.nowMs()));
             case QUEUE_DELETE, TOPIC_DELETE -> delete(asked);
             case QUEUE_LIST, TOPIC_LIST -> listDestinations(asked);
             case QUEUE_STAT, TOPIC_STAT -> statDestination(asked);
@@ -139,8 +152,9 @@ final class Administration {
             case SUBSCRIPTION_CREATE -> createSubscription(asked);
             case SUBSCRIPTION_DELETE -> deleteSubscription(asked);
             case SUBSCRIPTION_STAT -> statSubscription(asked);
-            case MESSAGE_PURGE -> purge(asked);
-            case MESSAGE_MOVE -> move(asked);
+            case MESSAGE_PURGE -> chores.add(purge(asked, count -> answerAffected(asked, count)));
+            case MESSAGE_MOVE -> chores.add(move(asked, AdminArgument.FROM, AdminArgument.TO));
+            case MESSAGE_RETRY -> chores.add(retry(asked));
             case TRANSACTION_LIST -> answer(asked, transactions.rows(limit(asked), journal.nowMs()));
             case TRANSACTION_COMMIT, TRANSACTION_ROLLBACK -> decide(asked);
             case TRANSACTION_FORGET -> forget(asked);
@@ -201,6 +215,14 @@ final class Administration {
         });
     }
 
+    private void closeConnection(Asked asked) {
+        List<AttachedClient> found = clientTables.selected(asked.request());
+        List<Map<String, String>> rows =
+                found.stream().map(clientTables::connection).toList();
+        found.forEach(clients::evict);
+        journal.whenApplied(() -> answer(asked, rows));
+    }
+
     // Branches of global transactions
 
     private static BranchId branch(Asked asked) throws Refused {
@@ -246,7 +268,7 @@ final class Administration {
             throw new Refused(ErrorCode.DESTINATION_CONFLICT, name + " exists already");
         }
         requireValid(name, asked.request().settings());
-        journal.createDestination(name, 0, asked.request().settings());
+        journal.createDestination(name, 0, forLevel(asked.request().settings()));
         journal.doneWhenApplied(asked.link(), asked.requestId());
     }
 
@@ -272,16 +294,29 @@ final class Administration {
         return settings.values().stream().anyMatch(value -> value.startsWith(DestinationName.OUTBOX_PREFIX));
     }
 
+    /** The settings as the cluster level lets them be recorded. */
+    private Map<String, String> forLevel(Map<String, String> settings) throws Refused {
+        Map<String, String> recorded = new LinkedHashMap<>(settings);
+        if (journal.level() < ClusterLevel.L2 && "true".equals(recorded.remove(DestinationSetting.PAUSED.key()))) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, ClusterLevel.required("pausing", ClusterLevel.L2));
+        }
+        return recorded;
+    }
+
     /** Messages and clients depend on a queue's partition count, so changing it replaces the queue. */
-    private void alter(Asked asked) throws Refused {
+    private void alter(Asked asked, Map<String, String> changes) throws Refused {
         Destination destination = destination(asked, AdminArgument.NAME);
         Map<String, String> settings = destination.settings().toMap();
         String partitions = String.valueOf(destination.settings().partitions());
-        settings.putAll(asked.request().settings());
+        settings.putAll(changes);
         requireValid(destination.name(), settings);
         if (partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()))) {
-            journal.append(journal.write.destinationAltered(
-                    destination.id(), asked.request().settings()));
+            journal.append(journal.write.destinationAltered(destination.id(), forLevel(changes)));
+            if ("false".equals(changes.get(DestinationSetting.PAUSED.key()))) {
+                journal.whenApplied(() -> destination
+                        .subscriptions()
+                        .forEach(each -> dispatcher.of(each).onResumed()));
+            }
             journal.doneWhenApplied(asked.link(), asked.requestId());
         } else if (asked.link().isInternal() && journal.level() >= ClusterLevel.L2) {
             deletions.replace(destination, settings, announcement(destination), asked.link(), asked.requestId());
@@ -478,32 +513,50 @@ final class Administration {
 
     // Messages
 
-    private void purge(Asked asked) throws Refused {
-        remove(
-                asked,
-                destination(asked, AdminArgument.NAME),
-                count -> answerAffected(asked, count),
-                new MessageRemoval.Removal() {
-                    @Override
-                    public void remove(Subscription subscription, List<LaneRange> ranges) {
-                        journal.append(journal.write.acknowledged(subscription.id(), 0, ranges));
-                    }
-
-                    @Override
-                    public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
-                        ranges.forEach(range -> state.volatileChanges().acknowledge(subscription, range));
-                    }
-                });
+    /** One step of a retry: a count by origin, or the move to one queue. */
+    private MessageRemoval retry(Asked asked) throws Refused {
+        Optional<String> only = asked.request()
+                .text(AdminArgument.ONLY_TO)
+                .map(name -> Origin.textOf(new DestinationName(DestinationName.Kind.QUEUE, name)));
+        Predicate<Origin> wanted =
+                origin -> only.map(origin.destination()::equals).orElse(true);
+        if (asked.request().flag(AdminArgument.DRY_RUN)) {
+            OriginCounts counts = new OriginCounts();
+            return purge(asked, none -> answer(asked, counts.rows())).restrictTo(origin -> {
+                if (wanted.test(origin)) {
+                    counts.add(origin);
+                }
+                return false; // nothing is removed
+            });
+        }
+        if (only.isEmpty()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, "a retry on one partition requires dry-run or only-to");
+        }
+        return move(asked, AdminArgument.NAME, AdminArgument.ONLY_TO).restrictTo(wanted);
     }
 
-    private void move(Asked asked) throws Refused {
-        Destination from = destination(asked, AdminArgument.FROM);
+    private MessageRemoval purge(Asked asked, MessageRemoval.Outcome outcome) throws Refused {
+        return removal(asked, destination(asked, AdminArgument.NAME), outcome, new MessageRemoval.Removal() {
+            @Override
+            public void remove(Subscription subscription, List<LaneRange> ranges) {
+                journal.append(journal.write.acknowledged(subscription.id(), 0, ranges));
+            }
+
+            @Override
+            public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
+                ranges.forEach(range -> state.volatileChanges().acknowledge(subscription, range));
+            }
+        });
+    }
+
+    private MessageRemoval move(Asked asked, AdminArgument source, AdminArgument goal) throws Refused {
+        Destination from = destination(asked, source);
         DestinationName target =
-                new DestinationName(DestinationName.Kind.QUEUE, asked.request().required(AdminArgument.TO));
+                new DestinationName(DestinationName.Kind.QUEUE, asked.request().required(goal));
         if (target.isOutbox()) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, Outboxes.RESERVED);
         }
-        DestinationName to = localQueue(asked, from, target);
+        DestinationName to = localQueue(asked, from, target, goal);
         if (from.name().equals(to)) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, "messages of " + to + " are there already");
         }
@@ -514,7 +567,7 @@ final class Administration {
                             + " is waiting for its consumers to reconnect, which may be processing these messages; retry after delivery.grace-period");
         }
 
-        remove(
+        return removal(
                 asked,
                 from,
                 count -> outboxes.whenForwarded(
@@ -536,13 +589,14 @@ final class Administration {
     }
 
     /** Only the administration service moves to other partitions: it has checked that the target exists. */
-    private DestinationName localQueue(Asked asked, Destination from, DestinationName target) throws Refused {
+    private DestinationName localQueue(Asked asked, Destination from, DestinationName target, AdminArgument goal)
+            throws Refused {
         boolean missingOrTemporary = placement.isHere(target) && state.destination(target) == null;
         if (asked.link().isInternal() && outboxes.canForward() && !missingOrTemporary) {
             return from.name().equals(target) ? outboxes.open(target) : outboxes.localQueueFor(from, target);
         }
         requireHere(target);
-        return destination(asked, AdminArgument.TO).name();
+        return destination(asked, goal).name();
     }
 
     private void answerAffected(Asked asked, long count) {
@@ -559,17 +613,11 @@ final class Administration {
         }
     }
 
-    private void remove(Asked asked, Destination from, MessageRemoval.Outcome applied, MessageRemoval.Removal removal)
+    private MessageRemoval removal(
+            Asked asked, Destination from, MessageRemoval.Outcome applied, MessageRemoval.Removal removal)
             throws Refused {
         MessageRemoval.Outcome outcome = count -> journal.whenApplied(() -> applied.onRemoved(count));
-        chores.add(new MessageRemoval(
-                from.subscriptions().get(0),
-                selector(asked),
-                limit(asked),
-                port,
-                dispatcher,
-                chores,
-                removal,
-                outcome));
+        return new MessageRemoval(
+                from.subscriptions().get(0), selector(asked), limit(asked), port, dispatcher, chores, removal, outcome);
     }
 }

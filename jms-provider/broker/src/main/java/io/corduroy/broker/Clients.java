@@ -7,6 +7,7 @@ import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ClientFrame.CloseSession;
@@ -86,6 +87,17 @@ final class Clients {
     @Nullable
     AttachedClient find(ClientInstanceId instance) {
         return byInstance.get(instance);
+    }
+
+    /** The applications' clients, connected or within their grace period. */
+    List<AttachedClient> external() {
+        return inOrder.stream().filter(each -> !each.instance.isInternal()).toList();
+    }
+
+    /** Ends a client at an administrator's request, without a grace period. */
+    void evict(AttachedClient client) {
+        client.link.send(new ServerFrame.Refused(ErrorCode.NOT_AUTHORIZED, "closed by an administrator"));
+        detach(client);
     }
 
     /** Who is attached now. */

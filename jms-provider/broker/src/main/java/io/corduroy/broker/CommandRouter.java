@@ -4,6 +4,7 @@ import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -176,7 +177,13 @@ final class CommandRouter implements ClientFrame.CommandHandler {
     /** What the home of a queue that is spread says about it. */
     private Map<String, String> spreadOf(Destination destination) {
         DestinationSettings settings = destination.settings();
-        return settings.partitions() > 1 && placement.isHere(destination.name()) ? settings.toMap() : Map.of();
+        if (settings.partitions() == 1 || !placement.isHere(destination.name())) {
+            return Map.of();
+        }
+        Map<String, String> all = settings.toMap();
+        all.remove(
+                DestinationSetting.PAUSED.key(), "false"); // the client may pass them to a node that knows only level 1
+        return all;
     }
 
     @Override

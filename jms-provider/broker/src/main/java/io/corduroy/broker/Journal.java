@@ -14,13 +14,18 @@ import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The way of a decision: into the open batch, and when its batch is committed into the state, in order. */
 final class Journal {
+    private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
+
     /** So much is written at once, whether somebody waits or not. */
     private static final int PATIENT_BYTES = 256 << 10;
 
@@ -132,11 +137,17 @@ final class Journal {
                 || "true".equals(settings.get(DestinationSetting.EXCLUSIVE.key()))) {
             settings.remove(DestinationSetting.PARTITIONS.key()); // lives on one, whatever holds for others
         }
+        if (level() < ClusterLevel.L2 && "true".equals(settings.remove(DestinationSetting.PAUSED.key()))) {
+            LOG.warn("{} is created unpaused: {}", name, ClusterLevel.required("pausing", ClusterLevel.L2));
+        }
         append(write.destinationCreated(name, owner, settings));
     }
 
     /** Creates this partition's share of a queue that is spread, with the settings that the queue has at its home. */
-    void createShare(DestinationName name, DestinationSettings ofHome) {
+    void createShare(DestinationName name, DestinationSettings ofHome) throws InvalidArgumentException {
+        if (ofHome.paused() && level() < ClusterLevel.L2) {
+            throw new InvalidArgumentException(ClusterLevel.required("pausing", ClusterLevel.L2));
+        }
         append(write.destinationCreated(name, 0, ofHome.differencesFrom(DestinationSettings.DEFAULTS)));
     }
 

@@ -9,9 +9,11 @@ import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
 import io.corduroy.selector.Selector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ final class MessageRemoval implements Chores.Chore, Dispatcher.ReadWaiter {
     private final long[] ends = new long[LaneRange.LANES];
     private final MessageRecord message = new MessageRecord();
     private final SelectorView view = new SelectorView();
+    private @Nullable Predicate<Origin> origins;
     private long left;
     private long removed;
 
@@ -72,6 +75,12 @@ final class MessageRemoval implements Chores.Chore, Dispatcher.ReadWaiter {
             LaneProgress progress = subscription.lane(lane);
             ends[lane] = progress == null ? 0 : progress.lane().nextSequence(); // what comes later is not meant
         }
+    }
+
+    /** Takes only messages whose origin passes a test, which sees each message that matches the selector once. */
+    MessageRemoval restrictTo(Predicate<Origin> test) {
+        origins = test;
+        return this;
     }
 
     @Override
@@ -129,7 +138,8 @@ final class MessageRemoval implements Chores.Chore, Dispatcher.ReadWaiter {
             throw new IllegalStateException("lane " + lane + " was there a moment ago");
         }
         long sequence = next[lane];
-        if (selector != null) {
+        boolean filters = selector != null || origins != null;
+        if (filters) {
             long position = progress.lane().positionOf(sequence);
             RecordBatch batch = port.cached(lane, position);
             if (batch == null) {
@@ -139,7 +149,7 @@ final class MessageRemoval implements Chores.Chore, Dispatcher.ReadWaiter {
             message.read(batch.record(progress.lane().recordIndexOf(sequence)), batch.baseTimestampMs());
         }
         next[lane] = sequence + 1;
-        if (selector == null || selector.matches(view(progress, sequence))) {
+        if (!filters || matches(progress, sequence)) {
             progress.take(sequence);
             RangeBuilder ranges = taken[lane];
             if (ranges == null) {
@@ -152,9 +162,11 @@ final class MessageRemoval implements Chores.Chore, Dispatcher.ReadWaiter {
         return true;
     }
 
-    private SelectorView view(LaneProgress progress, long sequence) {
-        return view.of(message, port.logId())
-                .movedFrom(port.origin(subscription.destination(), progress.lane(), sequence, message));
+    private boolean matches(LaneProgress progress, long sequence) {
+        Origin origin = port.origin(subscription.destination(), progress.lane(), sequence, message);
+        return (selector == null
+                        || selector.matches(view.of(message, port.logId()).movedFrom(origin)))
+                && (origins == null || origins.test(origin));
     }
 
     /** Takes out what is taken. */

@@ -7,12 +7,15 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes messages out of a subscription because they expired or cannot be consumed: to the queue that settings
  * name for that (through {@link Outboxes} if it is on another partition), which is created when it is needed, or to nowhere.
  */
 final class Removals {
+    private static final Logger LOG = LoggerFactory.getLogger(Removals.class);
     private static final int FIRST_TRANSIENT = LaneRange.FIRST_VOLATILE;
 
     private final PartitionState state;
@@ -56,6 +59,14 @@ final class Removals {
         List<LaneRange> durable = new ArrayList<>();
         List<LaneRange> volatiles = new ArrayList<>();
         boolean moves = !named.isEmpty() && !isThereAlready(named, subscription);
+        if (reason == MoveReason.DELIVERIES_USED_UP) {
+            LOG.warn(
+                    "messages dead-lettered: destination={} subscription={} messages={} target={}",
+                    subscription.destination().name(),
+                    subscription.spec().name(),
+                    ranges.stream().mapToLong(LaneRange::count).sum(),
+                    moves ? named : "(discarded)");
+        }
         for (LaneRange range : ranges) {
             if (subscription.isDurable(range.lane())) {
                 durable.add(range);

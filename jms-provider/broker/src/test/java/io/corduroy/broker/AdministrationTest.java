@@ -223,4 +223,27 @@ class AdministrationTest {
         assertThat(client.rows("subscription.list", Map.of())).isEmpty();
         client.done(client.admin("topic.delete", Map.of("name", "news")));
     }
+
+    @Test
+    void aPauseSurvivesARestart() {
+        client.done(client.admin("queue.create", Map.of("name", "orders")));
+        client.done(client.admin("queue.pause", Map.of("name", "orders")));
+
+        restart();
+
+        assertThat(queueStat("orders")).containsEntry("paused", "true");
+    }
+
+    @Test
+    void everyWayToPauseIsRejectedAtLevel1() {
+        TestClient old = TestClient.attached(TestPartition.atLevel(1));
+        old.done(old.admin("queue.create", Map.of("name", "orders", "paused", "false")));
+        old.done(old.admin("queue.resume", Map.of("name", "orders")));
+
+        assertThat(List.of(
+                        old.admin("queue.pause", Map.of("name", "orders")),
+                        old.admin("queue.alter", Map.of("name", "orders", "paused", "true")),
+                        old.admin("queue.create", Map.of("name", "other", "paused", "true"))))
+                .allSatisfy(request -> assertThat(old.failed(request).text()).contains("cluster level 2"));
+    }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 /** Runs one administrative verb with what was typed. */
 final class AdminCall implements Callable<Integer> {
 
-    private static final Set<String> READ_ONLY = Set.of("list", "stat", "status", "partitions", "moves");
+    private static final Set<String> READ_ONLY = Set.of("list", "stat", "status", "partitions", "moves", "diagnose");
 
     final ConnectionOptions server = new ConnectionOptions();
     final OutputOption output = new OutputOption();

@@ -29,6 +29,10 @@ final class AdminCommands {
             "List transactions and resolve in-doubt XA branches.",
             "acl",
             "Manage access rights, roles and per-user limits.",
+            "connection",
+            "List and close client connections.",
+            "consumer",
+            "List consumers and the messages they hold.",
             "node",
             "Inspect and back up the server.");
 
@@ -45,6 +49,9 @@ final class AdminCommands {
                             "corduroy acl grant user:ada admin",
                             "corduroy acl grant role:shop send,consume --on 'queue:orders.*'")),
             Map.entry(AdminVerb.ACL_ASSIGN, List.of("corduroy acl assign group:developers shop")),
+            Map.entry(
+                    AdminVerb.MESSAGE_RETRY,
+                    List.of("corduroy message retry DLQ --dry-run", "corduroy message retry DLQ --only-to orders")),
             Map.entry(AdminVerb.QUEUE_STAT, List.of("corduroy queue stat orders")),
             Map.entry(AdminVerb.QUEUE_DELETE, List.of("corduroy queue delete orders --force")),
             Map.entry(AdminVerb.MESSAGE_MOVE, List.of("corduroy message move DLQ orders --limit 100")),

@@ -38,6 +38,8 @@ final class Json {
             "text",
             "file",
             "record",
+            "target",
+            "product",
             "transaction");
 
     private static final JsonFactory FACTORY =

@@ -28,7 +28,8 @@ public final class LogToConsole extends ContextAwareBase implements Configurator
         }
         LayoutWrappingEncoder<ILoggingEvent> lines = new LayoutWrappingEncoder<>();
         lines.setContext(context);
-        lines.setLayout(new LogLayout(ZoneId.systemDefault()));
+        String format = System.getenv().getOrDefault("CORDUROY_LOG_FORMAT", "text");
+        lines.setLayout(format.equalsIgnoreCase("json") ? new JsonLogLayout() : new LogLayout(ZoneId.systemDefault()));
         lines.setCharset(StandardCharsets.UTF_8);
         lines.start();
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
@@ -40,7 +41,10 @@ public final class LogToConsole extends ContextAwareBase implements Configurator
         root.setLevel(Level.toLevel(System.getenv("CORDUROY_LOG"), Level.INFO));
         root.addAppender(console);
         context.getLogger("io.corduroy.audit").setLevel(Level.INFO); // whatever CORDUROY_LOG says
-context.getLogger("io.netty").setLevel(Level.WARN);
+        context.getLogger("io.netty").setLevel(Level.WARN);
+        if (!format.matches("(?i)text|json|")) {
+            System.err.println("CORDUROY_LOG_FORMAT must be text or json; using text"); // logging is not ready yet
+        }
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 

@@ -73,7 +73,7 @@ class AdminCommandTest {
         CommandRun gone = run("queue", "stat", "life");
 
         assertThat(listed.out().lines().toList().get(0)).startsWith("NAME  KIND   PARTITION  MESSAGES");
-        assertThat(listed.out().lines().toList().get(1)).matches("life  queue +[12] +2 +0 +0");
+        assertThat(listed.out().lines().toList().get(1)).matches("life  queue +[12] +2 +0 +0 +false");
         assertThat(shown.out())
                 .contains("\"name\": \"life\"", "\"messages\": 2", "\"max-deliveries\": 3", "\"max-messages\": 2");
         assertThat(busy.status()).isEqualTo(ExitCode.CONFLICT);

@@ -27,4 +27,19 @@ class LogLayoutTest {
         assertThat(lines.get(0)).isEqualTo("2030-01-02T03:04:05.006Z INFO  Name               client=a\\nb\\u001b[2J");
         assertThat(lines.subList(1, lines.size())).contains("  d\\u001b").allMatch(line -> line.startsWith("  "));
     }
+
+    @Test
+    void inJsonAnEventAndItsStackTraceAreOneLine() {
+        LoggingEvent event = new LoggingEvent();
+        event.setInstant(Instant.parse("2030-01-02T03:04:05.006Z"));
+        event.setLevel(Level.WARN);
+        event.setLoggerName("a.Name");
+        event.setMessage("\"a\"\nb");
+        event.setThrowableProxy(new ThrowableProxy(new IOException("c")));
+
+        assertThat(new JsonLogLayout().doLayout(event))
+                .hasLineCount(1)
+                .startsWith("{\"@timestamp\":\"2030-01-02T03:04:05.006Z\",\"level\":\"WARN\"")
+                .contains("\"message\":\"\\\"a\\\"\\nb\",\"stack_trace\":\"java.io.IOException: c");
+    }
 }

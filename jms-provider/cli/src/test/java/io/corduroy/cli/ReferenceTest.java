@@ -72,6 +72,17 @@ class ReferenceTest {
         addMetrics(page, "Node", "none");
         addMetrics(page, "Partition", "`partition`");
         addMetrics(page, "Destination", "`partition`, `kind`, `name`");
+        addMetrics(page, "Subscription", "`partition`, `topic`, `name`, `client_id`, `durable`");
+        addMetrics(page, "Replica", "`partition`, `replica` (a node ID)");
+        page.block("## Histograms")
+                .block("Label: `partition`. Micrometer gets the count and the sum, without buckets.");
+        page.table("Prometheus", "Micrometer", "Description");
+        for (Object latency : (List<?>) constant("server.metrics.Figures.LATENCIES")) {
+            page.row(
+                    code(call(latency, "prometheusName")),
+                    code("corduroy.partition." + call(latency, "name")),
+                    prose(call(latency, "description")));
+        }
         assertCurrent("metrics.md", page);
     }
 

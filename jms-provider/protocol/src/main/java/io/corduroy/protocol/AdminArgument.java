@@ -59,7 +59,15 @@ public enum AdminArgument {
     /** A user's limit. */
     MAX_CONNECTIONS("connections", Type.TEXT, "Connections per user and node; none removes the limit."),
     /** A user's limit. */
-    MAX_RATE("rate", Type.TEXT, "Messages sent per second, user and node; none removes the limit.");
+    MAX_RATE("rate", Type.TEXT, "Messages sent per second, user and node; none removes the limit."),
+    /** Which connection. */
+    CONNECTION("connection", Type.TEXT, "Connection ID, as shown by \"connection list\"."),
+    /** Which connections to list. */
+    CLIENT("client", Type.TEXT, "Only connections whose ID, client ID, user or address contains this text."),
+    /** Count only. */
+    DRY_RUN("dry-run", Type.FLAG, "Show what would be moved and change nothing."),
+    /** Which dead letters. */
+    ONLY_TO("only-to", Type.DESTINATION, "Only messages that were originally sent to this queue.");
 
     private enum Type {
         TEXT,

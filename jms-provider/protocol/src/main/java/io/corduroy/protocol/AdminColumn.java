@@ -134,7 +134,35 @@ public enum AdminColumn {
     /** The access policy. */
     ENFORCEMENT("enforcement", "on, or off if everything is permitted."),
     /** The access policy. */
-    RULES("rules", "Number of access rules.");
+    RULES("rules", "Number of access rules."),
+    /** A connection. */
+    CONNECTION("connection", "Connection ID; it does not change when the client reconnects."),
+    /** A connection. */
+    USER("user", "Authenticated user; empty for anonymous."),
+    /** A connection. */
+    PEER("peer", "Remote address."),
+    /** A connection. */
+    PRODUCT("product", "Name and version of the client library."),
+    /** A connection or consumer. */
+    STATUS("status", "connected or reconnecting; of a consumer: active, browsing, closed or reconnecting."),
+    /** A connection. */
+    CONNECTED_MS("connected-ms", "Milliseconds since the client connected or last reconnected."),
+    /** A consumer. */
+    CONSUMER("consumer", "Number of the consumer within its connection."),
+    /** A consumer. */
+    HELD_MS("held-ms", "Milliseconds for which it has held messages without settling one; empty if it holds none."),
+    /** A queue. */
+    PAUSED("paused", "Whether dispatch is paused."),
+    /** A diagnosis. */
+    REASON(
+            "reason",
+            "empty, paused, no-consumer, no-selector-matches, held, in-transaction, delayed, not-receiving, recovering or flowing."),
+    /** A diagnosis or retry. */
+    DETAIL("detail", "Explanation in words."),
+    /** A retry. */
+    TARGET("target", "Destination that the messages were originally sent to."),
+    /** A retry. */
+    SKIPPED("skipped", "Messages that cannot be moved back and stay where they are.");
 
     private final String key;
     private final String description;

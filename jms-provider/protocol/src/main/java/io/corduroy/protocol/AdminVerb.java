@@ -45,7 +45,8 @@ public enum AdminVerb {
                     AdminColumn.PARTITION,
                     AdminColumn.MESSAGES,
                     AdminColumn.IN_FLIGHT,
-                    AdminColumn.CONSUMERS)),
+                    AdminColumn.CONSUMERS,
+                    AdminColumn.PAUSED)),
     /** One row: figures and settings. */
     QUEUE_STAT(
             "queue.stat",
@@ -369,7 +370,86 @@ public enum AdminVerb {
             Settings.NONE,
             List.of(),
             List.of(),
-            List.of(AdminColumn.ENFORCEMENT, AdminColumn.RULES));
+            List.of(AdminColumn.ENFORCEMENT, AdminColumn.RULES)),
+    /** A row per client connection of the cluster. A single partition knows only the clients that are attached to it. */
+    CONNECTION_LIST(
+            "connection.list",
+            "List client connections.",
+            Settings.NONE,
+            List.of(),
+            List.of(AdminArgument.CLIENT, LIMIT),
+            List.of(
+                    AdminColumn.CONNECTION,
+                    AdminColumn.CLIENT_ID,
+                    AdminColumn.USER,
+                    AdminColumn.PEER,
+                    AdminColumn.PRODUCT,
+                    AdminColumn.STATUS,
+                    AdminColumn.CONNECTED_MS,
+                    AdminColumn.NODE,
+                    AdminColumn.PARTITION,
+                    AdminColumn.CONSUMERS,
+                    AdminColumn.IN_FLIGHT)),
+    /** The client does not reconnect. Its open transactions roll back and its messages are redelivered. Returns nothing. */
+    CONNECTION_CLOSE(
+            "connection.close",
+            "Close a client connection and release its messages.",
+            Settings.NONE,
+            List.of(AdminArgument.CONNECTION),
+            List.of(),
+            List.of()),
+    /** A row per consumer and partition, by destination. */
+    CONSUMER_LIST(
+            "consumer.list",
+            "List consumers and the messages they hold.",
+            Settings.NONE,
+            List.of(),
+            List.of(PATTERN, AdminArgument.CONNECTION, LIMIT),
+            List.of(
+                    AdminColumn.NAME,
+                    AdminColumn.KIND,
+                    AdminColumn.SUBSCRIPTION,
+                    AdminColumn.CONNECTION,
+                    AdminColumn.CONSUMER,
+                    AdminColumn.CLIENT_ID,
+                    AdminColumn.USER,
+                    AdminColumn.SELECTOR,
+                    AdminColumn.STATUS,
+                    AdminColumn.PARTITION,
+                    AdminColumn.IN_FLIGHT,
+                    AdminColumn.HELD_MS)),
+    /** Sets {@link DestinationSetting#PAUSED}. Returns nothing. */
+    QUEUE_PAUSE(
+            "queue.pause",
+            "Stop dispatching from a queue. It still accepts messages.",
+            Settings.NONE,
+            List.of(NAME),
+            List.of(),
+            List.of()),
+    /** Clears {@link DestinationSetting#PAUSED}. Returns nothing. */
+    QUEUE_RESUME(
+            "queue.resume",
+            "Resume dispatching from a paused queue.",
+            Settings.NONE,
+            List.of(NAME),
+            List.of(),
+            List.of()),
+    /** At least one row per partition of the queue. */
+    QUEUE_DIAGNOSE(
+            "queue.diagnose",
+            "Explain why a queue's messages are not being consumed.",
+            Settings.NONE,
+            List.of(NAME),
+            List.of(),
+            List.of(AdminColumn.PARTITION, AdminColumn.REASON, AdminColumn.MESSAGES, AdminColumn.DETAIL)),
+    /** Each message moves atomically. A row per original destination. */
+    MESSAGE_RETRY(
+            "message.retry",
+            "Move dead letters back to their original queues.",
+            Settings.NONE,
+            List.of(NAME),
+            List.of(SELECTOR, LIMIT, AdminArgument.DRY_RUN, AdminArgument.ONLY_TO),
+            List.of(AdminColumn.TARGET, AdminColumn.AFFECTED, AdminColumn.SKIPPED, AdminColumn.DETAIL));
 
     private enum Settings {
         NONE,
@@ -436,7 +516,9 @@ public enum AdminVerb {
                 AdminColumn.MESSAGES,
                 AdminColumn.CLIENTS,
                 AdminColumn.CONSUMERS,
-                AdminColumn.TRANSACTIONS);
+                AdminColumn.TRANSACTIONS,
+                AdminColumn.SENT,
+                AdminColumn.ACKNOWLEDGED);
     }
 
     private final String key;
@@ -520,6 +602,11 @@ public enum AdminVerb {
      */
     public Optional<AdminArgument> destinationArgument() {
         return required.stream().filter(AdminArgument::isDestination).findFirst();
+    }
+
+    /** Whether it concerns client connections, which each node knows for itself. */
+    public boolean isOfConnections() {
+        return key.startsWith("connection.");
     }
 
     /** Whether it is about one queue, which may be on several partitions. */

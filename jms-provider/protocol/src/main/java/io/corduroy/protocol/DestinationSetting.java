@@ -180,6 +180,16 @@ public enum DestinationSetting {
                 OptionalLong number = SettingText.parseNumber(text);
                 number.ifPresent(value -> draft.partitions = (int) value);
                 return within(number, 1, Spread.MOST);
+            }),
+    /** {@link DestinationSettings#paused()}. */
+    PAUSED(
+            "paused",
+            "true or false",
+            "Accept messages but dispatch none. Requires cluster level 2.",
+            settings -> String.valueOf(settings.paused()),
+            (text, draft) -> {
+                draft.paused = text.equals("true");
+                return draft.paused || text.equals("false");
             });
 
     /** Puts the value of a text into a draft, or answers false if it is not allowed. */

@@ -24,6 +24,7 @@ import java.util.Map;
  * @param duplicateIds how many identifiers of messages are remembered, to drop a message whose own was there; 0: none
  * @param partitions over how many partitions a queue is spread, at most; topics, temporary queues and exclusive ones live on
  *     one
+ * @param paused whether dispatch to consumers is suspended
  */
 public record DestinationSettings(
         int maxDeliveries,
@@ -39,7 +40,42 @@ public record DestinationSettings(
         long retentionMs,
         long retentionBytes,
         int duplicateIds,
-        int partitions) {
+        int partitions,
+        boolean paused) {
+
+    /** Settings of a destination that is not paused. */
+    public DestinationSettings(
+            int maxDeliveries,
+            long redeliveryDelayMs,
+            double redeliveryBackoff,
+            long redeliveryMaxDelayMs,
+            String deadLetterQueue,
+            String expiryQueue,
+            boolean exclusive,
+            DurabilityChoice durability,
+            long maxMessages,
+            long maxBytes,
+            long retentionMs,
+            long retentionBytes,
+            int duplicateIds,
+            int partitions) {
+        this(
+                maxDeliveries,
+                redeliveryDelayMs,
+                redeliveryBackoff,
+                redeliveryMaxDelayMs,
+                deadLetterQueue,
+                expiryQueue,
+                exclusive,
+                durability,
+                maxMessages,
+                maxBytes,
+                retentionMs,
+                retentionBytes,
+                duplicateIds,
+                partitions,
+                false);
+    }
 
     /** What a confirmation of something durable waits for. */
     public enum DurabilityChoice {
@@ -133,6 +169,7 @@ public record DestinationSettings(
         long retentionBytes;
         int duplicateIds;
         int partitions;
+        boolean paused;
 
         Draft(DestinationSettings from) {
             maxDeliveries = from.maxDeliveries;
@@ -149,6 +186,7 @@ public record DestinationSettings(
             retentionBytes = from.retentionBytes;
             duplicateIds = from.duplicateIds;
             partitions = from.partitions;
+            paused = from.paused;
         }
 
         DestinationSettings toSettings() {
@@ -166,7 +204,8 @@ public record DestinationSettings(
                     retentionMs,
                     retentionBytes,
                     duplicateIds,
-                    partitions);
+                    partitions,
+                    paused);
         }
     }
 }

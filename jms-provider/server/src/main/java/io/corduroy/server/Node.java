@@ -449,7 +449,10 @@ public final class Node implements AutoCloseable {
                         door.counters().lost(),
                         diskFreeBytes(),
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs),
-                        looking.stream().flatMap(taken -> taken.join().stream()).toList()));
+                        looking.stream().flatMap(taken -> taken.join().stream()).toList()))
+                .thenApply(own -> clusterHealth()
+                        .map(health -> own.withAvailability(health.availability()))
+                        .orElse(own));
     }
 
     /** Fires every partition's timer, which was set by the clock before its jump, and waits for that. */

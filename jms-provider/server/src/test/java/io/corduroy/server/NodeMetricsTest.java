@@ -6,6 +6,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
@@ -19,6 +20,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.management.MBeanServer;
@@ -168,5 +170,40 @@ class NodeMetricsTest {
                 .isEqualTo(3);
         assertThat(registry.get("corduroy.partition.forces").functionCounter().count())
                 .isGreaterThanOrEqualTo(4);
+    }
+
+    @Test
+    void countersDoNotFallWhenDestinationsChangeRankOrAreDeleted() throws Exception {
+        AdministrationBean admin = new AdministrationBean(node.administration());
+        String others = "corduroy_destination_sent_total{partition=\"1\",kind=\"destinations\",name=\"others\"} 1";
+        assertThat(scrape()).contains(others);
+
+        admin.execute("queue.delete", "name=deep \"one\"&force=true");
+        assertThat(scrape()).contains(others, "corduroy_partition_sent_total{partition=\"1\"} 4");
+    }
+
+    @Test
+    void latenciesSubscriptionsAndPausesAreReported() throws Exception {
+        AdministrationBean admin = new AdministrationBean(node.administration());
+        admin.execute("topic.create", "name=news");
+        admin.execute("subscription.create", "topic=news&subscription=a,b&shared=true");
+        admin.execute("queue.pause", "name=shallow");
+
+        assertThat(scrape())
+                .contains(
+                        "corduroy_partition_send_seconds_bucket{partition=\"1\",le=\"+Inf\"} 4",
+                        "corduroy_destination_paused{partition=\"1\",kind=\"destinations\",name=\"others\"} 1")
+                .anyMatch(line -> line.matches("corduroy_partition_fsync_seconds_count.* [1-9][0-9]*"))
+                .anyMatch(line -> line.matches("corduroy_subscription_messages.*name=\"a,b\".* 0"));
+        assertThat(jmx.queryNames(new ObjectName("io.corduroy:type=Subscription,name=\"a,b\",*"), null))
+                .hasSize(1);
+    }
+
+    private List<String> scrape() throws IOException {
+        node.metrics().sample();
+        try (InputStream in =
+                URI.create("http://127.0.0.1:" + httpPort + "/metrics").toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        }
     }
 }

@@ -22,6 +22,17 @@ public final class VerbRules {
         Optional<String> denial = switch (request.verb()) {
             case QUEUE_LIST, TOPIC_LIST, SUBSCRIPTION_LIST -> Optional.empty(); // the rows are filtered
             case CLUSTER_STATUS, CLUSTER_PARTITIONS, CLUSTER_MOVES -> Optional.empty(); // see isOpen
+            case QUEUE_PAUSE, QUEUE_RESUME -> user.denial(Right.MANAGE, queue(request));
+            case QUEUE_DIAGNOSE ->
+                user.has(Right.MONITOR) ? Optional.empty() : user.denial(Right.MANAGE, queue(request));
+            case CONNECTION_LIST, CONSUMER_LIST -> user.denial(Right.MONITOR);
+            case CONNECTION_CLOSE -> user.denial(Right.ADMIN);
+            // Unless it is restricted to one queue, a retry can reach any.
+            case MESSAGE_RETRY ->
+                user.denial(Right.MANAGE, queue(request))
+                        .or(() -> request.text(AdminArgument.ONLY_TO)
+                                .map(name -> user.denial(Right.SEND, new DestinationName(Kind.QUEUE, name)))
+                                .orElseGet(() -> user.denial(Right.ADMIN)));
             case QUEUE_STAT -> user.denialToSee(queue(request));
             case TOPIC_STAT, SUBSCRIPTION_STAT -> user.denialToSee(topic(request));
             case QUEUE_CREATE -> user.denial(Right.CREATE, queue(request));
@@ -59,6 +70,7 @@ public final class VerbRules {
     /** Whether a verb changes nothing, and is therefore audited only when it is denied. */
     public static boolean isReadOnly(AdminVerb verb) {
         return isOpen(verb)
+                || verb == AdminVerb.QUEUE_DIAGNOSE
                 || verb == AdminVerb.ACL_STATUS
                 || verb.key().endsWith(".list")
                 || verb.key().endsWith(".stat");

@@ -152,8 +152,7 @@ public final class Consumer implements Holder {
     }
 
     /** Whose messages it consumes or shows, null while its subscription is being created. */
-    @Nullable
-    Destination destination() {
+    public @Nullable Destination destination() {
         if (browser != null) {
             return browser.destination();
         }
@@ -328,6 +327,16 @@ public final class Consumer implements Holder {
     /** How many deliveries it holds. */
     public int heldCount() {
         return heldCount;
+    }
+
+    /** For how long it has held messages without settling one; meaningful only while it holds some. */
+    public long heldMs(long nowMs) {
+        return Math.max(0, nowMs - activeMs);
+    }
+
+    /** Whether it has passed a matching message that belongs to another consumer for now. */
+    boolean hasSkipped() {
+        return skippedFrom.length > 0;
     }
 
     /** What it holds, in order. */

@@ -355,6 +355,12 @@ public final class SubscriptionDelivery
         dispatcher.groupOwners.onDeleted(this);
     }
 
+    /** Dispatch is no longer paused. The pause does not count against the consumers' reservations. */
+    public void onResumed() {
+        consumers.all().forEach(each -> each.order.renew(dispatcher.port.nowMs()));
+        signal();
+    }
+
     /** There may be something to do. */
     public void signal() {
         if (!queued && !reading && !consumers.all().isEmpty()) {
@@ -387,6 +393,10 @@ public final class SubscriptionDelivery
     public void run(int budget) {
         queued = false;
         if (abandoning > 0) {
+            return;
+        }
+        if (subscription.destination().settings().paused()) {
+            consumers.all().forEach(each -> each.answerDrains(dispatcher.port.partition()));
             return;
         }
         Consumer exclusive = consumers.exclusive();

@@ -22,6 +22,7 @@ final class Destinations {
     private final Schedules schedules;
     private final Attachments attachments;
     private final Duplicates duplicates;
+    final Traffic traffic = new Traffic();
     long nextDestination = 1;
     long nextSubscription = 1;
     private int nextVolatileSubscription = -1;
@@ -104,6 +105,7 @@ final class Destinations {
         all.put(destination.id(), destination);
         byName.put(destination.name(), destination);
         retention.onCreated(destination);
+        destination.traffic().contributeTo(traffic);
     }
 
     void applyAltered(ByteBuffer record) {

@@ -85,6 +85,12 @@ public final class PartitionState {
         transactions.listen(listener);
         consumption.listen(listener);
         destinations.all.forEach(destination -> destination.traffic().reset());
+        destinations.traffic.reset();
+    }
+
+    /** The traffic of all destinations, including deleted ones. */
+    public Traffic traffic() {
+        return destinations.traffic;
     }
 
     // Applying

@@ -1,5 +1,7 @@
 package io.corduroy.broker.state;
 
+import org.jspecify.annotations.Nullable;
+
 /** What happened to the messages of a destination since this node started: for statistics, and no part of the state. */
 public final class Traffic {
     private long sent;
@@ -8,7 +10,14 @@ public final class Traffic {
     private long expired;
     private long deadLettered;
 
+    private @Nullable Traffic total;
+
     Traffic() {}
+
+    /** Counts everything in a total as well, which outlives the destination. */
+    void contributeTo(Traffic newTotal) {
+        total = newTotal;
+    }
 
     void reset() {
         sent = 0;
@@ -20,23 +29,38 @@ public final class Traffic {
 
     void onSent() {
         sent++;
+        if (total != null) {
+            total.sent++;
+        }
     }
 
     void onAcknowledged() {
         acknowledged++;
+        if (total != null) {
+            total.acknowledged++;
+        }
     }
 
     /** A message is delivered that may have been delivered before. */
     public void onRedelivered() {
         redelivered++;
+        if (total != null) {
+            total.redelivered++;
+        }
     }
 
     void onExpired() {
         expired++;
+        if (total != null) {
+            total.expired++;
+        }
     }
 
     void onDeadLettered() {
         deadLettered++;
+        if (total != null) {
+            total.deadLettered++;
+        }
     }
 
     /** Messages that came, those that were moved here included. */

@@ -134,6 +134,8 @@ public final class AdminService implements AdminEndpoint {
             new AclCommands(policies, clients).run(caller, request, completion);
         } else if (request.verb().isOfCluster() || !clients.isAvailable()) {
             AdminEndpoint.askCluster(cluster, request, completion);
+        } else if (request.verb().isOfConnections()) {
+            new ConnectionCommand(clients, request, completion).run(cluster);
         } else {
             clients.run(operation -> operation.execute(request), completion);
         }

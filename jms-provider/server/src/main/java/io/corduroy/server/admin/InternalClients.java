@@ -6,6 +6,7 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.client.engine.admin.Transfer;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.link.FrontDoor;
@@ -146,13 +147,33 @@ public final class InternalClients implements Forwarder {
     }
 
     private InternalClient newClient() {
+        return newClient(node);
+    }
+
+    private InternalClient newClient(int firstNode) {
         return new InternalClient(
-                node,
+                firstNode,
                 ids.getAsLong(),
                 loop,
                 (to, client) -> to == node
                         ? InternalLink.connect(loop, door, client)
                         : tunnels.orElseThrow().connect(to, ids.getAsLong(), client));
+    }
+
+    /** This node's ID, if it is not in a cluster. */
+    Optional<Integer> standaloneNode() {
+        return tunnels.isEmpty() ? Optional.of(node) : Optional.empty();
+    }
+
+    /** Sends a request to one node, whether or not it leads a partition. */
+    void askNode(int target, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        onLoop(completion, () -> {
+            InternalClient client = newClient(target);
+            Completion<List<Map<String, String>>> closing = after(client::end, completion);
+            client.whenOpen(Completion.of(
+                    open -> client.engine.admin(0, request.verb().key(), request.arguments(), closing),
+                    closing::onFailed));
+        });
     }
 
     private void onLoop(Completion<?> completion, Runnable task) {

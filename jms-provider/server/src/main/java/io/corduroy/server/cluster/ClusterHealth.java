@@ -1,5 +1,6 @@
 package io.corduroy.server.cluster;
 
+import io.corduroy.server.metrics.Availability;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -94,6 +95,20 @@ public record ClusterHealth(List<PartitionHealth> partitions) {
     /** Whether no partition is offline or under-replicated. */
     public boolean isHealthy() {
         return offlinePartitions().isEmpty() && underReplicatedPartitions().isEmpty();
+    }
+
+    /** The same as metrics. */
+    public Availability availability() {
+        List<Availability.Replica> replicas = partitions.stream()
+                .flatMap(partition -> partition.replicas().stream()
+                        .map(replica -> new Availability.Replica(
+                                partition.partition(),
+                                replica.node(),
+                                replica.isInSync(),
+                                replica.lagBytes().orElse(-1))))
+                .toList();
+        return new Availability(
+                offlinePartitions().size(), underReplicatedPartitions().size(), replicas);
     }
 
     List<Integer> numbers(Predicate<PartitionHealth> condition) {

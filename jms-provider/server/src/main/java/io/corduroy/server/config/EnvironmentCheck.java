@@ -35,6 +35,7 @@ final class EnvironmentCheck {
             String upper = variable.toUpperCase(Locale.ROOT);
             if (upper.startsWith(PREFIX)
                     && !known.contains(variable)
+                    && !variable.equals("CORDUROY_LOG_FORMAT") // read by the command line
                     && !SERVICE_LINK.matcher(variable + "=" + value).find()) {
                 hint(upper.substring(PREFIX.length()), known)
                         .ifPresent(hint -> warnings.add("environment variable " + Printable.line(variable)

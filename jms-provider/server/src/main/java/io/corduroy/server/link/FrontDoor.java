@@ -65,7 +65,7 @@ public final class FrontDoor {
                 internalRegistry,
                 new LinkCounters(),
                 ServerLink.Kind.INTERNAL,
-                AdminEndpoint.ofCluster(context.cluster()),
+                new NodeConnections(context, registry),
                 clockMs);
     }
 

@@ -75,6 +75,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private final Kind kind;
     private final AdminEndpoint admin;
     private final LongSupplier clockMs;
+    private final long openedMs;
     /** By partition. */
     private final @Nullable AttachedPort[] attached;
     /** Partitions that have sent the client away: what it said before it heard of that is for nobody. */
@@ -105,6 +106,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         this.kind = kind;
         this.admin = admin;
         this.clockMs = clockMs;
+        this.openedMs = clockMs.getAsLong();
         this.attached = new @Nullable AttachedPort[context.partitions().size() + 1];
     }
 
@@ -537,6 +539,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                 link().send(new ServerFrame.Image(image));
             }
         });
+    }
+
+    long ageMs() {
+        return Math.max(0, clockMs.getAsLong() - openedMs);
     }
 
     Optional<ClientLogin> login() {

@@ -16,6 +16,7 @@ package io.corduroy.server.metrics;
  * @param redelivered messages
  * @param expired messages
  * @param deadLettered messages
+ * @param dispatch its consumers and what they hold
  */
 public record DestinationSnapshot(
         String kind,
@@ -30,7 +31,40 @@ public record DestinationSnapshot(
         long acknowledged,
         long redelivered,
         long expired,
-        long deadLettered) {
+        long deadLettered,
+        DispatchSnapshot dispatch) {
+
+    /** A destination without consumers. */
+    public DestinationSnapshot(
+            String kind,
+            String name,
+            long messages,
+            long subscriptions,
+            long oldestMessageAgeMs,
+            long retained,
+            long retainedBytes,
+            Rates rates,
+            long sent,
+            long acknowledged,
+            long redelivered,
+            long expired,
+            long deadLettered) {
+        this(
+                kind,
+                name,
+                messages,
+                subscriptions,
+                oldestMessageAgeMs,
+                retained,
+                retainedBytes,
+                rates,
+                sent,
+                acknowledged,
+                redelivered,
+                expired,
+                deadLettered,
+                DispatchSnapshot.NONE);
+    }
 
     /** The sum of destinations without figures of their own. */
     public static DestinationSnapshot others(Iterable<DestinationSnapshot> destinations) {
@@ -50,7 +84,8 @@ public record DestinationSnapshot(
                     sum.acknowledged + each.acknowledged,
                     sum.redelivered + each.redelivered,
                     sum.expired + each.expired,
-                    sum.deadLettered + each.deadLettered);
+                    sum.deadLettered + each.deadLettered,
+                    sum.dispatch.plus(each.dispatch));
         }
         return sum;
     }
@@ -70,6 +105,26 @@ public record DestinationSnapshot(
                 acknowledged,
                 redelivered,
                 expired,
-                deadLettered);
+                deadLettered,
+                dispatch);
+    }
+
+    /** The same with other counters. */
+    public DestinationSnapshot withCounts(TrafficCounts counts) {
+        return new DestinationSnapshot(
+                kind,
+                name,
+                messages,
+                subscriptions,
+                oldestMessageAgeMs,
+                retained,
+                retainedBytes,
+                rates,
+                counts.sent(),
+                counts.acknowledged(),
+                counts.redelivered(),
+                counts.expired(),
+                counts.deadLettered(),
+                dispatch);
     }
 }

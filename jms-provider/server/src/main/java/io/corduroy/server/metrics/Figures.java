@@ -4,6 +4,7 @@ import static io.corduroy.server.metrics.Figure.counter;
 import static io.corduroy.server.metrics.Figure.gauge;
 
 import java.util.List;
+import java.util.function.Function;
 
 /** All figures there are. */
 final class Figures {
@@ -20,6 +21,14 @@ final class Figures {
                     "disk.free.bytes",
                     "Free space on the file system of the data directory.",
                     NodeSnapshot::diskFreeBytes),
+            gauge(
+                    "offline.partitions",
+                    "Partitions without a working leader, as this node sees the cluster.",
+                    node -> node.availability().offline()),
+            gauge(
+                    "under.replicated.partitions",
+                    "Partitions with a replica that is not in sync, as this node sees the cluster.",
+                    node -> node.availability().underReplicated()),
             gauge("uptime.ms", "Time since the node started.", NodeSnapshot::uptimeMs));
 
     static final List<Figure<PartitionSnapshot>> OF_PARTITION = List.of(
@@ -27,6 +36,19 @@ final class Figures {
                     "failed",
                     "1 if the partition is offline on this node after a failure.",
                     partition -> partition.failed() ? 1 : 0),
+            gauge("leader", "1 if this node leads the partition.", partition -> partition.leader() ? 1 : 0),
+            counter(
+                    "sent",
+                    "Messages sent to all destinations.",
+                    partition -> partition.traffic().sent()),
+            counter(
+                    "acknowledged",
+                    "Messages acknowledged in all destinations.",
+                    partition -> partition.traffic().acknowledged()),
+            counter(
+                    "dead.lettered",
+                    "Messages of all destinations that reached their delivery limit.",
+                    partition -> partition.traffic().deadLettered()),
             gauge("epoch", "Leader epoch.", PartitionSnapshot::epoch),
             gauge("end.position", "End position of the log, in bytes.", PartitionSnapshot::endPosition),
             gauge("commit.position", "Position up to which the log is committed.", PartitionSnapshot::commitPosition),
@@ -98,6 +120,19 @@ final class Figures {
 
     static final List<Figure<DestinationSnapshot>> OF_DESTINATION = List.of(
             gauge("messages", "Messages not yet acknowledged.", DestinationSnapshot::messages),
+            gauge(
+                    "consumers",
+                    "Open consumers; 0 on a follower.",
+                    each -> each.dispatch().consumers()),
+            gauge(
+                    "in.flight.messages",
+                    "Messages that consumers hold; 0 on a follower.",
+                    each -> each.dispatch().inFlight()),
+            gauge(
+                    "scheduled.messages",
+                    "Messages waiting for their delivery time.",
+                    each -> each.dispatch().scheduled()),
+            gauge("paused", "1 if dispatch is paused.", each -> each.dispatch().paused()),
             gauge("subscriptions", "Subscriptions; 1 for a queue.", DestinationSnapshot::subscriptions),
             gauge(
                     "oldest.message.age.ms",
@@ -118,6 +153,41 @@ final class Figures {
             counter("redelivered", "Deliveries marked as redelivered.", DestinationSnapshot::redelivered),
             counter("expired", "Messages expired.", DestinationSnapshot::expired),
             counter("dead.lettered", "Messages moved to the dead-letter queue.", DestinationSnapshot::deadLettered));
+
+    static final List<Figure<SubscriptionSnapshot>> OF_SUBSCRIPTION = List.of(
+            gauge("messages", "Messages not yet acknowledged.", SubscriptionSnapshot::messages),
+            gauge(
+                    "consumers",
+                    "Open consumers; 0 on a follower.",
+                    each -> each.dispatch().consumers()),
+            gauge(
+                    "in.flight.messages",
+                    "Messages that consumers hold; 0 on a follower.",
+                    each -> each.dispatch().inFlight()));
+
+    static final List<Figure<Availability.Replica>> OF_REPLICA = List.of(
+            gauge("in.sync", "1 if the replica is in sync.", replica -> replica.inSync() ? 1 : 0),
+            gauge(
+                    "lag.bytes",
+                    "Committed bytes that the replica has not acknowledged; -1 if unknown.",
+                    Availability.Replica::lagBytes));
+
+    static final List<Latency> LATENCIES = List.of(
+            new Latency(
+                    "fsync",
+                    "Duration of log writes that include an fsync.",
+                    partition -> partition.flushes().fsyncLatency),
+            new Latency(
+                    "send",
+                    "Time from a message's arrival at the leader to its confirmation.",
+                    PartitionSnapshot::sendLatency));
+
+    /** A histogram that each partition has. */
+    record Latency(String name, String description, Function<PartitionSnapshot, LatencyHistogram> histogram) {
+        String prometheusName() {
+            return "corduroy_partition_" + name + "_seconds";
+        }
+    }
 
     private Figures() {}
 

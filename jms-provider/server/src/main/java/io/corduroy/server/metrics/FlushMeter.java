@@ -18,6 +18,7 @@ public final class FlushMeter {
     private final AtomicLong batches = new AtomicLong();
     private final AtomicLong records = new AtomicLong();
     private final AtomicLong totalNs = new AtomicLong();
+    final LatencyHistogram fsyncLatency = new LatencyHistogram();
     private final Histogram latenciesMicros = new SynchronizedHistogram(SIGNIFICANT_DIGITS);
 
     /** Counts one flush. On the thread that has run it; a log's flushes follow each other. */
@@ -25,6 +26,7 @@ public final class FlushMeter {
         flushes.setRelease(flushes.getPlain() + 1);
         if (task.forces()) {
             forces.setRelease(forces.getPlain() + 1);
+            fsyncLatency.record(durationNs);
         }
         bytesWritten.setRelease(bytesWritten.getPlain() + task.lengthBytes());
         batches.setRelease(batches.getPlain() + task.batchCount());

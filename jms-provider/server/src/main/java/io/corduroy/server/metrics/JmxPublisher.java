@@ -1,6 +1,7 @@
 package io.corduroy.server.metrics;
 
 import java.lang.management.ManagementFactory;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -21,6 +23,12 @@ import org.slf4j.LoggerFactory;
 final class JmxPublisher implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(JmxPublisher.class);
+
+    /** JMX exporters match names by pattern, so the order of the keys is fixed. */
+    private static final List<String> KEY_ORDER =
+            List.of("partition", "kind", "topic", "name", "client_id", "durable", "replica");
+
+    private static final Set<String> QUOTED = Set.of("topic", "name", "client_id");
 
     private final String place;
     private final Supplier<Optional<NodeSnapshot>> latest;
@@ -52,18 +60,8 @@ final class JmxPublisher implements AutoCloseable {
                     wanted,
                     "type=Partition,partition=" + number,
                     new FiguresBean<>("A partition.", Figures.OF_PARTITION, () -> partition(number)));
-            for (DestinationSnapshot destination : partition.destinations()) {
-                String keys = "type=Destination,partition=" + number + ",kind=" + destination.kind() + ",name="
-                        + ObjectName.quote(destination.name());
-                keep(
-                        wanted,
-                        keys,
-                        new FiguresBean<>(
-                                "A destination.",
-                                Figures.OF_DESTINATION,
-                                () -> destination(number, destination.kind(), destination.name())));
-            }
         }
+        Family.ALL.forEach(family -> publish(wanted, family, snapshot));
         List.copyOf(registered.keySet()).stream()
                 .filter(keys -> !wanted.contains(keys))
                 .forEach(this::unregister);
@@ -74,11 +72,23 @@ final class JmxPublisher implements AutoCloseable {
         return latest.get().flatMap(node -> node.partition(number));
     }
 
-    private Optional<DestinationSnapshot> destination(int partition, String kind, String name) {
-        return partition(partition).stream()
-                .flatMap(snapshot -> snapshot.destinations().stream())
-                .filter(known -> known.kind().equals(kind) && known.name().equals(name))
-                .findFirst();
+    private <S> void publish(Set<String> wanted, Family<S> family, NodeSnapshot snapshot) {
+        family.members().apply(snapshot).forEach((tags, member) -> {
+            String keys = tags.stream()
+                    .sorted(Comparator.comparingInt(tag -> KEY_ORDER.indexOf(tag.getKey())))
+                    .map(tag -> tag.getKey() + "="
+                            + (QUOTED.contains(tag.getKey()) ? ObjectName.quote(tag.getValue()) : tag.getValue()))
+                    .collect(Collectors.joining(",", "type=" + family.type() + ",", ""));
+            keep(
+                    wanted,
+                    keys,
+                    new FiguresBean<>(
+                            family.type() + " metrics.",
+                            family.figures(),
+                            () -> latest.get()
+                                    .flatMap(node -> Optional.ofNullable(
+                                            family.members().apply(node).get(tags)))));
+        });
     }
 
     private void keep(Set<String> wanted, String keys, Object bean) {

@@ -1,6 +1,7 @@
 package io.corduroy.server.metrics;
 
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -10,15 +11,26 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /** Publishes the figures to Micrometer registries of the application that the node runs in. */
 final class NodeMeters implements MeterBinder {
 
-    private record DestinationGauge(Figure<DestinationSnapshot> figure, MultiGauge gauge) {}
+    private record FamilyGauge<S>(Family<S> family, Figure<S> figure, MultiGauge gauge) {
+        void publish(NodeSnapshot node) {
+            List<Row<?>> rows = new ArrayList<>();
+            family.members()
+                    .apply(node)
+                    .forEach((tags, member) ->
+                            rows.add(Row.of(tags, figure.value().applyAsDouble(member))));
+            gauge.register(rows, true);
+        }
+    }
 
     private final Supplier<Optional<NodeSnapshot>> latest;
-    private final List<DestinationGauge> gauges = new ArrayList<>();
+    private final List<FamilyGauge<?>> gauges = new ArrayList<>();
     /** A registry refers to what its counters read only weakly, and a counter whose source is gone stands still. */
     private final List<Supplier<Number>> sources = new ArrayList<>();
 
@@ -46,13 +58,32 @@ final class NodeMeters implements MeterBinder {
                         () -> latest.get().flatMap(node -> node.partition(number)));
             }
         }
-        for (Figure<DestinationSnapshot> figure : Figures.OF_DESTINATION) {
-            MultiGauge gauge = MultiGauge.builder("corduroy.destination." + figure.name())
+        Family.ALL.forEach(family -> bind(registry, family));
+        latest.get().ifPresent(node -> node.partitions().forEach(partition -> bindLatencies(registry, partition)));
+        latest.get().ifPresent(this::publish);
+    }
+
+    private static void bindLatencies(MeterRegistry registry, PartitionSnapshot partition) {
+        for (Figures.Latency latency : Figures.LATENCIES) {
+            FunctionTimer.builder(
+                            "corduroy.partition." + latency.name(),
+                            latency.histogram().apply(partition),
+                            LatencyHistogram::count,
+                            LatencyHistogram::totalNs,
+                            TimeUnit.NANOSECONDS)
+                    .description(latency.description())
+                    .tag("partition", String.valueOf(partition.partition()))
+                    .register(registry);
+        }
+    }
+
+    private <S> void bind(MeterRegistry registry, Family<S> family) {
+        for (Figure<S> figure : family.figures()) {
+            MultiGauge gauge = MultiGauge.builder(family.prefix() + figure.name())
                     .description(figure.description())
                     .register(registry);
-            gauges.add(new DestinationGauge(figure, gauge));
+            gauges.add(new FamilyGauge<>(family, figure, gauge));
         }
-        latest.get().ifPresent(this::publish);
     }
 
     private <S> void bind(
@@ -61,8 +92,9 @@ final class NodeMeters implements MeterBinder {
                 snapshot.get().map(known -> figure.value().applyAsDouble(known)).orElse(0.0);
         if (figure.counts()) {
             sources.add(value);
-            FunctionCounter.builder(
-                            prefix + figure.name(), value, read -> read.get().doubleValue())
+            AtomicLong highest = new AtomicLong(); // a snapshot lacks a partition that is being reopened
+            FunctionCounter.builder(prefix + figure.name(), value, read ->
+                            (double) highest.accumulateAndGet(read.get().longValue(), Math::max))
                     .description(figure.description())
                     .tags(tags)
                     .register(registry);
@@ -76,16 +108,6 @@ final class NodeMeters implements MeterBinder {
 
     /** Destinations come and go: each snapshot replaces their rows. */
     synchronized void publish(NodeSnapshot node) {
-        for (DestinationGauge destinationGauge : gauges) {
-            List<Row<?>> rows = new ArrayList<>();
-            for (PartitionSnapshot partition : node.partitions()) {
-                String number = String.valueOf(partition.partition());
-                for (DestinationSnapshot destination : partition.destinations()) {
-                    Tags tags = Tags.of("partition", number, "kind", destination.kind(), "name", destination.name());
-                    rows.add(Row.of(tags, destinationGauge.figure.value().applyAsDouble(destination)));
-                }
-            }
-            destinationGauge.gauge.register(rows, true);
-        }
+        gauges.forEach(gauge -> gauge.publish(node));
     }
 }

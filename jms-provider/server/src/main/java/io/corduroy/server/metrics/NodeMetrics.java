@@ -24,9 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeMetrics implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeMetrics.class);
-    private static final long MIN_INTERVAL_MS = 2_000;
-    private static final long MAX_INTERVAL_MS = 60_000;
-    private static final long PAUSES_PER_SAMPLE = 200;
+
     private static final long SAMPLE_TIMEOUT_MS = 10_000;
 
     private final Supplier<CompletableFuture<NodeSnapshot>> source;
@@ -36,6 +34,10 @@ public final class NodeMetrics implements AutoCloseable {
         return made;
     });
     private final NodeMeters meters = new NodeMeters(this::latest);
+    private final SamplingInterval interval = new SamplingInterval();
+    /** Held while sampling, so that an older snapshot never replaces a newer one. */
+    private final Object sampling = new Object();
+
     private final Optional<JmxPublisher> jmx;
     private final Optional<MetricsPage> page;
     private volatile @Nullable NodeSnapshot latest;
@@ -66,7 +68,7 @@ public final class NodeMetrics implements AutoCloseable {
         Optional<MetricsPage> page = httpPort > 0 ? Optional.of(MetricsPage.listen(httpPort)) : Optional.empty();
         NodeMetrics metrics = new NodeMetrics(source, jmxPlace, page);
         page.ifPresent(served -> served.serve(metrics::text, metrics.thread));
-        metrics.sampleIn(MIN_INTERVAL_MS);
+        metrics.sampleIn(SamplingInterval.MIN_MS);
         return metrics;
     }
 
@@ -94,10 +96,8 @@ public final class NodeMetrics implements AutoCloseable {
 
     private void sampleAgain() {
         long startNs = System.nanoTime();
-        boolean first = latest == null; // includes starting JMX, so it says nothing about later ones
         sample();
-        long tookMs = first ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-        sampleIn(Math.min(MAX_INTERVAL_MS, Math.max(MIN_INTERVAL_MS, tookMs * PAUSES_PER_SAMPLE)));
+        sampleIn(interval.after(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs)));
     }
 
     /** The latest snapshot; empty before the first. Any thread. */
@@ -120,9 +120,11 @@ public final class NodeMetrics implements AutoCloseable {
     /** Takes a snapshot now, out of turn, and returns when it is published. Never on a loop. */
     public void sample() {
         try {
-            NodeSnapshot snapshot = source.get().get(SAMPLE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-            latest = snapshot;
-            publish(snapshot);
+            synchronized (sampling) {
+                NodeSnapshot snapshot = source.get().get(SAMPLE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+                latest = snapshot;
+                publish(snapshot);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the node is closing
         } catch (ExecutionException | TimeoutException | RuntimeException e) {
@@ -140,7 +142,7 @@ public final class NodeMetrics implements AutoCloseable {
     /** The latest snapshot in the Prometheus text format. Never on a loop. */
     public String text() {
         sampleFirst();
-        return latest().map(PrometheusText::of).orElse("");
+        return latest().map(PrometheusText::page).orElse("");
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param diskFreeBytes usable on the data directory's disk; −1 without one
  * @param uptimeMs since the node was started
  * @param partitions in order
+ * @param availability of all partitions, as this node sees it
  */
 public record NodeSnapshot(
         int connections,
@@ -21,7 +22,28 @@ public record NodeSnapshot(
         long lost,
         long diskFreeBytes,
         long uptimeMs,
-        List<PartitionSnapshot> partitions) {
+        List<PartitionSnapshot> partitions,
+        Availability availability) {
+
+    /** A standalone node. */
+    public NodeSnapshot(
+            int connections,
+            long accepted,
+            long refused,
+            long lost,
+            long diskFreeBytes,
+            long uptimeMs,
+            List<PartitionSnapshot> partitions) {
+        this(
+                connections,
+                accepted,
+                refused,
+                lost,
+                diskFreeBytes,
+                uptimeMs,
+                partitions,
+                Availability.ofStandalone(partitions));
+    }
 
     /** Copies the list. */
     public NodeSnapshot {
@@ -33,5 +55,10 @@ public record NodeSnapshot(
         return partitions.stream()
                 .filter(partition -> partition.partition() == number)
                 .findFirst();
+    }
+
+    /** The same as a member of a cluster. */
+    public NodeSnapshot withAvailability(Availability ofCluster) {
+        return new NodeSnapshot(connections, accepted, refused, lost, diskFreeBytes, uptimeMs, partitions, ofCluster);
     }
 }

@@ -19,6 +19,10 @@ import java.util.List;
  * @param recoveryMs how long the last recovery took
  * @param flushes what the disk costs; goes on counting
  * @param destinations the deepest, and the sum of the others last
+ * @param leader whether this node leads it
+ * @param traffic of all destinations, while this node was the leader
+ * @param sendLatency from receiving a message to confirming it; keeps counting
+ * @param subscriptions the deepest named subscriptions of topics
  */
 public record PartitionSnapshot(
         int partition,
@@ -34,11 +38,53 @@ public record PartitionSnapshot(
         Rates rates,
         long recoveryMs,
         FlushMeter flushes,
-        List<DestinationSnapshot> destinations) {
+        List<DestinationSnapshot> destinations,
+        boolean leader,
+        TrafficCounts traffic,
+        LatencyHistogram sendLatency,
+        List<SubscriptionSnapshot> subscriptions) {
+
+    /** A standalone partition without traffic or subscriptions. */
+    public PartitionSnapshot(
+            int partition,
+            boolean failed,
+            long epoch,
+            long endPosition,
+            long commitPosition,
+            long pendingBytes,
+            int segments,
+            int destinationCount,
+            int clients,
+            long messages,
+            Rates rates,
+            long recoveryMs,
+            FlushMeter flushes,
+            List<DestinationSnapshot> destinations) {
+        this(
+                partition,
+                failed,
+                epoch,
+                endPosition,
+                commitPosition,
+                pendingBytes,
+                segments,
+                destinationCount,
+                clients,
+                messages,
+                rates,
+                recoveryMs,
+                flushes,
+                destinations,
+                !failed,
+                TrafficCounts.NONE,
+                new LatencyHistogram(),
+                List.of());
+    }
 
     /** Copies the list. */
     public PartitionSnapshot {
         destinations = List.copyOf(destinations);
+        subscriptions = List.copyOf(subscriptions);
     }
 
     /** How long the oldest message waits that is known; 0 for none. */

@@ -1,13 +1,21 @@
 package io.corduroy.server.metrics;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -24,6 +32,38 @@ final class PrometheusText {
 
     private PrometheusText() {}
 
+    /** The whole page: gauges and counters, histograms, and the JVM. */
+    static String page(NodeSnapshot node) {
+        StringBuilder text = new StringBuilder(of(node));
+        for (Figures.Latency latency : Figures.LATENCIES) {
+            String name = latency.prometheusName();
+            text.append("# HELP " + name + " " + latency.description() + "\n# TYPE " + name + " histogram\n");
+            node.partitions().forEach(each -> latency.histogram().apply(each).appendTo(text, name, each.partition()));
+        }
+        return text.append(Jvm.REGISTRY.scrape()).toString();
+    }
+
+    /** Initialized by the first scrape. It starts no thread and registers no listener, so it needs no closing. */
+    private static final class Jvm {
+        static final PrometheusMeterRegistry REGISTRY = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+        static {
+            List.of(new JvmMemoryMetrics(), new JvmThreadMetrics(), new ProcessorMetrics(), new FileDescriptorMetrics())
+                    .forEach(binder -> binder.bindTo(REGISTRY));
+            for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+                FunctionTimer.builder(
+                                "jvm.gc.collection",
+                                collector,
+                                GarbageCollectorMXBean::getCollectionCount,
+                                GarbageCollectorMXBean::getCollectionTime,
+                                TimeUnit.MILLISECONDS)
+                        .description("Garbage collections.")
+                        .tag("gc", collector.getName())
+                        .register(REGISTRY);
+            }
+        }
+    }
+
     static String of(NodeSnapshot node) {
         PrometheusText text = new PrometheusText();
         try {
@@ -38,14 +78,15 @@ final class PrometheusText {
         for (PartitionSnapshot partition : node.partitions()) {
             Tags tags = Tags.of("partition", String.valueOf(partition.partition()));
             add("corduroy.partition.", Figures.OF_PARTITION, tags, partition);
-            for (DestinationSnapshot destination : partition.destinations()) {
-                Tags named = tags.and("kind", destination.kind(), "name", destination.name());
-                add("corduroy.destination.", Figures.OF_DESTINATION, named, destination);
-            }
         }
+        Family.ALL.forEach(family -> add(family, node));
         return Arrays.stream(registry.scrape().split("\n", -1))
                 .map(line -> line.isEmpty() || line.startsWith("#") ? line : stableForm(line))
                 .collect(Collectors.joining("\n"));
+    }
+
+    private <S> void add(Family<S> family, NodeSnapshot node) {
+        family.members().apply(node).forEach((tags, member) -> add(family.prefix(), family.figures(), tags, member));
     }
 
     private <S> void add(String prefix, List<Figure<S>> figures, Tags tags, S snapshot) {

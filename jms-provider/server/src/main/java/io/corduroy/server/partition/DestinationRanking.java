@@ -1,11 +1,14 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.PartitionEngine;
+import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Traffic;
 import io.corduroy.server.metrics.DestinationSnapshot;
+import io.corduroy.server.metrics.DispatchSnapshot;
 import io.corduroy.server.metrics.Rates;
+import io.corduroy.server.metrics.SubscriptionSnapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,8 +39,11 @@ final class DestinationRanking {
 
     private static DestinationSnapshot snapshot(Destination destination, Rates rates) {
         long depth = 0;
+        DispatchSnapshot dispatch = new DispatchSnapshot(
+                0, 0, destination.scheduledCount(), destination.settings().paused() ? 1 : 0);
         for (Subscription subscription : destination.subscriptions()) {
             depth += subscription.depth();
+            dispatch = dispatch.plus(dispatchOf(subscription));
         }
         Traffic traffic = destination.traffic();
         return new DestinationSnapshot(
@@ -53,7 +59,34 @@ final class DestinationRanking {
                 traffic.acknowledged(),
                 traffic.redelivered(),
                 traffic.expired(),
-                traffic.deadLettered());
+                traffic.deadLettered(),
+                dispatch);
+    }
+
+    private static DispatchSnapshot dispatchOf(Subscription subscription) {
+        return subscription.watcher() instanceof SubscriptionDelivery delivery
+                ? new DispatchSnapshot(
+                        delivery.consumers().openCount(), delivery.consumers().heldCount(), 0, 0)
+                : DispatchSnapshot.NONE;
+    }
+
+    /** So many named subscriptions, by their depth. */
+    List<SubscriptionSnapshot> deepestSubscriptions(int count) {
+        return all.stream()
+                .flatMap(ranked -> ranked.destination.subscriptions().stream())
+                .filter(each -> !each.spec().name().isEmpty())
+                .map(each -> new SubscriptionSnapshot(
+                        each.destination().name().name(),
+                        each.spec().name(),
+                        each.spec().clientId(),
+                        each.isDurable(),
+                        each.depth(),
+                        dispatchOf(each)))
+                .sorted(Comparator.comparingLong(SubscriptionSnapshot::messages)
+                        .reversed()
+                        .thenComparing(SubscriptionSnapshot::name))
+                .limit(count)
+                .toList();
     }
 
     long messages() {
@@ -65,7 +98,7 @@ final class DestinationRanking {
     }
 
     /** So many, by their depth and then by name, and the sum of the others if there are any. */
-    List<DestinationSnapshot> deepest(int count) {
+    List<DestinationSnapshot> deepest(int count, TrafficCounters counters) {
         Comparator<DestinationSnapshot> order = Comparator.comparingLong(DestinationSnapshot::messages)
                 .reversed()
                 .thenComparing(DestinationSnapshot::name)
@@ -73,10 +106,16 @@ final class DestinationRanking {
         all.sort(Comparator.comparing(Ranked::snapshot, order));
         int own = Math.min(count, all.size());
         List<DestinationSnapshot> shown = new ArrayList<>(own + 1);
-        all.subList(0, own).forEach(ranked -> shown.add(withAge(ranked)));
+        counters.sample(
+                engine.state(),
+                engine.isLeading(),
+                all.stream().limit(own).map(Ranked::destination).toList());
+        all.subList(0, own).forEach(ranked -> shown.add(withAge(ranked).withCounts(counters.of(ranked.destination))));
         if (all.size() > own) {
-            shown.add(DestinationSnapshot.others(
-                    all.subList(own, all.size()).stream().map(Ranked::snapshot).toList()));
+            shown.add(DestinationSnapshot.others(all.subList(own, all.size()).stream()
+                            .map(Ranked::snapshot)
+                            .toList())
+                    .withCounts(counters.others()));
         }
         return shown;
     }

@@ -18,6 +18,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.metrics.DestinationSnapshot;
 import io.corduroy.server.metrics.PartitionSnapshot;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Loop;
@@ -60,6 +61,8 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     // Owned by the loop, once it has been started.
     private final Map<ClientInstanceId, ClientPort> ports = new HashMap<>();
     private final TrafficRates traffic = new TrafficRates();
+    private final TrafficCounters counters = new TrafficCounters();
+    private final SendTimer sends = new SendTimer();
     private @Nullable PartitionEngine engine;
     private @Nullable ReplicaSide replica;
     private @Nullable PartitionLog log;
@@ -283,6 +286,9 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             }
             return;
         }
+        if (command instanceof ClientFrame.Send send) {
+            sends.onSend(send.producer(), send.sequence(), loop.nowNs());
+        }
         guarded(running -> running.onCommand(client, command, clockMs.getAsLong()));
     }
 
@@ -383,6 +389,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         if (silence.isOn()) {
             silence.keep(() -> send(client, frame));
             return;
+        }
+        if (frame instanceof ServerFrame.SendConfirmed confirmed) {
+            sends.onConfirmed(confirmed.producer(), confirmed.firstSequence(), confirmed.lastSequence(), loop.nowNs());
+        } else if (frame instanceof ServerFrame.SendRejected rejected) {
+            sends.release(rejected.producer(), rejected.sequence());
         }
         ClientPort port = ports.get(client);
         if (port != null) {
@@ -635,6 +646,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     private PartitionSnapshot look(PartitionEngine running, PartitionLog of, int maxDestinations) {
         DestinationRanking ranking = new DestinationRanking(running, traffic, clockMs.getAsLong());
+        List<DestinationSnapshot> deepest = ranking.deepest(maxDestinations, counters);
         return new PartitionSnapshot(
                 number,
                 failure != null,
@@ -649,7 +661,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
                 ranking.rates(),
                 recoveryMs,
                 disk.durableFlushes(),
-                ranking.deepest(maxDestinations));
+                deepest,
+                running.isLeading() && failure == null,
+                counters.total(),
+                sends.latency,
+                ranking.deepestSubscriptions(maxDestinations));
     }
 
     private void fail(Throwable why) {

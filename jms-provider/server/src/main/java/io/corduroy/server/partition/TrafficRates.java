@@ -36,6 +36,7 @@ final class TrafficRates {
         double seconds = (nowMs - beforeMs) / 1_000.0;
         long sent = count.sent - (earlier == null ? 0 : earlier.sent);
         long acknowledged = count.acknowledged - (earlier == null ? 0 : earlier.acknowledged);
-        return new Rates(sent / seconds, acknowledged / seconds);
+        return new Rates(
+                Math.max(0, sent) / seconds, Math.max(0, acknowledged) / seconds); // a new leader counts from 0
     }
 }

@@ -75,6 +75,15 @@ public final class AdminClient {
                             completion.onDone(rows);
                         },
                         failure -> {
+                            boolean ofClients =
+                                    request.verb().isOfConnections() || request.verb() == AdminVerb.CONSUMER_LIST;
+                            if (ofClients && failure.code() == ErrorCode.MESSAGE_TOO_LARGE) {
+                                completion.onFailed(new Failure(
+                                        Failure.Kind.REFUSED,
+                                        failure.code(),
+                                        "the list is too long; set a limit or a filter"));
+                                return;
+                            }
                             switch (failure.code()) {
                                 // The cluster is at level 1, or a list does not fit into one frame; nothing has
                                 // changed.

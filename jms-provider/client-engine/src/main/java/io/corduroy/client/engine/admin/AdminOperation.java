@@ -12,6 +12,7 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.Spread;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,8 +73,22 @@ public final class AdminOperation {
                                 request.flag(AdminArgument.FORCE),
                                 () -> ask(queue.home(), verb, arguments, completion::onDone)));
             case MESSAGE_PURGE -> stat(name, queue -> remove(request, queue.partitions(), new ArrayList<>()));
-            case MESSAGE_MOVE ->
-                stat(name, from -> stat(request.required(AdminArgument.TO), to -> move(request, from, to)));
+            case MESSAGE_MOVE -> moveBetween(request, name, request.required(AdminArgument.TO));
+            case QUEUE_PAUSE, QUEUE_RESUME -> stat(name, queue -> alterShares(queue, verb, arguments));
+            case QUEUE_DIAGNOSE -> askShares(request);
+            case MESSAGE_RETRY ->
+                new Retry(request, step -> new AdminOperation(engine, onServer, step), completion).start();
+            case CONNECTION_LIST, CONNECTION_CLOSE -> executeOnConnections(request, List.of());
+            case CONSUMER_LIST ->
+                askEach(
+                        engine.partitions(),
+                        verb,
+                        arguments,
+                        new ArrayList<>(),
+                        rows -> completion.onDone(rows.stream()
+                                .sorted(Comparator.comparing(row -> row.getOrDefault(NAME, "")))
+                                .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
+                                .toList()));
             case QUEUE_LIST ->
                 askEach(
                         engine.partitions(),
@@ -94,6 +109,43 @@ public final class AdminOperation {
     /** Sends a request to one partition. */
     public void executeAt(int partition, AdminRequest request) {
         ask(partition, request.verb(), request.arguments(), completion::onDone);
+    }
+
+    /**
+     * Lists or closes connections on every partition.
+     *
+     * @param ofNodes the rows that the nodes returned for the same request
+     */
+    public void executeOnConnections(AdminRequest request, List<Map<String, String>> ofNodes) {
+        askEach(engine.partitions(), request.verb(), request.arguments(), new ArrayList<>(ofNodes), rows -> {
+            if (request.verb() == AdminVerb.CONNECTION_LIST) {
+                completion.onDone(ConnectionRows.merge(request, rows));
+            } else if (rows.isEmpty()) {
+                completion.onFailed(new Failure(
+                        Failure.Kind.REFUSED,
+                        ErrorCode.INVALID_ARGUMENT,
+                        "unknown connection \"" + request.required(AdminArgument.CONNECTION)
+                                + "\"; see \"corduroy connection list\""));
+            } else {
+                completion.onDone(List.of());
+            }
+        });
+    }
+
+    /** Collects the rows of all partitions of the named queue. */
+    void askShares(AdminRequest request) {
+        statHome(
+                request.required(AdminArgument.NAME),
+                queue -> askEach(
+                        queue.partitions(),
+                        request.verb(),
+                        request.arguments(),
+                        new ArrayList<>(),
+                        completion::onDone));
+    }
+
+    void moveBetween(AdminRequest request, String source, String target) {
+        stat(source, from -> stat(target, to -> move(request, from, to)));
     }
 
     /** If a queue does not extend to a partition, moves its messages from there into the queue and deletes what is left. */
@@ -147,12 +199,21 @@ public final class AdminOperation {
         if (wanted != null && !wanted.equals(queue.shares().get(0).get(PARTITIONS))) {
             repartition(queue, arguments);
         } else {
-            ask(
-                    queue.home(),
-                    AdminVerb.QUEUE_ALTER,
-                    changes,
-                    rows -> askEach(
-                            queue.others(), AdminVerb.QUEUE_ALTER, changes, new ArrayList<>(), completion::onDone));
+            alterShares(queue, AdminVerb.QUEUE_ALTER, changes);
+        }
+    }
+
+    /** Missing shares are created first, or a client could later create one with the settings that it has cached. */
+    private void alterShares(QueueInfo queue, AdminVerb verb, Map<String, String> arguments) {
+        Runnable alter = () -> ask(
+                queue.home(),
+                verb,
+                arguments,
+                rows -> askEach(queue.others(), verb, arguments, new ArrayList<>(), completion::onDone));
+        if (queue.shares().size() < queue.partitions().size()) {
+            openShares(queue.name(), alter);
+        } else {
+            alter.run();
         }
     }
 

@@ -54,7 +54,9 @@ final class SpreadRows {
                     .map(row -> row.getOrDefault(key, ""))
                     .filter(text -> !text.isEmpty())
                     .toList();
-            if (column == AdminColumn.PARTITION) {
+            if (column == AdminColumn.PAUSED) {
+                whole.put(key, String.valueOf(texts.contains("true")));
+            } else if (column == AdminColumn.PARTITION) {
                 whole.put(key, String.join(",", texts));
             } else if (!texts.isEmpty() && SUMS.contains(column)) {
                 whole.put(

@@ -1,0 +1,175 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three server processes, scraped by the {@code prometheus} on the PATH with the shipped rules. */
+@Tag("full")
+class ClusterOperationsTest extends OperationsContract {
+    private static final Path MONITORING =
+            Path.of("../distribution/src/main/dist/monitoring").toAbsolutePath();
+    /** Two peer ports and a metrics port per node, and one for Prometheus. */
+    private static final int FIRST_PORT = ClusterRepairTest.freePorts();
+
+    private static final Map<Integer, ServerProcess> SERVERS = new TreeMap<>();
+    private static final Map<Integer, String> URLS = new TreeMap<>();
+
+    @TempDir
+    private static Path directory;
+
+    @BeforeAll
+    static void startAll() throws Exception {
+        start(1, 2, 3);
+    }
+
+    @AfterAll
+    static void stopAll() {
+        SERVERS.values().forEach(ServerProcess::kill);
+    }
+
+    private static void start(int... nodes) throws Exception {
+        String peers = "cluster.nodes=1=" + address(0) + ",2=" + address(2) + ",3=" + address(4);
+        for (int node : nodes) {
+            Stream<String> settings = Stream.of(
+                    "node.id=" + node,
+                    "node.partitions=3",
+                    "log.segment-size=8MiB",
+                    peers,
+                    "metrics.http-port=" + (FIRST_PORT + 5 + node));
+            SERVERS.put(
+                    node,
+                    new ServerProcess(
+                            directory.resolve("node-" + node),
+                            settings.flatMap(each -> Stream.of("--set", each)).toArray(String[]::new)));
+        }
+        for (int node : nodes) {
+            URLS.put(node, Objects.requireNonNull(SERVERS.get(node)).awaitReady());
+        }
+        for (String url : URLS.values()) {
+            await(
+                    "a healthy cluster",
+                    () -> CommandRun.of("cluster", "status", "--check", "--url", url)
+                                    .status()
+                            == 0);
+        }
+    }
+
+    private static String address(int offset) {
+        return "127.0.0.1:" + (FIRST_PORT + offset);
+    }
+
+    @Override
+    List<String> urls() {
+        return List.copyOf(URLS.values());
+    }
+
+    @Test
+    @Timeout(360)
+    void theShippedAlertsFireWhenANodeIsKilled() throws Exception {
+        run("queue", "create", "watched", "--partitions", "3");
+        run("queue", "pause", "watched");
+        run("message", "send", "watched", "--text", "a");
+        Process prometheus = startPrometheus();
+        try {
+            awaitResult("sum(up) == 3 and sum(corduroy_partition_leader) == 3");
+            awaitResult("sum(corduroy_destination_sent_total{name='watched'}) == 1");
+            awaitResult("absent(ALERTS{alertname=~'CorduroyNodeDown|CorduroyPartitions.*'})");
+            assertThat(dashboardQueries())
+                    .isNotEmpty()
+                    .allSatisfy(each -> assertThat(query(each)).contains("success"));
+
+            Objects.requireNonNull(SERVERS.get(3)).kill();
+            try {
+                awaitResult("ALERTS{alertname='CorduroyNodeDown',alertstate='firing',instance='" + address(8) + "'}");
+                awaitResult("ALERTS{alertname='CorduroyPartitionsUnderReplicated',alertstate='firing'}");
+                awaitResult("sum(resets(corduroy_destination_sent_total[10m])) == 0");
+                assertThat(run("queue", "diagnose", "watched").lines())
+                        .filteredOn(line -> line.contains("paused"))
+                        .hasSize(3);
+                assertThat(run("connection", "list")).contains("connected");
+            } finally {
+                start(3);
+            }
+        } finally {
+            prometheus.destroyForcibly().waitFor();
+        }
+    }
+
+    private static Process startPrometheus() throws IOException {
+        String targets = String.join("\", \"", address(6), address(7), address(8));
+        String shipped = Files.readString(MONITORING.resolve("prometheus.yml"));
+        assertThat(shipped).contains("[\"127.0.0.1:9780\"]");
+        Path config = Files.writeString(
+                directory.resolve("prometheus.yml"),
+                shipped.replace("127.0.0.1:9780", targets).replace("15s", "3s"));
+        Files.copy(MONITORING.resolve("alerts.yml"), directory.resolve("alerts.yml"));
+        return new ProcessBuilder(
+                        "prometheus",
+                        "--config.file=" + config,
+                        "--storage.tsdb.path=" + directory.resolve("tsdb"),
+                        "--web.listen-address=" + address(9),
+                        "--log.level=warn")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+    }
+
+    private static List<String> dashboardQueries() throws IOException {
+        List<String> queries = new ArrayList<>();
+        try (JsonParser json = new JsonFactory()
+                .createParser(MONITORING.resolve("grafana-dashboard.json").toFile())) {
+            while (json.nextToken() != null) {
+                if ("expr".equals(json.currentName())) {
+                    queries.add(json.nextTextValue().replace("$job", "corduroy").replace("$__rate_interval", "1m"));
+                }
+            }
+        }
+        return queries;
+    }
+
+    private static String query(String expression) {
+        URI uri = URI.create("http://" + address(9) + "/api/v1/query?query="
+                + URLEncoder.encode(expression, StandardCharsets.UTF_8));
+        try (InputStream in = uri.toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return e.toString(); // Prometheus is starting, or the query is invalid
+        }
+    }
+
+    private static void awaitResult(String expression) throws Exception {
+        await(expression, () -> query(expression).contains("\"value\""));
+    }
+
+    private static void await(String what, Callable<Boolean> condition) throws Exception {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
+        while (!condition.call()) {
+            assertThat(deadlineNs - System.nanoTime())
+                    .as("time left for %s", what)
+                    .isPositive();
+            TimeUnit.MILLISECONDS.sleep(500);
+        }
+    }
+}

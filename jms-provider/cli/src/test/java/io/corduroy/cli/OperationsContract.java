@@ -1,0 +1,239 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.protocol.AdminVerb;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The operator's commands as applications experience them, on a server or cluster with three partitions. */
+@Timeout(120)
+abstract class OperationsContract {
+    private final List<Connection> connections = new ArrayList<>();
+
+    /** One URL per node. */
+    abstract List<String> urls();
+
+    @AfterEach
+    void closeConnections() throws JMSException {
+        for (Connection each : connections) {
+            each.close();
+        }
+    }
+
+    @Test
+    void aPausedQueueAcceptsMessagesAndDispatchesThemAfterResume() throws Exception {
+        run("queue", "create", "paused", "--partitions", "3");
+        Session session = session(Session.AUTO_ACKNOWLEDGE);
+        MessageConsumer consumer = session.createConsumer(session.createQueue("paused"));
+
+        run("queue", "pause", "paused");
+        for (int group = 0; group < 9; group++) {
+            Message message = session.createMessage();
+            message.setStringProperty("JMSXGroupID", "group-" + group);
+            session.createProducer(session.createQueue("paused")).send(message);
+        }
+
+        assertThat(consumer.receiveNoWait()).isNull();
+        assertThat(diagnose("paused")).hasSize(3).allMatch(row -> row.startsWith("paused "));
+        assertThat(table(AdminVerb.QUEUE_LIST, Map.of("pattern", "paused"), "paused", "messages", "in-flight"))
+                .containsExactly("true 9 0");
+        run("queue", "resume", "paused");
+        for (int i = 0; i < 9; i++) {
+            assertThat(consumer.receive(30_000)).isNotNull();
+        }
+    }
+
+    @Test
+    void idleConnectionsOfEveryNodeAreListedAndClosed() throws Exception {
+        for (String url : urls()) {
+            List<String> before = table(AdminVerb.CONNECTION_LIST, Map.of(), "connection");
+            Connection idle = connect(url);
+            CompletableFuture<JMSException> failure = new CompletableFuture<>();
+            idle.setExceptionListener(failure::complete);
+            idle.start();
+            List<String> added = new ArrayList<>(table(AdminVerb.CONNECTION_LIST, Map.of(), "connection"));
+            added.removeAll(before);
+            assertThat(added).hasSize(1);
+
+            run("connection", "close", added.get(0));
+
+            assertThat(failure.get(30, TimeUnit.SECONDS)).hasMessageContaining("closed by an administrator");
+        }
+        assertThatThrownBy(() -> table(AdminVerb.CONNECTION_CLOSE, Map.of("connection", "none")))
+                .hasMessageContaining("unknown connection");
+    }
+
+    @Test
+    void closingTheConnectionOfAStuckConsumerReleasesItsMessage() throws Exception {
+        run("queue", "create", "stuck", "--partitions", "3");
+        run("message", "send", "stuck", "--text", "a");
+        Connection stuck = connect(urls().get(0));
+        stuck.setClientID("worker");
+        stuck.start();
+        Session holding = stuck.createSession(Session.CLIENT_ACKNOWLEDGE);
+        assertThat(holding.createConsumer(holding.createQueue("stuck")).receive(30_000))
+                .isNotNull();
+        String id = table(AdminVerb.CONNECTION_LIST, Map.of("client", "worker"), "connection")
+                .get(0);
+        assertThat(table(AdminVerb.CONNECTION_LIST, Map.of("client", id), "consumers", "in-flight", "peer"))
+                .singleElement()
+                .asString()
+                .startsWith("1 1 ")
+                .contains("127.0.0.1");
+        assertThat(table(AdminVerb.CONSUMER_LIST, Map.of("connection", id), "name", "status", "in-flight", "held-ms"))
+                .hasSize(3)
+                .anyMatch(row -> row.matches("stuck active 1 [0-9]+"));
+        assertThat(run("queue", "diagnose", "stuck")).contains("held", id);
+
+        run("connection", "close", id);
+
+        assertThat(diagnose("stuck")).contains("no-consumer 1");
+        Session next = session(Session.AUTO_ACKNOWLEDGE);
+        assertThat(next.createConsumer(next.createQueue("stuck"))
+                        .receive(30_000)
+                        .getJMSRedelivered())
+                .isTrue();
+    }
+
+    @Test
+    void theDiagnosisFollowsTheQueue() throws Exception {
+        run("queue", "create", "slow", "--redelivery-delay", "1h");
+        assertThat(diagnose("slow")).containsExactly("empty 0");
+
+        run("message", "send", "slow", "--text", "a");
+        assertThat(diagnose("slow")).containsExactly("no-consumer 1");
+
+        Session session = session(Session.SESSION_TRANSACTED);
+        assertThat(session.createConsumer(session.createQueue("slow"), "color = 'red'")
+                        .receiveNoWait())
+                .isNull();
+        assertThat(diagnose("slow")).containsExactly("no-selector-matches 1");
+
+        assertThat(session.createConsumer(session.createQueue("slow")).receive(30_000))
+                .isNotNull();
+        assertThat(diagnose("slow")).containsExactly("held 1");
+
+        session.rollback();
+        MessageProducer producer = session.createProducer(session.createQueue("slow"));
+        producer.setDeliveryDelay(3_600_000);
+        producer.send(session.createMessage());
+        session.commit();
+        assertThat(diagnose("slow")).containsExactly("delayed 1", "delayed 1");
+    }
+
+    @Test
+    void deadLettersReturnToTheirOwnQueuesAndTheRestStays() throws Exception {
+        Session session = session(Session.SESSION_TRANSACTED);
+        Map<String, List<String>> ids = new TreeMap<>();
+        for (String name : List.of("a", "b", "c", "deleted")) {
+            run("queue", "create", name, "--max-deliveries", "1");
+            ids.put(
+                    name,
+                    failTwice(session, session.createConsumer(session.createQueue(name)), session.createQueue(name)));
+        }
+        run("topic", "create", "news", "--max-deliveries", "1");
+        failTwice(
+                session,
+                session.createSharedDurableConsumer(session.createTopic("news"), "archive"),
+                session.createTopic("news"));
+        run("message", "send", "DLQ", "--text", "direct");
+        while (!diagnose("DLQ").equals(List.of("no-consumer 11"))) {
+            TimeUnit.MILLISECONDS.sleep(20);
+        }
+        run("queue", "delete", "deleted");
+        ids.remove("deleted");
+
+        assertThat(retry("dry-run", "true")).contains("a 2 0", "b 2 0", "c 2 0", "topic://news 0 2");
+        assertThat(diagnose("DLQ")).containsExactly("no-consumer 11");
+        assertThat(retry("selector", "n = 0")).contains("a 1 0", "b 1 0", "c 1 0");
+        assertThat(retry("only-to", "b")).containsExactly("b 1 0");
+        assertThat(retry("limit", "1")).filteredOn(row -> row.endsWith(" 1 0")).hasSize(1);
+        run("message", "retry", "DLQ");
+
+        assertThat(diagnose("DLQ")).containsExactly("no-consumer 5");
+        assertThat(table(AdminVerb.QUEUE_LIST, Map.of("pattern", "deleted"))).isEmpty();
+        for (Map.Entry<String, List<String>> queue : ids.entrySet()) {
+            MessageConsumer consumer = session.createConsumer(session.createQueue(queue.getKey()));
+            for (String id : queue.getValue()) {
+                assertThat(consumer.receive(30_000).getJMSMessageID()).isEqualTo(id);
+            }
+            assertThat(consumer.receiveNoWait()).isNull();
+        }
+        session.commit();
+    }
+
+    /** Sends two messages, rolls back their delivery and returns their IDs. */
+    private static List<String> failTwice(Session session, MessageConsumer consumer, jakarta.jms.Destination to)
+            throws JMSException {
+        List<String> ids = new ArrayList<>();
+        for (int n = 0; n < 2; n++) {
+            Message message = session.createMessage();
+            message.setIntProperty("n", n);
+            session.createProducer(to).send(message);
+            session.commit();
+            ids.add(consumer.receive(30_000).getJMSMessageID());
+            session.rollback();
+        }
+        consumer.close();
+        return ids;
+    }
+
+    private List<String> retry(String argument, String value) throws JMSException {
+        return table(AdminVerb.MESSAGE_RETRY, Map.of("name", "DLQ", argument, value), "target", "affected", "skipped");
+    }
+
+    private List<String> diagnose(String queue) throws JMSException {
+        return table(AdminVerb.QUEUE_DIAGNOSE, Map.of("name", queue), "reason", "messages");
+    }
+
+    @BeforeEach
+    void connectAdministrator() throws JMSException {
+        connect(urls().get(0));
+    }
+
+    private List<String> table(AdminVerb verb, Map<String, String> arguments, String... columns) throws JMSException {
+        return ((AdminConnection) connections.get(0))
+                .administer(verb, arguments).stream()
+                        .map(row -> Stream.of(columns).map(row::get).collect(Collectors.joining(" ")))
+                        .toList();
+    }
+
+    String run(String... words) {
+        CommandRun run = CommandRun.of(Stream.concat(Stream.of(words), Stream.of("--url", urls().get(0)))
+                .toArray(String[]::new));
+        assertThat(run.status()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    private Session session(int mode) throws JMSException {
+        Connection connection = connect(urls().get(0));
+        connection.start();
+        return connection.createSession(mode);
+    }
+
+    private Connection connect(String url) throws JMSException {
+        Connection connection = new CorduroyConnectionFactory(url).createConnection();
+        connections.add(connection);
+        return connection;
+    }
+}

@@ -1,0 +1,61 @@
+package io.corduroy.client.engine.admin;
+
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Merges what the nodes and the partitions know of each connection into one row. */
+final class ConnectionRows {
+    private static final List<AdminColumn> SEARCHED =
+            List.of(AdminColumn.CONNECTION, AdminColumn.CLIENT_ID, AdminColumn.USER, AdminColumn.PEER);
+
+    private ConnectionRows() {}
+
+    static List<Map<String, String>> merge(AdminRequest request, List<Map<String, String>> rows) {
+        Map<String, List<Map<String, String>>> byId = new TreeMap<>();
+        rows.forEach(row -> byId.computeIfAbsent(
+                        row.getOrDefault(AdminColumn.CONNECTION.key(), ""), id -> new ArrayList<>())
+                .add(row));
+        String wanted = request.text(AdminArgument.CLIENT).orElse("");
+        return byId.values().stream()
+                .filter(parts -> SEARCHED.stream()
+                        .flatMap(column -> values(parts, column.key()))
+                        .anyMatch(text -> text.contains(wanted)))
+                .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
+                .map(ConnectionRows::join)
+                .toList();
+    }
+
+    private static Map<String, String> join(List<Map<String, String>> parts) {
+        Map<String, String> row = new LinkedHashMap<>();
+        for (String column : AdminVerb.CONNECTION_LIST.columns()) {
+            row.put(column, values(parts, column).findFirst().orElse(""));
+        }
+        for (AdminColumn column : List.of(AdminColumn.NODE, AdminColumn.PARTITION)) {
+            row.put(column.key(), String.join(",", values(parts, column.key()).toList()));
+        }
+        values(parts, AdminColumn.CONNECTED_MS.key())
+                .mapToLong(Long::parseLong)
+                .max()
+                .ifPresent(ms -> row.put(AdminColumn.CONNECTED_MS.key(), String.valueOf(ms)));
+        long consumers = values(parts, AdminColumn.CONSUMER.key())
+                .flatMap(numbers -> Arrays.stream(numbers.split(",", -1)))
+                .distinct()
+                .count();
+        row.put(AdminColumn.CONSUMERS.key(), String.valueOf(consumers));
+        row.put(AdminColumn.IN_FLIGHT.key(), String.valueOf(SpreadRows.sum(parts, AdminColumn.IN_FLIGHT)));
+        return row;
+    }
+
+    private static Stream<String> values(List<Map<String, String>> parts, String column) {
+        return parts.stream().map(part -> part.getOrDefault(column, "")).filter(text -> !text.isEmpty());
+    }
+}

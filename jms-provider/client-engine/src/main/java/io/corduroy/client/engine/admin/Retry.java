@@ -1,0 +1,110 @@
+package io.corduroy.client.engine.admin;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ErrorCode;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Moves dead letters back: counts them by original destination, then moves that many to one queue after the other. The count
+ * bounds the work even if the messages fail again and return meanwhile.
+ */
+final class Retry {
+    private final AdminRequest request;
+    private final Function<Completion<List<Map<String, String>>>, AdminOperation> steps;
+    private final Completion<List<Map<String, String>>> completion;
+    private final List<Map<String, String>> result = new ArrayList<>();
+    private long left;
+
+    /** An original destination and, unless empty, why messages cannot return to it. */
+    private record Target(String name, String obstacle) {}
+
+    Retry(
+            AdminRequest request,
+            Function<Completion<List<Map<String, String>>>, AdminOperation> steps,
+            Completion<List<Map<String, String>>> completion) {
+        this.request = request;
+        this.steps = steps;
+        this.completion = completion;
+        this.left = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
+    }
+
+    void start() {
+        steps.apply(Completion.of(this::onCounted, completion::onFailed))
+                .askShares(with(Map.of(AdminArgument.DRY_RUN.key(), "true")));
+    }
+
+    private void onCounted(List<Map<String, String>> rows) {
+        Map<Target, Long> counts = new LinkedHashMap<>();
+        for (Map<String, String> row : rows) {
+            Target target = new Target(
+                    row.getOrDefault(AdminColumn.TARGET.key(), ""), row.getOrDefault(AdminColumn.DETAIL.key(), ""));
+            counts.merge(target, SpreadRows.number(row, AdminColumn.MESSAGES), Long::sum);
+        }
+        next(counts.entrySet().iterator());
+    }
+
+    private void next(Iterator<Map.Entry<Target, Long>> counts) {
+        while (counts.hasNext() && left > 0) {
+            Map.Entry<Target, Long> count = counts.next();
+            Target target = count.getKey();
+            if (target.obstacle().isEmpty()) {
+                move(target.name(), count.getValue(), () -> next(counts));
+                return;
+            }
+            report(target.name(), 0, count.getValue(), target.obstacle());
+        }
+        completion.onDone(result);
+    }
+
+    private void move(String queue, long count, Runnable then) {
+        boolean dryRun = request.flag(AdminArgument.DRY_RUN);
+        long wanted = Math.min(count, left);
+        AdminOperation step = steps.apply(Completion.of(
+                rows -> {
+                    report(queue, dryRun ? wanted : SpreadRows.sum(rows, AdminColumn.AFFECTED), 0, "");
+                    then.run();
+                },
+                failure -> {
+                    if (failure.code() == ErrorCode.DESTINATION_UNKNOWN
+                            || failure.code() == ErrorCode.INVALID_ARGUMENT) {
+                        report(queue, 0, count, failure.text());
+                        then.run();
+                    } else {
+                        completion.onFailed(failure);
+                    }
+                }));
+        if (dryRun) {
+            step.execute(new AdminRequest(AdminVerb.QUEUE_STAT, Map.of(AdminArgument.NAME.key(), queue)));
+        } else {
+            AdminRequest toQueue =
+                    with(Map.of(AdminArgument.ONLY_TO.key(), queue, AdminArgument.LIMIT.key(), String.valueOf(wanted)));
+            step.moveBetween(toQueue, request.required(AdminArgument.NAME), queue);
+        }
+    }
+
+    private AdminRequest with(Map<String, String> changes) {
+        Map<String, String> arguments = new TreeMap<>(request.arguments());
+        arguments.putAll(changes);
+        return new AdminRequest(request.verb(), arguments);
+    }
+
+    private void report(String target, long affected, long skipped, String detail) {
+        left -= affected;
+        Map<String, String> row = new LinkedHashMap<>();
+        row.put(AdminColumn.TARGET.key(), target);
+        row.put(AdminColumn.AFFECTED.key(), String.valueOf(affected));
+        row.put(AdminColumn.SKIPPED.key(), String.valueOf(skipped));
+        row.put(AdminColumn.DETAIL.key(), detail);
+        result.add(row);
+    }
+}

@@ -1,0 +1,92 @@
+# Prometheus alert rules. Use one scrape job per cluster, with "corduroy" in its name.
+groups:
+  - name: corduroy
+    rules:
+      - alert: CorduroyNodeDown
+        expr: up{job=~".*corduroy.*"} == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }} cannot be scraped.'
+          description: 'Check the process and its log.'
+      - alert: CorduroyPartitionsOffline
+        expr: max by (job) (corduroy_node_offline_partitions) > 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $value }} partitions have no leader.'
+          description: 'Run "corduroy cluster partitions" and start the missing nodes.'
+      - alert: CorduroyPartitionsUnderReplicated
+        expr: max by (job) (corduroy_node_under_replicated_partitions) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $value }} partitions have a replica that is not in sync.'
+          description: 'Run "corduroy cluster partitions". Do not stop another node.'
+      - alert: CorduroyPartitionFailed
+        expr: corduroy_partition_failed == 1
+        for: 0s
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Partition {{ $labels.partition }} has stopped on {{ $labels.instance }}.'
+          description: 'Check the log and the disk, then restart the node.'
+      - alert: CorduroyNodeStalled
+        expr: changes(corduroy_node_uptime_ms[3m]) == 0 and corduroy_node_uptime_ms
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }} responds, but its metrics do not advance.'
+          description: 'An event loop is blocked. Take a thread dump and check the disk.'
+      - alert: CorduroyDiskLow
+        expr: (corduroy_node_disk_free_bytes >= 0) < 2 * 1024 ^ 3
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.instance }} has less than 2 GiB of free disk space.'
+          description: 'Free space or consume the backlog. A full disk rejects sends.'
+      - alert: CorduroySlowFsync
+        expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(corduroy_partition_fsync_seconds_bucket[5m]))) > 0.25
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The 99th percentile of fsync latency on {{ $labels.instance }} exceeds 250 ms.'
+          description: 'Check the load and health of the disk.'
+      - alert: CorduroyHeapHigh
+        expr: sum by (job, instance) (jvm_memory_used_bytes{area="heap"}) / sum by (job, instance) (jvm_memory_max_bytes{area="heap"} > 0) > 0.9 and on (job, instance) corduroy_node_uptime_ms
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.instance }} uses more than 90% of its heap.'
+          description: 'Raise the maximum heap size.'
+      - alert: CorduroyQueueNotMoving
+        expr: max by (job, name) (corduroy_destination_oldest_message_age_ms{kind="queue", name!~"DLQ.*"} unless corduroy_destination_paused == 1) > 900000
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The oldest message in {{ $labels.name }} is more than 15 minutes old.'
+          description: 'Run "corduroy queue diagnose".'
+      - alert: CorduroySubscriptionAbandoned
+        expr: corduroy_subscription_messages > 10000 and corduroy_subscription_consumers == 0 and on (job, instance, partition) corduroy_partition_leader == 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Subscription {{ $labels.name }} has {{ $value }} messages and no consumer.'
+          description: 'Start its consumer or delete the subscription.'
+      - alert: CorduroyDeadLetters
+        expr: sum by (job) (increase(corduroy_partition_dead_lettered_total[10m])) > 0
+        for: 0s
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Messages were dead-lettered in the last 10 minutes.'
+          description: 'Run "corduroy message retry DLQ --dry-run" to see their queues.'

@@ -1,0 +1,63 @@
+package io.corduroy.server.link;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.server.partition.ClientLogin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The endpoint for the servers' own clients. It lists and closes the applications' connections to this node. */
+record NodeConnections(LinkContext context, ClientRegistry registry) implements AdminEndpoint {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeConnections.class);
+
+    @Override
+    public boolean permits(ClientLogin client, AdminRequest request) {
+        return true; // the node that received the request has authorized it
+    }
+
+    @Override
+    public void execute(ClientLogin caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        if (!request.verb().isOfConnections()) {
+            AdminEndpoint.askCluster(context.cluster(), request, completion);
+            return;
+        }
+        List<Map<String, String>> rows = new ArrayList<>();
+        for (ServerLink link : registry.links()) {
+            link.login()
+                    .filter(client -> registry.linkOf(client.instance()).equals(Optional.of(link)))
+                    .ifPresent(client -> {
+                        if (request.verb() == AdminVerb.CONNECTION_LIST) {
+                            rows.add(row(client, link));
+                        } else if (client.instance().toString().equals(request.required(AdminArgument.CONNECTION))) {
+                            rows.add(row(client, link));
+                            LOG.info(
+                                    "connection closed by an administrator: client={} peer={}",
+                                    client.instance(),
+                                    client.peer());
+                            link.refuse(ErrorCode.NOT_AUTHORIZED, "closed by an administrator");
+                        }
+                    });
+        }
+        completion.onDone(rows);
+    }
+
+    private Map<String, String> row(ClientLogin client, ServerLink link) {
+        return Map.of(
+                AdminColumn.CONNECTION.key(), client.instance().toString(),
+                AdminColumn.CLIENT_ID.key(), client.clientId(),
+                AdminColumn.USER.key(), client.vouchedUser(),
+                AdminColumn.PEER.key(), client.peer(),
+                AdminColumn.PRODUCT.key(), client.product(),
+                AdminColumn.STATUS.key(), "connected",
+                AdminColumn.CONNECTED_MS.key(), String.valueOf(link.ageMs()),
+                AdminColumn.NODE.key(), String.valueOf(context.node()));
+    }
+}

@@ -1,0 +1,29 @@
+package io.corduroy.server.metrics;
+
+import java.util.List;
+
+/**
+ * The state of all partitions and their replicas.
+ *
+ * @param offline partitions without a working leader
+ * @param underReplicated partitions with a leader and a replica that is not in sync
+ * @param replicas empty for a standalone node
+ */
+public record Availability(int offline, int underReplicated, List<Replica> replicas) {
+    /** Copies the list. */
+    public Availability {
+        replicas = List.copyOf(replicas);
+    }
+
+    /**
+     * One replica.
+     *
+     * @param lagBytes committed bytes that it has not acknowledged; -1 if unknown
+     */
+    public record Replica(int partition, int node, boolean inSync, long lagBytes) {}
+
+    static Availability ofStandalone(List<PartitionSnapshot> partitions) {
+        return new Availability(
+                (int) partitions.stream().filter(PartitionSnapshot::failed).count(), 0, List.of());
+    }
+}

@@ -1,0 +1,60 @@
+package io.corduroy.server.metrics;
+
+import io.micrometer.core.instrument.Tags;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Metrics whose series come and go with the things they describe.
+ *
+ * @param type as in the names of MBeans
+ * @param members those of a snapshot, by their labels
+ */
+record Family<S>(String type, List<Figure<S>> figures, Function<NodeSnapshot, Map<Tags, S>> members) {
+    static final List<Family<?>> ALL = List.of(
+            new Family<>("Destination", Figures.OF_DESTINATION, Family::destinations),
+            new Family<>("Subscription", Figures.OF_SUBSCRIPTION, Family::subscriptions),
+            new Family<>("Replica", Figures.OF_REPLICA, Family::replicas));
+
+    String prefix() {
+        return "corduroy." + type.toLowerCase(Locale.ROOT) + ".";
+    }
+
+    private static Map<Tags, DestinationSnapshot> destinations(NodeSnapshot node) {
+        Map<Tags, DestinationSnapshot> all = new LinkedHashMap<>();
+        for (PartitionSnapshot partition : node.partitions()) {
+            for (DestinationSnapshot each : partition.destinations()) {
+                all.put(on(partition.partition()).and("kind", each.kind(), "name", each.name()), each);
+            }
+        }
+        return all;
+    }
+
+    private static Map<Tags, SubscriptionSnapshot> subscriptions(NodeSnapshot node) {
+        Map<Tags, SubscriptionSnapshot> all = new LinkedHashMap<>();
+        for (PartitionSnapshot partition : node.partitions()) {
+            for (SubscriptionSnapshot each : partition.subscriptions()) {
+                Tags tags = on(partition.partition())
+                        .and("topic", each.topic(), "name", each.name())
+                        .and("client_id", each.clientId(), "durable", String.valueOf(each.durable()));
+                all.put(tags, each);
+            }
+        }
+        return all;
+    }
+
+    private static Map<Tags, Availability.Replica> replicas(NodeSnapshot node) {
+        Map<Tags, Availability.Replica> all = new LinkedHashMap<>();
+        for (Availability.Replica each : node.availability().replicas()) {
+            all.put(on(each.partition()).and("replica", String.valueOf(each.node())), each);
+        }
+        return all;
+    }
+
+    private static Tags on(int partition) {
+        return Tags.of("partition", String.valueOf(partition));
+    }
+}

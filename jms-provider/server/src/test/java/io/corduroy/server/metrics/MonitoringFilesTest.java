@@ -1,0 +1,54 @@
+package io.corduroy.server.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MonitoringFilesTest {
+    private static final Pattern METRIC = Pattern.compile("\\b(corduroy|jvm|process)_[a-z0-9_]*[a-z0-9]\\b");
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "../distribution/src/main/dist/monitoring/alerts.yml",
+                "../distribution/src/main/dist/monitoring/grafana-dashboard.json",
+                "../../docs/monitoring.md"
+            })
+    void everyMetricThatIsNamedExists(String file) throws IOException {
+        PartitionSnapshot partition = new PartitionSnapshot(
+                1,
+                false,
+                1,
+                0,
+                0,
+                0,
+                1,
+                1,
+                0,
+                1,
+                Rates.NONE,
+                0,
+                new FlushMeter(),
+                List.of(DestinationSnapshot.others(List.of())),
+                true,
+                TrafficCounts.NONE,
+                new LatencyHistogram(),
+                List.of(new SubscriptionSnapshot("news", "archive", "", true, 0, DispatchSnapshot.NONE)));
+        Availability cluster = new Availability(0, 0, List.of(new Availability.Replica(1, 1, true, 0)));
+
+        String page = PrometheusText.page(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of(partition), cluster));
+
+        assertThat(namesIn(Files.readString(Path.of(file)))).isNotEmpty().isSubsetOf(namesIn(page));
+    }
+
+    private static List<String> namesIn(String text) {
+        return METRIC.matcher(text).results().map(MatchResult::group).distinct().toList();
+    }
+}
