@@ -23,7 +23,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
             ClusterCommand.class,
             UserCommand.class,
             MessageCommand.class,
+            Migrate.class,
             LogCommand.class,
+            Completion.class,
             Help.class
         },
         mixinStandardHelpOptions = true,

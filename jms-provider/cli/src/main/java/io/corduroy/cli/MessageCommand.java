@@ -8,8 +8,8 @@ import picocli.CommandLine.Spec;
 /** {@code corduroy message}. */
 @Command(
         name = "message",
-        description = "Send, browse, consume, move and purge messages.",
-        subcommands = {MessageSend.class, MessagePeek.class, MessageConsume.class},
+        description = "Send, browse, consume, export, import, move and purge messages.",
+        subcommands = {MessageSend.class, MessagePeek.class, MessageConsume.class, MessageExport.class, MessageImport.class},
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class MessageCommand implements Runnable {

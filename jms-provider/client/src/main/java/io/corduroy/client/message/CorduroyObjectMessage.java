@@ -60,6 +60,19 @@ public final class CorduroyObjectMessage extends CorduroyMessage implements Obje
         }
     }
 
+    /**
+     * Returns the object in Java's serialization format, without deserializing it.
+     *
+     * @return a copy; empty if the object is null
+     * @throws JMSException if the body is corrupted
+     */
+    public byte[] serializedObject() throws JMSException {
+        ByteBuffer bytes = bytes().duplicate();
+        byte[] copy = new byte[bytes.remaining()];
+        bytes.get(copy);
+        return copy;
+    }
+
     private ByteBuffer bytes() throws JMSException {
         if (!serialized.hasRemaining()) {
             ByteBuffer received = undecodedBody();

@@ -1,0 +1,42 @@
+package io.corduroy.cli.transfer;
+
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.message.BodyType;
+import jakarta.jms.Message;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A message that belongs to no provider. Closing it releases its body. */
+public final class PortableMessage implements Closeable {
+@Nullable String messageId;
+long timestampMs;
+long expirationMs;
+long deliveryTimeMs;
+int priority = Message.DEFAULT_PRIORITY;
+boolean persistent = true;
+
+/** A string or a byte array. */
+@Nullable Object correlationId;
+
+@Nullable String type;
+@Nullable DestinationName replyTo;
+final Map<String, @Nullable Object> properties = new LinkedHashMap<>();
+
+/** Selects which of the following fields holds the body. */
+BodyType bodyType = BodyType.NONE;
+
+@Nullable String text;
+final Spool bytes = new Spool();
+final Map<String, @Nullable Object> map = new LinkedHashMap<>();
+final List<@Nullable Object> stream = new ArrayList<>();
+
+PortableMessage() {}
+
+@Override public void close() throws IOException { bytes.discard(); }
+}

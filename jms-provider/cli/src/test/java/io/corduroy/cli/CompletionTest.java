@@ -1,0 +1,26 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+class CompletionTest {
+@Test @EnabledOnOs(OS.LINUX) void bashCompletesCommandsAndOptions(@TempDir Path directory) throws IOException {
+Path script = Files.writeString(directory.resolve("script"), CommandRun.of("completion").out() + """
+                tab() { COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); COMP_LINE="$*"; _complete_corduroy; echo "${COMPREPLY[@]}"; }
+                tab corduroy message exp
+                tab corduroy queue delete --for
+                """);
+
+Process bash = new ProcessBuilder("bash", script.toString()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+
+assertThat(bash.getInputStream()).hasContent("export\n--force\n");
+}
+}
+
