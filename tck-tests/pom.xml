@@ -27,6 +27,8 @@
         <module>tck</module>
         <module>drop-in</module>
         <module>examples</module>
+        <module>transfer</module>
+        <module>fuzz</module>
         <module>faults</module>
         <module>global-transactions</module>
         <module>scale</module>
