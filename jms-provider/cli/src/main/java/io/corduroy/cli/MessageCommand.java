@@ -9,7 +9,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "message",
         description = "Send, browse, consume, export, import, move and purge messages.",
-        subcommands = {MessageSend.class, MessagePeek.class, MessageConsume.class, MessageExport.class, MessageImport.class},
+        subcommands = {
+            MessageSend.class,
+            MessagePeek.class,
+            MessageConsume.class,
+            MessageExport.class,
+            MessageImport.class
+        },
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class MessageCommand implements Runnable {

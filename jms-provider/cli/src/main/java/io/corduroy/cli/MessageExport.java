@@ -1,6 +1,5 @@
 package io.corduroy.cli;
 
-
 import io.corduroy.cli.transfer.ExportWriter;
 import io.corduroy.cli.transfer.MessageCapture;
 import io.corduroy.cli.transfer.PortableMessage;
@@ -28,83 +27,119 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code corduroy message export}. */
-@Command(name = "export", description = "Copy a queue's messages to a file without consuming them.", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", footer = "  corduroy message export orders orders.jsonl")
+@Command(
+        name = "export",
+        description = "Copy a queue's messages to a file without consuming them.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = "  corduroy message export orders orders.jsonl")
 final class MessageExport implements Callable<Integer> {
-@Spec
-@SuppressWarnings("NullAway.Init") // set by picocli
-private CommandSpec spec;
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
 
-@Mixin
-private final ConnectionOptions server = new ConnectionOptions();
+    @Mixin
+    private final ConnectionOptions server = new ConnectionOptions();
 
-@Parameters(index = "0", paramLabel = "QUEUE", converter = DestinationArgument.Converter.class, description = "Name of the queue.") 
-@SuppressWarnings("NullAway.Init") // required
-private DestinationArgument queue;
+    @Parameters(
+            index = "0",
+            paramLabel = "QUEUE",
+            converter = DestinationArgument.Converter.class,
+            description = "Name of the queue.")
+    @SuppressWarnings("NullAway.Init") // required
+    private DestinationArgument queue;
 
-@Parameters(index = "1", paramLabel = "FILE", description = "File to create; it must not exist.") 
-@SuppressWarnings("NullAway.Init") // required
-private Path file;
+    @Parameters(index = "1", paramLabel = "FILE", description = "File to create; it must not exist.")
+    @SuppressWarnings("NullAway.Init") // required
+    private Path file;
 
-@Option(names = "--selector", paramLabel = "SELECTOR", description = "Only messages that match this JMS selector.") private Optional<String> selector = Optional.empty();
+    @Option(names = "--selector", paramLabel = "SELECTOR", description = "Only messages that match this JMS selector.")
+    private Optional<String> selector = Optional.empty();
 
-@Option(names = "--available-only", description = "Leave out delayed and in-flight messages instead of failing.") private boolean availableOnly;
+    @Option(names = "--available-only", description = "Leave out delayed and in-flight messages instead of failing.")
+    private boolean availableOnly;
 
-@Override public Integer call() {
-if (!queue.isQueue()) { throw new CommandFailure(ExitCode.USAGE, "only a queue can be exported"); }
-if (Files.exists(file)) { throw new CommandFailure(ExitCode.CONFLICT, file + " already exists"); }
-return server.read(connection -> {
-try { return export(connection); }
-catch (IOException | JMSRuntimeException e) { throw new CommandFailure(ExitCode.FAILED, "cannot export to " + file + ": " + e, e); }
-});
-}
+    @Override
+    public Integer call() {
+        if (!queue.isQueue()) {
+            throw new CommandFailure(ExitCode.USAGE, "only a queue can be exported");
+        }
+        if (Files.exists(file)) {
+            throw new CommandFailure(ExitCode.CONFLICT, file + " already exists");
+        }
+        return server.read(connection -> {
+            try {
+                return export(connection);
+            } catch (IOException | JMSRuntimeException e) {
+                throw new CommandFailure(ExitCode.FAILED, "cannot export to " + file + ": " + e, e);
+            }
+        });
+    }
 
-private int export(AdminConnection connection) throws JMSException, IOException {
-Depth before = depth(connection);
-requireComplete(before.unavailable());
-Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
-Path partial = Files.createTempFile(directory, "export-", ".partial");
-try {
-long count = write(connection, partial);
-Depth after = depth(connection);
-long missed = selector.isPresent() ? 0 : Math.min(before.messages(), after.messages()) - count;
-long leftOut = Math.max(missed, Math.max(before.unavailable(), after.unavailable()));
-requireComplete(leftOut);
-Files.move(partial, file);
-if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-try (FileChannel entries = FileChannel.open(directory)) { entries.force(true); }
-}
-if (leftOut > 0) { spec.commandLine().getErr().println("left out " + leftOut + " delayed or in-flight messages"); }
-spec.commandLine().getOut().println("exported " + count + " messages");
-return ExitCode.OK;
-} finally { Files.deleteIfExists(partial); }
-}
+    private int export(AdminConnection connection) throws JMSException, IOException {
+        Depth before = depth(connection);
+        requireComplete(before.unavailable());
+        Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        Path partial = Files.createTempFile(directory, "export-", ".partial");
+        try {
+            long count = write(connection, partial);
+            Depth after = depth(connection);
+            long missed = selector.isPresent() ? 0 : Math.min(before.messages(), after.messages()) - count;
+            long leftOut = Math.max(missed, Math.max(before.unavailable(), after.unavailable()));
+            requireComplete(leftOut);
+            Files.move(partial, file);
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                try (FileChannel entries = FileChannel.open(directory)) {
+                    entries.force(true);
+                }
+            }
+            if (leftOut > 0) {
+                spec.commandLine().getErr().println("left out " + leftOut + " delayed or in-flight messages");
+            }
+            spec.commandLine().getOut().println("exported " + count + " messages");
+            return ExitCode.OK;
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
 
-private long write(AdminConnection connection, Path partial) throws JMSException, IOException {
-Progress progress = new Progress(spec.commandLine().getErr(), "exported", "messages");
-connection.start();
-try (Session session = connection.createSession(); FileOutputStream out = new FileOutputStream(partial.toFile())) {
-ExportWriter writer = new ExportWriter(out);
-Enumeration<?> messages = session.createBrowser(queue.queueIn(session), selector.orElse("")).getEnumeration();
-while (messages.hasMoreElements()) {
-try (PortableMessage message = MessageCapture.ofCorduroy((Message) messages.nextElement())) { writer.write(message); }
-progress.add(1);
-}
-writer.finish();
-out.getFD().sync();
-}
-return progress.done();
-}
+    private long write(AdminConnection connection, Path partial) throws JMSException, IOException {
+        Progress progress = new Progress(spec.commandLine().getErr(), "exported", "messages");
+        connection.start();
+        try (Session session = connection.createSession();
+                FileOutputStream out = new FileOutputStream(partial.toFile())) {
+            ExportWriter writer = new ExportWriter(out);
+            Enumeration<?> messages = session.createBrowser(queue.queueIn(session), selector.orElse(""))
+                    .getEnumeration();
+            while (messages.hasMoreElements()) {
+                try (PortableMessage message = MessageCapture.ofCorduroy((Message) messages.nextElement())) {
+                    writer.write(message);
+                }
+                progress.add(1);
+            }
+            writer.finish();
+            out.getFD().sync();
+        }
+        return progress.done();
+    }
 
-private void requireComplete(long leftOut) {
-if (leftOut > 0 && !availableOnly) {
-throw new CommandFailure(ExitCode.CONFLICT, queue + " has " + leftOut + " delayed or in-flight messages, which cannot be exported; stop its consumers and wait, use \"corduroy backup\", or add --available-only");
-}
-}
+    private void requireComplete(long leftOut) {
+        if (leftOut > 0 && !availableOnly) {
+            throw new CommandFailure(
+                    ExitCode.CONFLICT,
+                    queue + " has " + leftOut
+                            + " delayed or in-flight messages, which cannot be exported; stop its consumers and wait, use \"corduroy backup\", or add --available-only");
+        }
+    }
 
-private record Depth(long messages, long unavailable) {}
+    private record Depth(long messages, long unavailable) {}
 
-private Depth depth(AdminConnection connection) throws JMSException {
-Map<String, String> row = connection.administer(AdminVerb.QUEUE_STAT, Map.of("name", queue.name().name())).get(0);
-return new Depth(Long.parseLong(row.get("messages")), Long.parseLong(row.get("delayed")) + Long.parseLong(row.get("in-flight")));
-}
+    private Depth depth(AdminConnection connection) throws JMSException {
+        Map<String, String> row = connection
+                .administer(AdminVerb.QUEUE_STAT, Map.of("name", queue.name().name()))
+                .get(0);
+        return new Depth(
+                Long.parseLong(row.get("messages")),
+                Long.parseLong(row.get("delayed")) + Long.parseLong(row.get("in-flight")));
+    }
 }

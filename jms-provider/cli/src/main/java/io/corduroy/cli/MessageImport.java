@@ -1,6 +1,5 @@
 package io.corduroy.cli;
 
-
 import io.corduroy.cli.transfer.ExportReader;
 import io.corduroy.cli.transfer.PortableMessage;
 import io.corduroy.cli.transfer.ResumableSender;
@@ -20,60 +19,95 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code corduroy message import}. */
-@Command(name = "import", description = "Validate an export file and send its messages. Run it again to resume after a failure.", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", footer = "  corduroy message import orders orders.jsonl")
+@Command(
+        name = "import",
+        description = "Validate an export file and send its messages. Run it again to resume after a failure.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = "  corduroy message import orders orders.jsonl")
 final class MessageImport implements Callable<Integer> {
-@Spec
-@SuppressWarnings("NullAway.Init") // set by picocli
-private CommandSpec spec;
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
 
-@Mixin
-private final ConnectionOptions server = new ConnectionOptions();
+    @Mixin
+    private final ConnectionOptions server = new ConnectionOptions();
 
-@Mixin private final TransferOptions transfer = new TransferOptions();
+    @Mixin
+    private final TransferOptions transfer = new TransferOptions();
 
-@Parameters(index = "0", paramLabel = "DESTINATION", converter = DestinationArgument.Converter.class, description = DestinationArgument.HELP) 
-@SuppressWarnings("NullAway.Init") // required
-private DestinationArgument destination;
+    @Parameters(
+            index = "0",
+            paramLabel = "DESTINATION",
+            converter = DestinationArgument.Converter.class,
+            description = DestinationArgument.HELP)
+    @SuppressWarnings("NullAway.Init") // required
+    private DestinationArgument destination;
 
-@Parameters(index = "1", paramLabel = "FILE", description = "File written by \"message export\".") 
-@SuppressWarnings("NullAway.Init") // required
-private Path file;
+    @Parameters(index = "1", paramLabel = "FILE", description = "File written by \"message export\".")
+    @SuppressWarnings("NullAway.Init") // required
+    private Path file;
 
-@Option(names = "--dry-run", description = "Only validate the file; needs no server.") private boolean dryRun;
+    @Option(names = "--dry-run", description = "Only validate the file; needs no server.")
+    private boolean dryRun;
 
-@Override public Integer call() {
-if (!Files.isRegularFile(file)) { throw new CommandFailure(ExitCode.NOT_FOUND, file + " does not exist or is not a regular file"); }
-CRC32C checksum = new CRC32C();
-long count = validate(checksum);
-if (dryRun) { spec.commandLine().getOut().println("would import " + count + " messages"); return ExitCode.OK; }
-return server.run(connection -> send(transfer.open(connection, "import " + count + " " + checksum.getValue() + " " + destination, destination)));
-}
+    @Override
+    public Integer call() {
+        if (!Files.isRegularFile(file)) {
+            throw new CommandFailure(ExitCode.NOT_FOUND, file + " does not exist or is not a regular file");
+        }
+        CRC32C checksum = new CRC32C();
+        long count = validate(checksum);
+        if (dryRun) {
+            spec.commandLine().getOut().println("would import " + count + " messages");
+            return ExitCode.OK;
+        }
+        return server.run(connection -> send(transfer.open(
+                connection, "import " + count + " " + checksum.getValue() + " " + destination, destination)));
+    }
 
-private long validate(CRC32C checksum) {
-Progress progress = new Progress(spec.commandLine().getErr(), "validated", "messages");
-try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
-ExportReader reader = new ExportReader(in);
-for (var next = reader.next(); next.isPresent(); next = reader.next()) { next.get().close(); progress.add(1); }
-return progress.done();
-} catch (IOException e) { throw new CommandFailure(ExitCode.USAGE, "cannot read " + file + ": " + e.getMessage() + "; nothing was imported", e); }
-}
+    private long validate(CRC32C checksum) {
+        Progress progress = new Progress(spec.commandLine().getErr(), "validated", "messages");
+        try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
+            ExportReader reader = new ExportReader(in);
+            for (var next = reader.next(); next.isPresent(); next = reader.next()) {
+                next.get().close();
+                progress.add(1);
+            }
+            return progress.done();
+        } catch (IOException e) {
+            throw new CommandFailure(
+                    ExitCode.USAGE, "cannot read " + file + ": " + e.getMessage() + "; nothing was imported", e);
+        }
+    }
 
-private int send(ResumableSender sender) {
-long skip = sender.progress().isEmpty() ? 0 : Long.parseLong(sender.progress());
-if (skip > 0) { spec.commandLine().getErr().println("resuming after message " + skip); }
-Progress progress = new Progress(spec.commandLine().getErr(), "imported", "messages");
-try (InputStream in = Files.newInputStream(file)) {
-ExportReader reader = new ExportReader(in);
-long read = 0;
-for (var next = reader.next(); next.isPresent(); next = reader.next()) {
-try (PortableMessage message = next.get()) { if (++read > skip) { sender.send(message); progress.add(1); } }
-if (sender.isFull()) { sender.commit(Long.toString(read)); }
-}
-sender.commit(Long.toString(read));
-// Report first: once the progress is deleted, another run starts from the beginning.
-spec.commandLine().getOut().println("imported " + progress.done() + " messages");
-sender.finish();
-return ExitCode.OK;
-} catch (IOException | JMSException e) { throw TransferOptions.interrupted(e); }
-}
+    private int send(ResumableSender sender) {
+        long skip = sender.progress().isEmpty() ? 0 : Long.parseLong(sender.progress());
+        if (skip > 0) {
+            spec.commandLine().getErr().println("resuming after message " + skip);
+        }
+        Progress progress = new Progress(spec.commandLine().getErr(), "imported", "messages");
+        try (InputStream in = Files.newInputStream(file)) {
+            ExportReader reader = new ExportReader(in);
+            long read = 0;
+            for (var next = reader.next(); next.isPresent(); next = reader.next()) {
+                try (PortableMessage message = next.get()) {
+                    if (++read > skip) {
+                        sender.send(message);
+                        progress.add(1);
+                    }
+                }
+                if (sender.isFull()) {
+                    sender.commit(Long.toString(read));
+                }
+            }
+            sender.commit(Long.toString(read));
+            // Report first: once the progress is deleted, another run starts from the beginning.
+            spec.commandLine().getOut().println("imported " + progress.done() + " messages");
+            sender.finish();
+            return ExitCode.OK;
+        } catch (IOException | JMSException e) {
+            throw TransferOptions.interrupted(e);
+        }
+    }
 }

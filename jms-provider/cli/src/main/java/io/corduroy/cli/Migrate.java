@@ -1,6 +1,5 @@
 package io.corduroy.cli;
 
-
 import io.corduroy.cli.transfer.ClientLibrary;
 import io.corduroy.cli.transfer.Migration;
 import io.corduroy.cli.transfer.SourceBroker;
@@ -24,69 +23,123 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code corduroy migrate}. */
-@Command(name = "migrate", description = "Move a queue's messages from Artemis or ActiveMQ Classic. Run it again to resume after a failure.", mixinStandardHelpOptions = true, footerHeading = "%nExamples:%n", footer = "  corduroy migrate orders --from artemis --from-url tcp://old:61616 --client-jar /opt/artemis/lib")
+@Command(
+        name = "migrate",
+        description =
+                "Move a queue's messages from Artemis or ActiveMQ Classic. Run it again to resume after a failure.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = "  corduroy migrate orders --from artemis --from-url tcp://old:61616 --client-jar /opt/artemis/lib")
 final class Migrate implements Callable<Integer> {
-@Spec
-@SuppressWarnings("NullAway.Init") // set by picocli
-private CommandSpec spec;
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
 
-@Mixin
-private final ConnectionOptions server = new ConnectionOptions();
+    @Mixin
+    private final ConnectionOptions server = new ConnectionOptions();
 
-@Mixin private final TransferOptions transfer = new TransferOptions();
+    @Mixin
+    private final TransferOptions transfer = new TransferOptions();
 
-@Parameters(paramLabel = "QUEUE", converter = DestinationArgument.Converter.class, description = "Name of the source queue.") 
-@SuppressWarnings("NullAway.Init") // required
-private DestinationArgument queue;
+    @Parameters(
+            paramLabel = "QUEUE",
+            converter = DestinationArgument.Converter.class,
+            description = "Name of the source queue.")
+    @SuppressWarnings("NullAway.Init") // required
+    private DestinationArgument queue;
 
-@Option(names = "--from", required = true, paramLabel = "BROKER", description = "artemis or classic.") 
-@SuppressWarnings("NullAway.Init") // required
-private SourceBroker broker;
+    @Option(names = "--from", required = true, paramLabel = "BROKER", description = "artemis or classic.")
+    @SuppressWarnings("NullAway.Init") // required
+    private SourceBroker broker;
 
-@Option(names = "--from-url", required = true, paramLabel = "URL", description = "URL of the source broker.") 
-@SuppressWarnings("NullAway.Init") // required
-private String url;
+    @Option(names = "--from-url", required = true, paramLabel = "URL", description = "URL of the source broker.")
+    @SuppressWarnings("NullAway.Init") // required
+    private String url;
 
-@Option(names = "--client-jar", required = true, paramLabel = "PATH", description = "Jar, or directory of jars, with the source's javax or jakarta client; repeatable.") 
-@SuppressWarnings("NullAway.Init") // required
-private List<Path> jars;
+    @Option(
+            names = "--client-jar",
+            required = true,
+            paramLabel = "PATH",
+            description = "Jar, or directory of jars, with the source's javax or jakarta client; repeatable.")
+    @SuppressWarnings("NullAway.Init") // required
+    private List<Path> jars;
 
-@Option(names = "--from-user", paramLabel = "NAME", description = "User name at the source.") private Optional<String> user = Optional.empty();
+    @Option(names = "--from-user", paramLabel = "NAME", description = "User name at the source.")
+    private Optional<String> user = Optional.empty();
 
-@Option(names = "--from-password", paramLabel = "PASSWORD", interactive = true, arity = "0..1", description = "Password at the source; prompts if given without a value. Default: $CORDUROY_FROM_PASSWORD.") private Optional<String> password = Optional.empty();
+    @Option(
+            names = "--from-password",
+            paramLabel = "PASSWORD",
+            interactive = true,
+            arity = "0..1",
+            description = "Password at the source; prompts if given without a value. Default: $CORDUROY_FROM_PASSWORD.")
+    private Optional<String> password = Optional.empty();
 
-@Option(names = "--to", paramLabel = "DESTINATION", converter = DestinationArgument.Converter.class, description = "Destination in Corduroy. Default: the queue of the same name.") private Optional<DestinationArgument> to = Optional.empty();
+    @Option(
+            names = "--to",
+            paramLabel = "DESTINATION",
+            converter = DestinationArgument.Converter.class,
+            description = "Destination in Corduroy. Default: the queue of the same name.")
+    private Optional<DestinationArgument> to = Optional.empty();
 
-@Option(names = "--wait", paramLabel = "DURATION", converter = DurationArgument.Converter.class, defaultValue = "3s", description = "Stop when no message arrives for this long. Default: ${DEFAULT-VALUE}.") 
-@SuppressWarnings("NullAway.Init") // required
-private DurationArgument idle;
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            converter = DurationArgument.Converter.class,
+            defaultValue = "3s",
+            description = "Stop when no message arrives for this long. Default: ${DEFAULT-VALUE}.")
+    @SuppressWarnings("NullAway.Init") // required
+    private DurationArgument idle;
 
-@Option(names = "--ignore-delayed", description = "Resume even though the Artemis queue has delayed messages.") private boolean ignoreDelayed;
+    @Option(names = "--ignore-delayed", description = "Resume even though the Artemis queue has delayed messages.")
+    private boolean ignoreDelayed;
 
-@Override public Integer call() throws IOException {
-if (!queue.isQueue()) { throw new CommandFailure(ExitCode.USAGE, "only a queue can be migrated"); }
-for (Path jar : jars) { if (!Files.isReadable(jar)) { throw new CommandFailure(ExitCode.NOT_FOUND, "cannot read --client-jar " + jar); } }
-ClassLoader previous = Thread.currentThread().getContextClassLoader();
-// The library stays open: the client's threads load classes after its connection is closed.
-ClientLibrary library = new ClientLibrary(jars);
-try { return server.run(connection -> migrate(connection, library)); } finally { Thread.currentThread().setContextClassLoader(previous); }
+    @Override
+    public Integer call() throws IOException {
+        if (!queue.isQueue()) {
+            throw new CommandFailure(ExitCode.USAGE, "only a queue can be migrated");
+        }
+        for (Path jar : jars) {
+            if (!Files.isReadable(jar)) {
+                throw new CommandFailure(ExitCode.NOT_FOUND, "cannot read --client-jar " + jar);
+            }
+        }
+        ClassLoader previous = Thread.currentThread().getContextClassLoader();
+        // The library stays open: the client's threads load classes after its connection is closed.
+        ClientLibrary library = new ClientLibrary(jars);
+        try {
+            return server.run(connection -> migrate(connection, library));
+        } finally {
+            Thread.currentThread().setContextClassLoader(previous);
+        }
+    }
+
+    private int migrate(AdminConnection connection, ClientLibrary library) throws JMSException {
+        Thread.currentThread().setContextClassLoader(library);
+        PrintWriter err = spec.commandLine().getErr();
+        Progress progress = new Progress(err, "migrated", "messages");
+        DestinationArgument target = to.orElse(queue);
+        String secret = password.orElse(System.getenv().getOrDefault("CORDUROY_FROM_PASSWORD", ""));
+        boolean empty;
+        try (Connection from = broker.connect(library, url, user.orElse(""), secret)) {
+            Migration migration = new Migration(
+                    broker.open(from, queue.name().name()),
+                    transfer.open(connection, "migrate " + queue, target),
+                    url.replaceAll("\\?[^,)]*", "") + " " + target,
+                    warning -> err.println(Printable.line(warning)));
+            empty = migration.run(Math.max(1, idle.ms()), ignoreDelayed, progress::add);
+        } catch (IOException | TransactionRolledBackException e) {
+            throw TransferOptions.interrupted(e);
+        }
+        spec.commandLine().getOut().println("migrated " + progress.done() + " messages");
+        if (broker == SourceBroker.CLASSIC) {
+            err.println("messages in the source's scheduler are not included; run the command again when they are due");
+        }
+        if (!empty) {
+            throw new CommandFailure(
+                    ExitCode.CONFLICT,
+                    "the source still has messages that are scheduled, paused or held by another consumer; run the command again later");
+        }
+        return ExitCode.OK;
+    }
 }
-
-private int migrate(AdminConnection connection, ClientLibrary library) throws JMSException {
-Thread.currentThread().setContextClassLoader(library);
-PrintWriter err = spec.commandLine().getErr();
-Progress progress = new Progress(err, "migrated", "messages");
-DestinationArgument target = to.orElse(queue);
-String secret = password.orElse(System.getenv().getOrDefault("CORDUROY_FROM_PASSWORD", ""));
-boolean empty;
-try (Connection from = broker.connect(library, url, user.orElse(""), secret)) {
-Migration migration = new Migration(broker.open(from, queue.name().name()), transfer.open(connection, "migrate " + queue, target), url.replaceAll("\\?[^,)]*", "") + " " + target, warning -> err.println(Printable.line(warning)));
-empty = migration.run(Math.max(1, idle.ms()), ignoreDelayed, progress::add);
-} catch (IOException | TransactionRolledBackException e) { throw TransferOptions.interrupted(e); }
-spec.commandLine().getOut().println("migrated " + progress.done() + " messages");
-if (broker == SourceBroker.CLASSIC) { err.println("messages in the source's scheduler are not included; run the command again when they are due"); }
-if (!empty) { throw new CommandFailure(ExitCode.CONFLICT, "the source still has messages that are scheduled, paused or held by another consumer; run the command again later"); }
-return ExitCode.OK;
-}
-}
-

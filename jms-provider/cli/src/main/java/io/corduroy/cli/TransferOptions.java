@@ -1,6 +1,5 @@
 package io.corduroy.cli;
 
-
 import io.corduroy.cli.transfer.ResumableSender;
 import io.corduroy.client.AdminConnection;
 import jakarta.jms.JMSException;
@@ -10,14 +9,23 @@ import picocli.CommandLine.Option;
 
 /** What {@code message import} and {@code migrate} have in common. */
 final class TransferOptions {
-@Option(names = "--keep-duplicates", description = "Bypass duplicate detection by renaming duplicate IDs to JMS_OriginalDuplicateId.") private boolean keepDuplicates;
+    @Option(
+            names = "--keep-duplicates",
+            description = "Bypass duplicate detection by renaming duplicate IDs to JMS_OriginalDuplicateId.")
+    private boolean keepDuplicates;
 
-ResumableSender open(AdminConnection connection, String job, DestinationArgument target) throws JMSException { return new ResumableSender(connection, job, target.name(), keepDuplicates); }
+    ResumableSender open(AdminConnection connection, String job, DestinationArgument target) throws JMSException {
+        return new ResumableSender(connection, job, target.name(), keepDuplicates);
+    }
 
-/** Adds the next step to a failure that interrupted a transfer. */
-static CommandFailure interrupted(Exception cause) {
-String problem = String.valueOf(cause.getMessage());
-boolean duplicate = cause instanceof TransactionRolledBackException && problem.toLowerCase(Locale.ROOT).contains("duplicate");
-return new CommandFailure(ExitCode.FAILED, problem + "\nrun the command again to resume" + (duplicate ? ", with --keep-duplicates" : ""), cause);
-}
+    /** Adds the next step to a failure that interrupted a transfer. */
+    static CommandFailure interrupted(Exception cause) {
+        String problem = String.valueOf(cause.getMessage());
+        boolean duplicate = cause instanceof TransactionRolledBackException
+                && problem.toLowerCase(Locale.ROOT).contains("duplicate");
+        return new CommandFailure(
+                ExitCode.FAILED,
+                problem + "\nrun the command again to resume" + (duplicate ? ", with --keep-duplicates" : ""),
+                cause);
+    }
 }

@@ -11,16 +11,20 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class CompletionTest {
-@Test @EnabledOnOs(OS.LINUX) void bashCompletesCommandsAndOptions(@TempDir Path directory) throws IOException {
-Path script = Files.writeString(directory.resolve("script"), CommandRun.of("completion").out() + """
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void bashCompletesCommandsAndOptions(@TempDir Path directory) throws IOException {
+        Path script = Files.writeString(
+                directory.resolve("script"), CommandRun.of("completion").out() + """
                 tab() { COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); COMP_LINE="$*"; _complete_corduroy; echo "${COMPREPLY[@]}"; }
                 tab corduroy message exp
                 tab corduroy queue delete --for
                 """);
 
-Process bash = new ProcessBuilder("bash", script.toString()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        Process bash = new ProcessBuilder("bash", script.toString())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
 
-assertThat(bash.getInputStream()).hasContent("export\n--force\n");
+        assertThat(bash.getInputStream()).hasContent("export\n--force\n");
+    }
 }
-}
-

@@ -25,91 +25,132 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Migrates {@code -Dmigrate.messages} from real brokers. The javax client is killed, and the jakarta client resumes. */
-@Tag("full") @Timeout(900) @NullMarked
+@Tag("full")
+@Timeout(900)
+@NullMarked
 class MigrateTest extends TransferFixture {
-private static final int COUNT = Integer.getInteger("migrate.messages", 3000);
-private static final String CLASS_PATH = System.getProperty("java.class.path");
+    private static final int COUNT = Integer.getInteger("migrate.messages", 3000);
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
 
-private AutoCloseable broker = () -> {};
+    private AutoCloseable broker = () -> {};
 
-@AfterEach void stopBroker() throws Exception { broker.close(); }
+    @AfterEach
+    void stopBroker() throws Exception {
+        broker.close();
+    }
 
-@Test void survivesAKillWithArtemis() throws Exception {
-String from = startArtemis(new AddressSettings().setMaxDeliveryAttempts(1)); // a failed delivery is dropped
-try (var factory = new ActiveMQConnectionFactory(from); Connection source = factory.createConnection()) { Samples.send(source, "artemis", COUNT); }
+    @Test
+    void survivesAKillWithArtemis() throws Exception {
+        String from = startArtemis(new AddressSettings().setMaxDeliveryAttempts(1)); // a failed delivery is dropped
+        try (var factory = new ActiveMQConnectionFactory(from);
+                Connection source = factory.createConnection()) {
+            Samples.send(source, "artemis", COUNT);
+        }
 
-killAndResume("artemis", from);
+        killAndResume("artemis", from);
+    }
+
+    @Test
+    void survivesAKillWithClassic() throws Exception {
+        BrokerService classic = new BrokerService();
+        classic.setPersistent(false);
+        classic.setUseJmx(false);
+        classic.setDataDirectoryFile(directory.toFile());
+        String from = freeAddress();
+        classic.addConnector(from);
+        broker = classic::stop;
+        classic.start();
+        try (Connection source = new org.apache.activemq.ActiveMQConnectionFactory(from + "?jms.useCompression=true")
+                .createConnection()) {
+            Samples.send(source, "classic", COUNT);
+        }
+
+        killAndResume("classic", from);
+    }
+
+    @Test
+    void failedRunsLoseNothingAndScheduledMessagesAreReported() throws Exception {
+        String from =
+                startArtemis(new AddressSettings().setMaxDeliveryAttempts(1).setRedeliveryDelay(600_000));
+        List<String> command = command("limited", "artemis", from);
+        assertThat(run(3, command.toArray())).contains("no queue limited");
+        try (var factory = new ActiveMQConnectionFactory(from + "?compressLargeMessage=true");
+                Connection source = factory.createConnection();
+                var context = factory.createContext()) {
+            Samples.send(source, "limited", 600);
+            context.createProducer().setDeliveryDelay(3_600_000).send(context.createQueue("limited"), "later");
+        }
+        run(0, "queue", "create", "limited", "--max-messages", 1);
+
+        run(1, command.toArray());
+        run(0, "queue", "alter", "limited", "--max-messages", "unlimited");
+        assertThat(run(4, command.toArray())).contains(": 1 messages of the source are delayed");
+        command.add("--ignore-delayed");
+
+        assertThat(run(4, command.toArray())).contains("still has messages");
+        assertHasSamples("limited", 600);
+    }
+
+    private String startArtemis(AddressSettings settings) throws Exception {
+        String address = freeAddress();
+        ConfigurationImpl configuration = new ConfigurationImpl();
+        configuration.setBrokerInstance(directory.toFile());
+        configuration
+                .setSecurityEnabled(false)
+                .setJMXManagementEnabled(false)
+                .setMaxDiskUsage(-1)
+                .addAcceptorConfiguration("tcp", address)
+                .addAddressSetting("#", settings);
+        EmbeddedActiveMQ artemis = new EmbeddedActiveMQ().setConfiguration(configuration);
+        broker = artemis::stop;
+        artemis.start();
+        return address;
+    }
+
+    private static String freeAddress() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return "tcp://127.0.0.1:" + socket.getLocalPort();
+        }
+    }
+
+    private static List<String> command(String queue, String kind, String from) {
+        List<String> command = new ArrayList<>(List.of("migrate", queue, "--from", kind, "--from-url", from));
+        Stream.of(CLASS_PATH.split(File.pathSeparator))
+                .filter(jar -> jar.endsWith(".jar"))
+                .forEach(jar -> command.add("--client-jar=" + jar));
+        return command;
+    }
+
+    private void killAndResume(String kind, String from) throws Exception {
+        run(0, "queue", "create", kind);
+        List<String> first = command(kind, kind, from);
+        first.addAll(1, List.of("--client-jar=target/javax-clients", "--wait=5m", "--url", url));
+        first.addAll(
+                0,
+                List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx128m",
+                        "-cp",
+                        CLASS_PATH,
+                        Main.class.getName()));
+        Path log = directory.resolve("log");
+        Process process = new ProcessBuilder(first)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            while (depth(kind) < COUNT / 3) {
+                assertThat(process.waitFor(10, TimeUnit.MILLISECONDS))
+                        .as(Files.readString(log))
+                        .isFalse();
+            }
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        System.out.println(kind + ": killed after " + depth(kind) + " of " + COUNT + " messages");
+
+        run(0, command(kind, kind, from).toArray());
+
+        assertHasSamples(kind, COUNT);
+    }
 }
-
-@Test void survivesAKillWithClassic() throws Exception {
-BrokerService classic = new BrokerService();
-classic.setPersistent(false);
-classic.setUseJmx(false);
-classic.setDataDirectoryFile(directory.toFile());
-String from = freeAddress();
-classic.addConnector(from);
-broker = classic::stop;
-classic.start();
-try (Connection source = new org.apache.activemq.ActiveMQConnectionFactory(from + "?jms.useCompression=true").createConnection()) { Samples.send(source, "classic", COUNT); }
-
-killAndResume("classic", from);
-}
-
-@Test void failedRunsLoseNothingAndScheduledMessagesAreReported() throws Exception {
-String from = startArtemis(new AddressSettings().setMaxDeliveryAttempts(1).setRedeliveryDelay(600_000));
-List<String> command = command("limited", "artemis", from);
-assertThat(run(3, command.toArray())).contains("no queue limited");
-try (var factory = new ActiveMQConnectionFactory(from + "?compressLargeMessage=true"); Connection source = factory.createConnection(); var context = factory.createContext()) {
-Samples.send(source, "limited", 600);
-context.createProducer().setDeliveryDelay(3_600_000).send(context.createQueue("limited"), "later");
-}
-run(0, "queue", "create", "limited", "--max-messages", 1);
-
-run(1, command.toArray());
-run(0, "queue", "alter", "limited", "--max-messages", "unlimited");
-assertThat(run(4, command.toArray())).contains(": 1 messages of the source are delayed");
-command.add("--ignore-delayed");
-
-assertThat(run(4, command.toArray())).contains("still has messages");
-assertHasSamples("limited", 600);
-}
-
-private String startArtemis(AddressSettings settings) throws Exception {
-String address = freeAddress();
-ConfigurationImpl configuration = new ConfigurationImpl();
-configuration.setBrokerInstance(directory.toFile());
-configuration.setSecurityEnabled(false).setJMXManagementEnabled(false).setMaxDiskUsage(-1).addAcceptorConfiguration("tcp", address).addAddressSetting("#", settings);
-EmbeddedActiveMQ artemis = new EmbeddedActiveMQ().setConfiguration(configuration);
-broker = artemis::stop;
-artemis.start();
-return address;
-}
-
-private static String freeAddress() throws IOException {
-try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) { return "tcp://127.0.0.1:" + socket.getLocalPort(); }
-}
-
-private static List<String> command(String queue, String kind, String from) {
-List<String> command = new ArrayList<>(List.of("migrate", queue, "--from", kind, "--from-url", from));
-Stream.of(CLASS_PATH.split(File.pathSeparator)).filter(jar -> jar.endsWith(".jar")).forEach(jar -> command.add("--client-jar=" + jar));
-return command;
-}
-
-private void killAndResume(String kind, String from) throws Exception {
-run(0, "queue", "create", kind);
-List<String> first = command(kind, kind, from);
-first.addAll(1, List.of("--client-jar=target/javax-clients", "--wait=5m", "--url", url));
-first.addAll(0, List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-cp", CLASS_PATH, Main.class.getName()));
-Path log = directory.resolve("log");
-Process process = new ProcessBuilder(first).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-try {
-while (depth(kind) < COUNT / 3) { assertThat(process.waitFor(10, TimeUnit.MILLISECONDS)).as(Files.readString(log)).isFalse(); }
-} finally { process.destroyForcibly().waitFor(); }
-System.out.println(kind + ": killed after " + depth(kind) + " of " + COUNT + " messages");
-
-run(0, command(kind, kind, from).toArray());
-
-assertHasSamples(kind, COUNT);
-}
-}
-

@@ -21,53 +21,83 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Interrupts a migration before and after every call to its source. */
 @NullMarked
 class MigrationCrashTest extends TransferFixture {
-private static final int COUNT = 5;
+    private static final int COUNT = 5;
 
-@ParameterizedTest @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-void movesEachMessageOnceAndInOrder(int crashAt) throws Exception {
-String queue = "q" + crashAt;
-Source source = new Source();
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    void movesEachMessageOnceAndInOrder(int crashAt) throws Exception {
+        String queue = "q" + crashAt;
+        Source source = new Source();
 
-assertThatThrownBy(() -> migrate(queue, "a", source.reconnect(3, crashAt))).hasMessage("crash");
-assertThatThrownBy(() -> migrate(queue, "b", source)).hasMessageContaining("unfinished migration");
-if (source.hasMessages()) { // a smaller batch must not forget the rest of the earlier one
-assertThatThrownBy(() -> migrate(queue, "a", source.reconnect(1, 5))).hasMessage("crash"); }
-assertThat(migrate(queue, "a", source.reconnect(2, 0))).isTrue();
+        assertThatThrownBy(() -> migrate(queue, "a", source.reconnect(3, crashAt)))
+                .hasMessage("crash");
+        assertThatThrownBy(() -> migrate(queue, "b", source)).hasMessageContaining("unfinished migration");
+        if (source.hasMessages()) { // a smaller batch must not forget the rest of the earlier one
+            assertThatThrownBy(() -> migrate(queue, "a", source.reconnect(1, 5)))
+                    .hasMessage("crash");
+        }
+        assertThat(migrate(queue, "a", source.reconnect(2, 0))).isTrue();
 
-assertThat(depth(queue)).isEqualTo(COUNT);
-try (MessageConsumer consumer = session.createConsumer(session.createQueue(queue))) {
-for (int n = 0; n < COUNT; n++) { assertThat(consumer.receive(60_000).getBody(String.class)).isEqualTo("m" + n); }
-}
-}
+        assertThat(depth(queue)).isEqualTo(COUNT);
+        try (MessageConsumer consumer = session.createConsumer(session.createQueue(queue))) {
+            for (int n = 0; n < COUNT; n++) {
+                assertThat(consumer.receive(60_000).getBody(String.class)).isEqualTo("m" + n);
+            }
+        }
+    }
 
-private static boolean migrate(String queue, String route, Source source) throws JMSException, IOException {
-try (AdminConnection target = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
-ResumableSender sender = new ResumableSender(target, queue, new DestinationName(DestinationName.Kind.QUEUE, queue), false);
-return new Migration(source, sender, route, warning -> {}).run(1, false, count -> {});
-}
-}
+    private static boolean migrate(String queue, String route, Source source) throws JMSException, IOException {
+        try (AdminConnection target = (AdminConnection) new CorduroyConnectionFactory(url).createConnection()) {
+            ResumableSender sender =
+                    new ResumableSender(target, queue, new DestinationName(DestinationName.Kind.QUEUE, queue), false);
+            return new Migration(source, sender, route, warning -> {}).run(1, false, count -> {});
+        }
+    }
 
-private static final class Source implements SourceQueue {
-private int acknowledged;
-private int next;
-private int batch;
-private int stepsToCrash;
+    private static final class Source implements SourceQueue {
+        private int acknowledged;
+        private int next;
+        private int batch;
+        private int stepsToCrash;
 
-Source reconnect(int batchSize, int crashAt) { next = acknowledged; batch = batchSize; stepsToCrash = crashAt; return this; }
+        Source reconnect(int batchSize, int crashAt) {
+            next = acknowledged;
+            batch = batchSize;
+            stepsToCrash = crashAt;
+            return this;
+        }
 
-private void step() throws JMSException { if (--stepsToCrash == 0) { throw new JMSException("crash"); } }
+        private void step() throws JMSException {
+            if (--stepsToCrash == 0) {
+                throw new JMSException("crash");
+            }
+        }
 
-@Override public void requireReturned() { assertThat(next).isEqualTo(acknowledged); }
+        @Override
+        public void requireReturned() {
+            assertThat(next).isEqualTo(acknowledged);
+        }
 
-@Override public Optional<Received> receive(long timeoutMs) throws JMSException, IOException {
-step();
-if (next == Math.min(COUNT, acknowledged + batch)) { return Optional.empty(); }
-String id = "m" + next++;
-return Optional.of(new Received(id, MessageCapture.ofCorduroy(session.createTextMessage(id))));
-}
+        @Override
+        public Optional<Received> receive(long timeoutMs) throws JMSException, IOException {
+            step();
+            if (next == Math.min(COUNT, acknowledged + batch)) {
+                return Optional.empty();
+            }
+            String id = "m" + next++;
+            return Optional.of(new Received(id, MessageCapture.ofCorduroy(session.createTextMessage(id))));
+        }
 
-@Override public void acknowledge() throws JMSException { step(); acknowledged = next; step(); }
+        @Override
+        public void acknowledge() throws JMSException {
+            step();
+            acknowledged = next;
+            step();
+        }
 
-@Override public boolean hasMessages() { return acknowledged < COUNT; }
-}
+        @Override
+        public boolean hasMessages() {
+            return acknowledged < COUNT;
+        }
+    }
 }

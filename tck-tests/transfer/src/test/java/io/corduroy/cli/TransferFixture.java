@@ -25,40 +25,56 @@ import org.junit.jupiter.api.io.TempDir;
 @NullMarked
 @SuppressWarnings("NullAway.Init") // set by JUnit
 abstract class TransferFixture {
-static Node node;
-static String url;
-static Connection connection;
-static Session session;
+    static Node node;
+    static String url;
+    static Connection connection;
+    static Session session;
 
-@TempDir Path directory;
+    @TempDir
+    Path directory;
 
-@BeforeAll static void start() throws Exception {
-node = Node.start(NodeConfig.parse("test", "node.partitions: 3\nlisten.address: 127.0.0.1:0"));
-url = node.listen();
-connection = new CorduroyConnectionFactory(url + "?deserialization=io.corduroy.cli.*&compression=lz4").createConnection();
-connection.start();
-session = connection.createSession(Session.DUPS_OK_ACKNOWLEDGE);
-}
+    @BeforeAll
+    static void start() throws Exception {
+        node = Node.start(NodeConfig.parse("test", "node.partitions: 3\nlisten.address: 127.0.0.1:0"));
+        url = node.listen();
+        connection = new CorduroyConnectionFactory(url + "?deserialization=io.corduroy.cli.*&compression=lz4")
+                .createConnection();
+        connection.start();
+        session = connection.createSession(Session.DUPS_OK_ACKNOWLEDGE);
+    }
 
-@AfterAll static void stop() throws JMSException { connection.close(); node.close(); }
+    @AfterAll
+    static void stop() throws JMSException {
+        connection.close();
+        node.close();
+    }
 
-/** Runs a command, checks its exit status, and returns all that it printed. */
-static String run(int status, Object... arguments) {
-StringWriter text = new StringWriter();
-PrintWriter out = new PrintWriter(text);
-int actual = Main.commandLine().setOut(out).setErr(out).execute(Stream.concat(Stream.of(arguments).map(Object::toString), Stream.of("--url", url)).toArray(String[]::new));
-assertThat(actual).as(text.toString()).isEqualTo(status);
-return text.toString();
-}
+    /** Runs a command, checks its exit status, and returns all that it printed. */
+    static String run(int status, Object... arguments) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        int actual = Main.commandLine()
+                .setOut(out)
+                .setErr(out)
+                .execute(Stream.concat(Stream.of(arguments).map(Object::toString), Stream.of("--url", url))
+                        .toArray(String[]::new));
+        assertThat(actual).as(text.toString()).isEqualTo(status);
+        return text.toString();
+    }
 
-static long depth(String queue) throws JMSException {
-return Long.parseLong(((AdminConnection) connection).administer(AdminVerb.QUEUE_STAT, Map.of("name", queue)).get(0).get("messages"));
-}
+    static long depth(String queue) throws JMSException {
+        return Long.parseLong(((AdminConnection) connection)
+                .administer(AdminVerb.QUEUE_STAT, Map.of("name", queue))
+                .get(0)
+                .get("messages"));
+    }
 
-static void assertHasSamples(String queue, int count) throws JMSException {
-assertThat(depth(queue)).isEqualTo(count);
-try (MessageConsumer consumer = session.createConsumer(session.createQueue(queue))) {
-for (int n = 0; n < count; n++) { Samples.verify(consumer.receive(60_000), n); }
-}
-}
+    static void assertHasSamples(String queue, int count) throws JMSException {
+        assertThat(depth(queue)).isEqualTo(count);
+        try (MessageConsumer consumer = session.createConsumer(session.createQueue(queue))) {
+            for (int n = 0; n < count; n++) {
+                Samples.verify(consumer.receive(60_000), n);
+            }
+        }
+    }
 }

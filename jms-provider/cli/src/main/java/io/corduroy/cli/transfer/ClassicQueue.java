@@ -1,5 +1,7 @@
 package io.corduroy.cli.transfer;
 
+import static io.corduroy.cli.transfer.JmsBridge.call;
+import static io.corduroy.cli.transfer.JmsBridge.get;
 
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
@@ -16,53 +18,79 @@ import java.io.OutputStream;
 import java.util.Optional;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
-import static io.corduroy.cli.transfer.JmsBridge.call;
-import static io.corduroy.cli.transfer.JmsBridge.get;
 
 /** A queue on ActiveMQ Classic. */
 final class ClassicQueue implements SourceQueue {
-private final Session session;
-private final String name;
-private final byte[] buffer = new byte[1 << 16];
-private @Nullable MessageConsumer consumer;
+    private final Session session;
+    private final String name;
+    private final byte[] buffer = new byte[1 << 16];
+    private @Nullable MessageConsumer consumer;
 
-ClassicQueue(Connection connection, String name) throws JMSException {
-this.name = name;
-// By default the client dead-letters a message that it has received seven times.
-call(get(connection, "getRedeliveryPolicy"), "setMaximumRedeliveries", -1);
-session = connection.createSession(true, Session.SESSION_TRANSACTED);
-}
+    ClassicQueue(Connection connection, String name) throws JMSException {
+        this.name = name;
+        // By default the client dead-letters a message that it has received seven times.
+        call(get(connection, "getRedeliveryPolicy"), "setMaximumRedeliveries", -1);
+        session = connection.createSession(true, Session.SESSION_TRANSACTED);
+    }
 
-@Override public void requireReturned() {
-// An exclusive consumer receives nothing until the broker has taken back its predecessor's messages.
-}
+    @Override
+    public void requireReturned() {
+        // An exclusive consumer receives nothing until the broker has taken back its predecessor's messages.
+    }
 
-@Override public Optional<Received> receive(long timeoutMs) throws JMSException, IOException {
-if (consumer == null) { consumer = session.createConsumer(session.createQueue(name + "?consumer.exclusive=true&consumer.prefetchSize=100")); }
-Message message = consumer.receive(timeoutMs);
-if (message == null) { return Optional.empty(); }
-if (JmsBridge.unwrap(message).getClass().getSimpleName().equals("ActiveMQBlobMessage")) {
-throw new JMSException("source message " + message.getJMSMessageID() + " is a BlobMessage; move it to another queue");
-}
-PortableMessage copy = MessageCapture.withoutBinaryBody(message);
-if (call(message, "getGroupID") instanceof String group) { copy.properties.put("JMSXGroupID", group); }
-if (get(message, "getGroupSequence") instanceof Integer sequence && sequence != 0) { copy.properties.put("JMSXGroupSeq", sequence); }
-if (message instanceof BytesMessage bytes) {
-for (int length = bytes.readBytes(buffer); length > 0; length = bytes.readBytes(buffer)) { copy.bytes.write(buffer, 0, length); }
-} else if (message instanceof ObjectMessage) { copySerializedObject(message, copy.bytes); }
-return Optional.of(new Received(get(get(message, "getMessageId"), "toProducerKey").toString(), copy));
-}
+    @Override
+    public Optional<Received> receive(long timeoutMs) throws JMSException, IOException {
+        if (consumer == null) {
+            consumer = session.createConsumer(
+                    session.createQueue(name + "?consumer.exclusive=true&consumer.prefetchSize=100"));
+        }
+        Message message = consumer.receive(timeoutMs);
+        if (message == null) {
+            return Optional.empty();
+        }
+        if (JmsBridge.unwrap(message).getClass().getSimpleName().equals("ActiveMQBlobMessage")) {
+            throw new JMSException(
+                    "source message " + message.getJMSMessageID() + " is a BlobMessage; move it to another queue");
+        }
+        PortableMessage copy = MessageCapture.withoutBinaryBody(message);
+        if (call(message, "getGroupID") instanceof String group) {
+            copy.properties.put("JMSXGroupID", group);
+        }
+        if (get(message, "getGroupSequence") instanceof Integer sequence && sequence != 0) {
+            copy.properties.put("JMSXGroupSeq", sequence);
+        }
+        if (message instanceof BytesMessage bytes) {
+            for (int length = bytes.readBytes(buffer); length > 0; length = bytes.readBytes(buffer)) {
+                copy.bytes.write(buffer, 0, length);
+            }
+        } else if (message instanceof ObjectMessage) {
+            copySerializedObject(message, copy.bytes);
+        }
+        return Optional.of(
+                new Received(get(get(message, "getMessageId"), "toProducerKey").toString(), copy));
+    }
 
-private static void copySerializedObject(Message message, OutputStream out) throws JMSException, IOException {
-Object content = call(message, "getContent");
-if (content == null) { return; }
-InputStream stored = new ByteArrayInputStream((byte[]) get(content, "getData"), (int) get(content, "getOffset"), (int) get(content, "getLength"));
-try (InputStream in = (boolean) get(message, "isCompressed") ? new InflaterInputStream(stored) : stored) { in.transferTo(out); }
-}
+    private static void copySerializedObject(Message message, OutputStream out) throws JMSException, IOException {
+        Object content = call(message, "getContent");
+        if (content == null) {
+            return;
+        }
+        InputStream stored = new ByteArrayInputStream(
+                (byte[]) get(content, "getData"), (int) get(content, "getOffset"), (int) get(content, "getLength"));
+        try (InputStream in = (boolean) get(message, "isCompressed") ? new InflaterInputStream(stored) : stored) {
+            in.transferTo(out);
+        }
+    }
 
-@Override public void acknowledge() throws JMSException { session.commit(); }
+    @Override
+    public void acknowledge() throws JMSException {
+        session.commit();
+    }
 
-@Override public boolean hasMessages() throws JMSException {
-try (QueueBrowser browser = session.createBrowser(session.createQueue(name))) { return browser.getEnumeration().hasMoreElements(); }
-}
+    @Override
+    public boolean hasMessages() throws JMSException {
+        try (QueueBrowser browser = session.createBrowser(session.createQueue(name))) {
+            return browser.getEnumeration().hasMoreElements();
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package io.corduroy.cli.transfer;
 
-
 import io.corduroy.protocol.ErrorCode;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
@@ -38,66 +37,121 @@ import org.jspecify.annotations.Nullable;
 
 /** Presents another client's {@code javax.jms} or {@code jakarta.jms} objects through our JMS interfaces. */
 final class JmsBridge implements InvocationHandler {
-private static final Map<Class<?>, List<Class<?>>> INTERFACES = new ConcurrentHashMap<>();
-private static final Map<Signature, Optional<Method>> METHODS = new ConcurrentHashMap<>();
+    private static final Map<Class<?>, List<Class<?>>> INTERFACES = new ConcurrentHashMap<>();
+    private static final Map<Signature, Optional<Method>> METHODS = new ConcurrentHashMap<>();
 
-private record Signature(Class<?> owner, String name, List<Class<?>> arguments) {
-Optional<Method> find() { return Arrays.stream(owner.getMethods()).filter(this::matches).findFirst(); }
+    private record Signature(Class<?> owner, String name, List<Class<?>> arguments) {
+        Optional<Method> find() {
+            return Arrays.stream(owner.getMethods()).filter(this::matches).findFirst();
+        }
 
-private boolean matches(Method method) {
-if (!method.getName().equals(name) || method.getParameterCount() != arguments.size()) { return false; }
-MethodType boxed = MethodType.methodType(void.class, method.getParameterTypes()).wrap();
-for (int i = 0; i < arguments.size(); i++) { if (!boxed.parameterType(i).isAssignableFrom(arguments.get(i))) { return false; } }
-return method.trySetAccessible();
-}
-}
+        private boolean matches(Method method) {
+            if (!method.getName().equals(name) || method.getParameterCount() != arguments.size()) {
+                return false;
+            }
+            MethodType boxed = MethodType.methodType(void.class, method.getParameterTypes())
+                    .wrap();
+            for (int i = 0; i < arguments.size(); i++) {
+                if (!boxed.parameterType(i).isAssignableFrom(arguments.get(i))) {
+                    return false;
+                }
+            }
+            return method.trySetAccessible();
+        }
+    }
 
-private final Object delegate;
+    private final Object delegate;
 
-private JmsBridge(Object delegate) { this.delegate = delegate; }
+    private JmsBridge(Object delegate) {
+        this.delegate = delegate;
+    }
 
-/** Returns a proxy for a JMS object, and any other object unchanged. */
-static Object wrap(Object object) {
-List<Class<?>> types = INTERFACES.computeIfAbsent(object.getClass(), JmsBridge::interfacesOf);
-return types.isEmpty() ? object : Proxy.newProxyInstance(JmsBridge.class.getClassLoader(), types.toArray(Class<?>[]::new), new JmsBridge(object));
-}
+    /** Returns a proxy for a JMS object, and any other object unchanged. */
+    static Object wrap(Object object) {
+        List<Class<?>> types = INTERFACES.computeIfAbsent(object.getClass(), JmsBridge::interfacesOf);
+        return types.isEmpty()
+                ? object
+                : Proxy.newProxyInstance(
+                        JmsBridge.class.getClassLoader(), types.toArray(Class<?>[]::new), new JmsBridge(object));
+    }
 
-static Object unwrap(Object object) { return object instanceof Proxy && Proxy.getInvocationHandler(object) instanceof JmsBridge bridge ? bridge.delegate : object; }
+    static Object unwrap(Object object) {
+        return object instanceof Proxy && Proxy.getInvocationHandler(object) instanceof JmsBridge bridge
+                ? bridge.delegate
+                : object;
+    }
 
-private static List<Class<?>> interfacesOf(Class<?> type) {
-return Stream.<Class<?>>of(ConnectionFactory.class, Connection.class, Session.class, MessageConsumer.class, QueueBrowser.class, Destination.class, Queue.class, Topic.class, TemporaryQueue.class, TemporaryTopic.class, Message.class, TextMessage.class, BytesMessage.class, MapMessage.class, StreamMessage.class, ObjectMessage.class).filter(api -> is(type, api)).toList();
-}
+    private static List<Class<?>> interfacesOf(Class<?> type) {
+        return Stream.<Class<?>>of(
+                        ConnectionFactory.class,
+                        Connection.class,
+                        Session.class,
+                        MessageConsumer.class,
+                        QueueBrowser.class,
+                        Destination.class,
+                        Queue.class,
+                        Topic.class,
+                        TemporaryQueue.class,
+                        TemporaryTopic.class,
+                        Message.class,
+                        TextMessage.class,
+                        BytesMessage.class,
+                        MapMessage.class,
+                        StreamMessage.class,
+                        ObjectMessage.class)
+                .filter(api -> is(type, api))
+                .toList();
+    }
 
-private static boolean is(@Nullable Class<?> type, Class<?> api) {
-return type != null && (type.getName().replace("javax.", "jakarta.").equals(api.getName()) || is(type.getSuperclass(), api) || Arrays.stream(type.getInterfaces()).anyMatch(parent -> is(parent, api)));
-}
+    private static boolean is(@Nullable Class<?> type, Class<?> api) {
+        return type != null
+                && (type.getName().replace("javax.", "jakarta.").equals(api.getName())
+                        || is(type.getSuperclass(), api)
+                        || Arrays.stream(type.getInterfaces()).anyMatch(parent -> is(parent, api)));
+    }
 
-@Override public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws JMSException {
-Object result = call(delegate, method.getName(), arguments == null ? new Object[0] : arguments);
-return result == null || method.getReturnType() == Enumeration.class ? result : wrap(result);
-}
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws JMSException {
+        Object result = call(delegate, method.getName(), arguments == null ? new Object[0] : arguments);
+        return result == null || method.getReturnType() == Enumeration.class ? result : wrap(result);
+    }
 
-/** Calls a public method that returns a value. */
-static Object get(Object target, String name, Object... arguments) throws JMSException { return Objects.requireNonNull(call(target, name, arguments), name); }
+    /** Calls a public method that returns a value. */
+    static Object get(Object target, String name, Object... arguments) throws JMSException {
+        return Objects.requireNonNull(call(target, name, arguments), name);
+    }
 
-/** Calls a public method, which need not be part of JMS. */
-static @Nullable Object call(Object target, String name, Object... arguments) throws JMSException {
-Object receiver = unwrap(target);
-Object[] values = new Object[arguments.length];
-List<Class<?>> types = new ArrayList<>();
-for (int i = 0; i < values.length; i++) { values[i] = unwrap(arguments[i]); types.add(values[i].getClass()); }
-try {
-return METHODS.computeIfAbsent(new Signature(receiver.getClass(), name, types), Signature::find).orElseThrow(() -> new NoSuchMethodException(receiver.getClass().getName() + "." + name)).invoke(receiver, values);
-} catch (ReflectiveOperationException | LinkageError e) { throw failure(e); }
-}
+    /** Calls a public method, which need not be part of JMS. */
+    static @Nullable Object call(Object target, String name, Object... arguments) throws JMSException {
+        Object receiver = unwrap(target);
+        Object[] values = new Object[arguments.length];
+        List<Class<?>> types = new ArrayList<>();
+        for (int i = 0; i < values.length; i++) {
+            values[i] = unwrap(arguments[i]);
+            types.add(values[i].getClass());
+        }
+        try {
+            return METHODS.computeIfAbsent(new Signature(receiver.getClass(), name, types), Signature::find)
+                    .orElseThrow(
+                            () -> new NoSuchMethodException(receiver.getClass().getName() + "." + name))
+                    .invoke(receiver, values);
+        } catch (ReflectiveOperationException | LinkageError e) {
+            throw failure(e);
+        }
+    }
 
-static JMSException failure(Throwable thrown) {
-Throwable cause = thrown instanceof InvocationTargetException call ? call.getTargetException() : thrown;
-if (is(cause.getClass(), MessageEOFException.class)) { return new MessageEOFException(cause.getMessage()); }
-JMSException failure = cause instanceof LinkageError || cause instanceof ReflectiveOperationException
-? new JMSException("--client-jar must name the source's client and its dependencies: " + cause, ErrorCode.INVALID_ARGUMENT.name())
-: new JMSException("source broker: " + cause + (cause.getCause() == null ? "" : ": " + cause.getCause()));
-failure.initCause(cause);
-return failure;
-}
+    static JMSException failure(Throwable thrown) {
+        Throwable cause = thrown instanceof InvocationTargetException call ? call.getTargetException() : thrown;
+        if (is(cause.getClass(), MessageEOFException.class)) {
+            return new MessageEOFException(cause.getMessage());
+        }
+        JMSException failure = cause instanceof LinkageError || cause instanceof ReflectiveOperationException
+                ? new JMSException(
+                        "--client-jar must name the source's client and its dependencies: " + cause,
+                        ErrorCode.INVALID_ARGUMENT.name())
+                : new JMSException(
+                        "source broker: " + cause + (cause.getCause() == null ? "" : ": " + cause.getCause()));
+        failure.initCause(cause);
+        return failure;
+    }
 }

@@ -1,6 +1,5 @@
 package io.corduroy.cli.transfer;
 
-
 import io.corduroy.client.message.CorduroyBytesMessage;
 import io.corduroy.client.message.CorduroyMessage;
 import io.corduroy.client.message.CorduroyObjectMessage;
@@ -30,57 +29,82 @@ import org.jspecify.annotations.Nullable;
 
 /** Copies a received message into a {@link PortableMessage}. Objects are never deserialized. */
 public final class MessageCapture {
-private MessageCapture() {}
+    private MessageCapture() {}
 
-/** Copies a message of the Corduroy client. */
-public static PortableMessage ofCorduroy(Message message) throws JMSException, IOException {
-PortableMessage copy = withoutBinaryBody(message);
-EncodedMessage.of(((CorduroyMessage) message).encode()).correlationIdBytes().ifPresent(id -> copy.correlationId = id);
-if (message instanceof CorduroyObjectMessage object) { copy.bytes.write(object.serializedObject()); }
-else if (message instanceof BytesMessage) { message.setObjectProperty(CorduroyBytesMessage.SAVE_STREAM, copy.bytes); }
-return copy;
-}
+    /** Copies a message of the Corduroy client. */
+    public static PortableMessage ofCorduroy(Message message) throws JMSException, IOException {
+        PortableMessage copy = withoutBinaryBody(message);
+        EncodedMessage.of(((CorduroyMessage) message).encode())
+                .correlationIdBytes()
+                .ifPresent(id -> copy.correlationId = id);
+        if (message instanceof CorduroyObjectMessage object) {
+            copy.bytes.write(object.serializedObject());
+        } else if (message instanceof BytesMessage) {
+            message.setObjectProperty(CorduroyBytesMessage.SAVE_STREAM, copy.bytes);
+        }
+        return copy;
+    }
 
-/** Copies everything except the body of a bytes or object message, for which each provider has its own API. */
-static PortableMessage withoutBinaryBody(Message message) throws JMSException {
-PortableMessage copy = new PortableMessage();
-copy.messageId = message.getJMSMessageID();
-copy.timestampMs = message.getJMSTimestamp();
-copy.expirationMs = message.getJMSExpiration();
-if (message instanceof CorduroyMessage) { // JMS 1.1 clients have no delivery time
-copy.deliveryTimeMs = message.getJMSDeliveryTime(); }
-copy.priority = message.getJMSPriority();
-copy.persistent = message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT;
-copy.correlationId = message.getJMSCorrelationID();
-copy.type = message.getJMSType();
-copy.replyTo = nameOf(message.getJMSReplyTo());
-for (String name : sorted(message.getPropertyNames())) { copy.properties.put(name, message.getObjectProperty(name)); }
-copyBody(message, copy);
-return copy;
-}
+    /** Copies everything except the body of a bytes or object message, for which each provider has its own API. */
+    static PortableMessage withoutBinaryBody(Message message) throws JMSException {
+        PortableMessage copy = new PortableMessage();
+        copy.messageId = message.getJMSMessageID();
+        copy.timestampMs = message.getJMSTimestamp();
+        copy.expirationMs = message.getJMSExpiration();
+        if (message instanceof CorduroyMessage) { // JMS 1.1 clients have no delivery time
+            copy.deliveryTimeMs = message.getJMSDeliveryTime();
+        }
+        copy.priority = message.getJMSPriority();
+        copy.persistent = message.getJMSDeliveryMode() == DeliveryMode.PERSISTENT;
+        copy.correlationId = message.getJMSCorrelationID();
+        copy.type = message.getJMSType();
+        copy.replyTo = nameOf(message.getJMSReplyTo());
+        for (String name : sorted(message.getPropertyNames())) {
+            copy.properties.put(name, message.getObjectProperty(name));
+        }
+        copyBody(message, copy);
+        return copy;
+    }
 
-private static void copyBody(Message message, PortableMessage copy) throws JMSException {
-if (message instanceof TextMessage text) { copy.bodyType = BodyType.TEXT; copy.text = text.getText(); }
-else if (message instanceof BytesMessage) { copy.bodyType = BodyType.BYTES; }
-else if (message instanceof ObjectMessage) { copy.bodyType = BodyType.OBJECT; }
-else if (message instanceof MapMessage map) {
-copy.bodyType = BodyType.MAP;
-Enumeration<?> names = map.getMapNames();
-for (Object name : Collections.list(names)) { copy.map.put(name.toString(), map.getObject(name.toString())); }
-} else if (message instanceof StreamMessage stream) {
-copy.bodyType = BodyType.STREAM;
-try { while (true) { copy.stream.add(stream.readObject()); } } catch (MessageEOFException end) {
-// JMS has no other way to find the end.
-}
-}
-}
+    private static void copyBody(Message message, PortableMessage copy) throws JMSException {
+        if (message instanceof TextMessage text) {
+            copy.bodyType = BodyType.TEXT;
+            copy.text = text.getText();
+        } else if (message instanceof BytesMessage) {
+            copy.bodyType = BodyType.BYTES;
+        } else if (message instanceof ObjectMessage) {
+            copy.bodyType = BodyType.OBJECT;
+        } else if (message instanceof MapMessage map) {
+            copy.bodyType = BodyType.MAP;
+            Enumeration<?> names = map.getMapNames();
+            for (Object name : Collections.list(names)) {
+                copy.map.put(name.toString(), map.getObject(name.toString()));
+            }
+        } else if (message instanceof StreamMessage stream) {
+            copy.bodyType = BodyType.STREAM;
+            try {
+                while (true) {
+                    copy.stream.add(stream.readObject());
+                }
+            } catch (MessageEOFException end) {
+                // JMS has no other way to find the end.
+            }
+        }
+    }
 
-private static List<String> sorted(Enumeration<?> names) { return Collections.list(names).stream().map(Object::toString).sorted().toList(); }
+    private static List<String> sorted(Enumeration<?> names) {
+        return Collections.list(names).stream().map(Object::toString).sorted().toList();
+    }
 
-private static @Nullable DestinationName nameOf(@Nullable Destination destination) throws JMSException {
-if (destination instanceof Queue queue) { return new DestinationName(queue instanceof TemporaryQueue ? Kind.TEMPORARY_QUEUE : Kind.QUEUE, queue.getQueueName()); }
-if (destination instanceof Topic topic) { return new DestinationName(topic instanceof TemporaryTopic ? Kind.TEMPORARY_TOPIC : Kind.TOPIC, topic.getTopicName()); }
-return null;
+    private static @Nullable DestinationName nameOf(@Nullable Destination destination) throws JMSException {
+        if (destination instanceof Queue queue) {
+            return new DestinationName(
+                    queue instanceof TemporaryQueue ? Kind.TEMPORARY_QUEUE : Kind.QUEUE, queue.getQueueName());
+        }
+        if (destination instanceof Topic topic) {
+            return new DestinationName(
+                    topic instanceof TemporaryTopic ? Kind.TEMPORARY_TOPIC : Kind.TOPIC, topic.getTopicName());
+        }
+        return null;
+    }
 }
-}
-

@@ -1,6 +1,5 @@
 package io.corduroy.cli.transfer;
 
-
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.JMSException;
@@ -23,86 +22,118 @@ import java.util.function.LongConsumer;
  * and the recorded IDs identify the messages to skip.
  */
 public final class Migration {
-private final SourceQueue source;
-private final ResumableSender target;
-private final String route;
-private final Consumer<String> warnings;
+    private final SourceQueue source;
+    private final ResumableSender target;
+    private final String route;
+    private final Consumer<String> warnings;
 
-/** IDs that are stored in Corduroy and may still be at the source. */
-private final Set<String> inDoubt = new LinkedHashSet<>();
+    /** IDs that are stored in Corduroy and may still be at the source. */
+    private final Set<String> inDoubt = new LinkedHashSet<>();
 
-private boolean warned;
+    private boolean warned;
 
-/**
- * Prepares a run.
- *
- * @param route identifies the source broker and the target; an unfinished job must have the same
- */
-public Migration(SourceQueue source, ResumableSender target, String route, Consumer<String> warnings) {
-this.source = source;
-this.target = target;
-this.route = UUID.nameUUIDFromBytes(route.getBytes(StandardCharsets.UTF_8)).toString();
-this.warnings = warnings;
-}
+    /**
+     * Prepares a run.
+     *
+     * @param route identifies the source broker and the target; an unfinished job must have the same
+     */
+    public Migration(SourceQueue source, ResumableSender target, String route, Consumer<String> warnings) {
+        this.source = source;
+        this.target = target;
+        this.route =
+                UUID.nameUUIDFromBytes(route.getBytes(StandardCharsets.UTF_8)).toString();
+        this.warnings = warnings;
+    }
 
-/**
- * Moves messages until none arrives for {@code idleMs}.
- *
- * @param ignoreDelayed resume even if the source has delayed messages
- * @param moved is given the size of each committed batch
- * @return whether the source is empty
- */
-public boolean run(long idleMs, boolean ignoreDelayed, LongConsumer moved) throws JMSException, IOException {
-if (target.progress().isEmpty()) { commit(); } else { resume(ignoreDelayed); }
-boolean more = true;
-while (more) { more = moveBatch(idleMs, moved); }
-boolean empty = !source.hasMessages();
-if (empty || inDoubt.isEmpty()) { target.finish(); }
-return empty;
-}
+    /**
+     * Moves messages until none arrives for {@code idleMs}.
+     *
+     * @param ignoreDelayed resume even if the source has delayed messages
+     * @param moved is given the size of each committed batch
+     * @return whether the source is empty
+     */
+    public boolean run(long idleMs, boolean ignoreDelayed, LongConsumer moved) throws JMSException, IOException {
+        if (target.progress().isEmpty()) {
+            commit();
+        } else {
+            resume(ignoreDelayed);
+        }
+        boolean more = true;
+        while (more) {
+            more = moveBatch(idleMs, moved);
+        }
+        boolean empty = !source.hasMessages();
+        if (empty || inDoubt.isEmpty()) {
+            target.finish();
+        }
+        return empty;
+    }
 
-private void resume(boolean ignoreDelayed) throws JMSException {
-List<String> lines = target.progress().lines().toList();
-if (!lines.get(0).equals(route)) {
-throw new JMSException("an unfinished migration of this queue has another --from-url or --to; finish it first, or delete queue " + target.progressQueue() + ", which can duplicate its last batch", ErrorCode.IN_USE.name());
-}
-inDoubt.addAll(lines.subList(1, lines.size()));
-if (!ignoreDelayed) { source.requireReturned(); }
-}
+    private void resume(boolean ignoreDelayed) throws JMSException {
+        List<String> lines = target.progress().lines().toList();
+        if (!lines.get(0).equals(route)) {
+            throw new JMSException(
+                    "an unfinished migration of this queue has another --from-url or --to; finish it first, or delete queue "
+                            + target.progressQueue() + ", which can duplicate its last batch",
+                    ErrorCode.IN_USE.name());
+        }
+        inDoubt.addAll(lines.subList(1, lines.size()));
+        if (!ignoreDelayed) {
+            source.requireReturned();
+        }
+    }
 
-private boolean moveBatch(long idleMs, LongConsumer moved) throws JMSException, IOException {
-Set<String> received = new HashSet<>();
-long sent = 0;
-while (!target.isFull()) {
-Optional<SourceQueue.Received> next = source.receive(received.isEmpty() ? idleMs : Math.min(idleMs, 100));
-if (next.isEmpty()) { break; }
-try (PortableMessage message = next.get().message()) {
-String id = Printable.line(next.get().id());
-received.add(id);
-if (inDoubt.add(id)) { send(message); sent++; }
-}
-}
-if (received.isEmpty()) { return false; }
-commit();
-moved.accept(sent);
-source.acknowledge();
-inDoubt.removeAll(received);
-return true;
-}
+    private boolean moveBatch(long idleMs, LongConsumer moved) throws JMSException, IOException {
+        Set<String> received = new HashSet<>();
+        long sent = 0;
+        while (!target.isFull()) {
+            Optional<SourceQueue.Received> next = source.receive(received.isEmpty() ? idleMs : Math.min(idleMs, 100));
+            if (next.isEmpty()) {
+                break;
+            }
+            try (PortableMessage message = next.get().message()) {
+                String id = Printable.line(next.get().id());
+                received.add(id);
+                if (inDoubt.add(id)) {
+                    send(message);
+                    sent++;
+                }
+            }
+        }
+        if (received.isEmpty()) {
+            return false;
+        }
+        commit();
+        moved.accept(sent);
+        source.acknowledge();
+        inDoubt.removeAll(received);
+        return true;
+    }
 
-private void commit() throws JMSException { target.commit(route + "\n" + String.join("\n", inDoubt)); }
+    private void commit() throws JMSException {
+        target.commit(route + "\n" + String.join("\n", inDoubt));
+    }
 
-private void send(PortableMessage message) throws JMSException, IOException {
-for (var property : message.properties.entrySet()) {
-Object value = property.getValue();
-if (value instanceof byte[] || value instanceof Character) {
-property.setValue(value instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes) : value.toString());
-if (!warned) { warned = true; warnings.accept("char and byte[] properties become strings, bytes in Base64; the first is " + property.getKey()); }
+    private void send(PortableMessage message) throws JMSException, IOException {
+        for (var property : message.properties.entrySet()) {
+            Object value = property.getValue();
+            if (value instanceof byte[] || value instanceof Character) {
+                property.setValue(
+                        value instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes) : value.toString());
+                if (!warned) {
+                    warned = true;
+                    warnings.accept("char and byte[] properties become strings, bytes in Base64; the first is "
+                            + property.getKey());
+                }
+            }
+        }
+        try {
+            target.send(message);
+        } catch (IllegalArgumentException | MessageFormatException e) {
+            throw new IOException(
+                    "cannot convert source message " + message.messageId + ": " + e.getMessage()
+                            + "; move it to another queue",
+                    e);
+        }
+    }
 }
-}
-try { target.send(message); } catch (IllegalArgumentException | MessageFormatException e) {
-throw new IOException("cannot convert source message " + message.messageId + ": " + e.getMessage() + "; move it to another queue", e);
-}
-}
-}
-

@@ -1,6 +1,5 @@
 package io.corduroy.cli.transfer;
 
-
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.message.BodyType;
 import jakarta.jms.Message;
@@ -14,29 +13,41 @@ import org.jspecify.annotations.Nullable;
 
 /** A message that belongs to no provider. Closing it releases its body. */
 public final class PortableMessage implements Closeable {
-@Nullable String messageId;
-long timestampMs;
-long expirationMs;
-long deliveryTimeMs;
-int priority = Message.DEFAULT_PRIORITY;
-boolean persistent = true;
+    @Nullable
+    String messageId;
 
-/** A string or a byte array. */
-@Nullable Object correlationId;
+    long timestampMs;
+    long expirationMs;
+    long deliveryTimeMs;
+    int priority = Message.DEFAULT_PRIORITY;
+    boolean persistent = true;
 
-@Nullable String type;
-@Nullable DestinationName replyTo;
-final Map<String, @Nullable Object> properties = new LinkedHashMap<>();
+    /** A string or a byte array. */
+    @Nullable
+    Object correlationId;
 
-/** Selects which of the following fields holds the body. */
-BodyType bodyType = BodyType.NONE;
+    @Nullable
+    String type;
 
-@Nullable String text;
-final Spool bytes = new Spool();
-final Map<String, @Nullable Object> map = new LinkedHashMap<>();
-final List<@Nullable Object> stream = new ArrayList<>();
+    @Nullable
+    DestinationName replyTo;
 
-PortableMessage() {}
+    final Map<String, @Nullable Object> properties = new LinkedHashMap<>();
 
-@Override public void close() throws IOException { bytes.discard(); }
+    /** Selects which of the following fields holds the body. */
+    BodyType bodyType = BodyType.NONE;
+
+    @Nullable
+    String text;
+
+    final Spool bytes = new Spool();
+    final Map<String, @Nullable Object> map = new LinkedHashMap<>();
+    final List<@Nullable Object> stream = new ArrayList<>();
+
+    PortableMessage() {}
+
+    @Override
+    public void close() throws IOException {
+        bytes.discard();
+    }
 }

@@ -1,28 +1,29 @@
 package io.corduroy.cli.transfer;
 
-
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 
 /** The brokers that messages can be migrated from. */
 public enum SourceBroker {
-ARTEMIS("org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory"),
-CLASSIC("org.apache.activemq.ActiveMQConnectionFactory");
+    ARTEMIS("org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory"),
+    CLASSIC("org.apache.activemq.ActiveMQConnectionFactory");
 
-private final String factoryClass;
+    private final String factoryClass;
 
-SourceBroker(String factoryClass) { this.factoryClass = factoryClass; }
+    SourceBroker(String factoryClass) {
+        this.factoryClass = factoryClass;
+    }
 
-/** Opens a connection, which the caller closes. An empty user name leaves the credentials to the URL. */
-public Connection connect(ClientLibrary library, String url, String user, String password) throws JMSException {
-ConnectionFactory factory = library.factory(factoryClass, url);
-return user.isEmpty() ? factory.createConnection() : factory.createConnection(user, password);
-}
+    /** Opens a connection, which the caller closes. An empty user name leaves the credentials to the URL. */
+    public Connection connect(ClientLibrary library, String url, String user, String password) throws JMSException {
+        ConnectionFactory factory = library.factory(factoryClass, url);
+        return user.isEmpty() ? factory.createConnection() : factory.createConnection(user, password);
+    }
 
-/** Opens a queue for as long as the connection lasts. */
-public SourceQueue open(Connection connection, String queue) throws JMSException {
-connection.start();
-return this == ARTEMIS ? new ArtemisQueue(connection, queue) : new ClassicQueue(connection, queue);
-}
+    /** Opens a queue for as long as the connection lasts. */
+    public SourceQueue open(Connection connection, String queue) throws JMSException {
+        connection.start();
+        return this == ARTEMIS ? new ArtemisQueue(connection, queue) : new ClassicQueue(connection, queue);
+    }
 }

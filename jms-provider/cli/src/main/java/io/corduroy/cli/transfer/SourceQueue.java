@@ -1,28 +1,27 @@
 package io.corduroy.cli.transfer;
 
-
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.util.Optional;
 
 /** A queue on the broker that messages are migrated from. */
 public interface SourceQueue {
-/**
- * A message that is not acknowledged yet.
- *
- * @param id unique in the queue, and the same on redelivery
- */
-record Received(String id, PortableMessage message) {}
+    /**
+     * A message that is not acknowledged yet.
+     *
+     * @param id unique in the queue, and the same on redelivery
+     */
+    record Received(String id, PortableMessage message) {}
 
-/** Throws if later messages could overtake those that an interrupted run received. */
-void requireReturned() throws JMSException;
+    /** Throws if later messages could overtake those that an interrupted run received. */
+    void requireReturned() throws JMSException;
 
-/** The next message; empty if none arrives in time. */
-Optional<Received> receive(long timeoutMs) throws JMSException, IOException;
+    /** The next message; empty if none arrives in time. */
+    Optional<Received> receive(long timeoutMs) throws JMSException, IOException;
 
-/** Durably removes all received messages. */
-void acknowledge() throws JMSException;
+    /** Durably removes all received messages. */
+    void acknowledge() throws JMSException;
 
-/** Whether messages remain, including those that cannot be received now. */
-boolean hasMessages() throws JMSException;
+    /** Whether messages remain, including those that cannot be received now. */
+    boolean hasMessages() throws JMSException;
 }
