@@ -79,6 +79,7 @@ final class TestPartition implements PartitionShell {
     boolean again;
     int level = ClusterLevel.NEWEST;
     boolean checking = true;
+    int partitionCount = 1;
     /** How many reads were asked for so far. */
     int reads;
 
@@ -174,6 +175,11 @@ final class TestPartition implements PartitionShell {
     @Override
     public int standaloneLevel() {
         return level;
+    }
+
+    @Override
+    public int partitionCount() {
+        return partitionCount;
     }
 
     private final class Committed implements Replication {

@@ -26,6 +26,7 @@ final class TestPartitions {
                     underWay.add(new Said(to, message));
                 }
             };
+            partition.partitionCount = count;
             partitions.add(partition);
         }
     }

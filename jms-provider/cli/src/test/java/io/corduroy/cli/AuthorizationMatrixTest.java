@@ -1,0 +1,341 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.access.Right;
+import io.corduroy.client.AdminConnection;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.transport.Loops;
+import jakarta.jms.Connection;
+import jakarta.jms.Destination;
+import jakarta.jms.JMSException;
+import jakarta.jms.JMSSecurityException;
+import jakarta.jms.Queue;
+import jakarta.jms.Session;
+import jakarta.jms.Topic;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Every operation, with every right, through every entry point. Each user is named after the rights that they have. */
+@Timeout(90)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class AuthorizationMatrixTest {
+    private static final Path MATRIX = Path.of("src/test/resources/io/corduroy/cli/authorization-matrix.txt");
+    private static final String DENIED = "is not authorized";
+
+    private final SecuredNode server = new SecuredNode("http.address=127.0.0.1:0");
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Loops loops = Loops.start("matrix", 1);
+    private final List<String> users =
+            new ArrayList<>(List.of("nothing", "elsewhere", "manage+send", "consume+send", "create+send"));
+    private final Map<String, Connection> connections = new HashMap<>();
+    private final Map<String, VersionOneClient> oldClients = new HashMap<>();
+    private final List<String> wrongCells = new ArrayList<>();
+
+    enum EntryPoint {
+        JMS,
+        COMMAND,
+        HTTP,
+        VERSION_ONE
+    }
+
+    private record Row(AdminRequest request, String sufficient) {}
+
+    /** Returns the error message, or an empty string. */
+    private interface Attempt {
+        String by(String user) throws Exception;
+    }
+
+    private interface JmsOperation {
+        void run(Session session, String user) throws JMSException;
+    }
+
+    AuthorizationMatrixTest() throws Exception {
+        for (Right right : Right.values()) {
+            users.add(right.key());
+            server.administer(
+                    "acl grant role:" + right.key() + " " + right.key() + (right.isClusterWide() ? "" : " --on app.*"));
+        }
+        for (String user : users) {
+            for (String role : user.split("\\+", -1)) {
+                server.administer("acl assign user:" + user + " " + role);
+            }
+            connections.put(user, server.connect(user, ""));
+            oldClients.put(user, new VersionOneClient(server.node, loops.all().get(0), user));
+        }
+        for (String name : List.of("app.a", "app.b", "secret")) {
+            server.administer("queue create " + name, "topic create " + name);
+        }
+        server.administer(
+                "queue create app.spread --partitions 3",
+                "acl grant role:elsewhere send,consume,browse,manage --on other.*",
+                "acl grant role:create create --on temporary:*",
+                "acl grant role:send send --on temporary:*",
+                "acl enable");
+    }
+
+    @BeforeEach
+    void forgetWrongCells() {
+        wrongCells.clear();
+    }
+
+    @AfterAll
+    void stop() throws JMSException {
+        server.close();
+        loops.close();
+    }
+
+    private static List<Row> rows() throws IOException, InvalidArgumentException {
+        List<Row> rows = new ArrayList<>();
+        for (String line : Files.readAllLines(MATRIX)) {
+            if (!line.startsWith("#")) {
+                String[] cells = line.split(" *\\| *", -1);
+                Map<String, String> arguments = Arrays.stream(cells[2].split(" ", -1))
+                        .filter(pair -> !pair.isEmpty())
+                        .map(pair -> pair.split("=", 2))
+                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+                rows.add(new Row(AdminVerb.named(cells[0]).parse(arguments), cells[1]));
+            }
+        }
+        return rows;
+    }
+
+    @Test
+    void everyVerbHasARow() throws Exception {
+        assertThat(rows())
+                .map(row -> row.request().verb())
+                .as("verbs in " + MATRIX)
+                .contains(AdminVerb.values());
+    }
+
+    /** A permitted verb may still fail, for example because this is no cluster. */
+    @ParameterizedTest
+    @EnumSource
+    void administration(EntryPoint entry) throws Exception {
+        for (Row row : rows()) {
+            check(row.request().toString(), row.sufficient(), user -> {
+                String error = administer(entry, user, row.request());
+                if (row.request().verb() == AdminVerb.ACL_DISABLE && error.isEmpty()) {
+                    server.administer("acl enable");
+                }
+                return error.contains(DENIED) ? error : "";
+            });
+        }
+        assertThat(wrongCells).isEmpty();
+    }
+
+    private String administer(EntryPoint entry, String user, AdminRequest request) throws Exception {
+        return switch (entry) {
+            case JMS ->
+                attempt(
+                        user,
+                        (session, name) ->
+                                ((AdminConnection) connection(user)).administer(request.verb(), request.arguments()));
+            case HTTP -> post(user, request.verb().key(), request.arguments());
+            case COMMAND -> command(user, words(request));
+            case VERSION_ONE ->
+                Objects.requireNonNull(oldClients.get(user)).ask(request) instanceof ServerFrame.Failed failed
+                        ? failed.text()
+                        : "";
+        };
+    }
+
+    private static String words(AdminRequest request) {
+        StringBuilder words = new StringBuilder(request.verb().key().replace('.', ' '));
+        Map<String, String> options = new HashMap<>(request.arguments());
+        request.verb().required().forEach(argument -> words.append(' ').append(options.remove(argument.key())));
+        options.forEach(
+                (key, value) -> words.append(" --").append(key).append('=').append(value));
+        return words.toString();
+    }
+
+    @Test
+    void messagingThroughJms() throws Exception {
+        for (String name : List.of("app.a", "app.spread")) {
+            jms("send " + name, "send", (session, user) -> send(session, session.createQueue(name)));
+            jms(
+                    "receive " + name,
+                    "consume",
+                    (session, user) ->
+                            session.createConsumer(session.createQueue(name)).receiveNoWait());
+            jms(
+                    "browse " + name,
+                    "browse",
+                    (session, user) -> session.createBrowser(session.createQueue(name))
+                            .getEnumeration()
+                            .hasMoreElements());
+        }
+        Session owner = connection("admin").createSession();
+        Topic topic = owner.createTopic("app.a");
+        Queue replies = owner.createTemporaryQueue();
+        owner.createSharedDurableConsumer(topic, "foreign");
+        owner.createSharedConsumer(topic, "foreign");
+        jms("publish", "send", (session, user) -> send(session, topic));
+        jms(
+                "publish in pieces",
+                "send",
+                (session, user) -> session.createProducer(session.createTopic("app.b"))
+                        .send(session.createTextMessage("x".repeat(2 << 20))));
+        jms("subscribe", "consume", (session, user) -> session.createConsumer(topic));
+        jms("subscribe durably and unsubscribe", "consume", (session, user) -> {
+            session.createSharedDurableConsumer(topic, user).close();
+            session.unsubscribe(user);
+        });
+        jms(
+                "join a durable subscription",
+                "",
+                (session, user) -> session.createSharedDurableConsumer(topic, "foreign"));
+        jms("join a shared subscription", "", (session, user) -> session.createSharedConsumer(topic, "foreign"));
+        jms(
+                "create on first use",
+                "create+send manage+send",
+                (session, user) -> send(session, session.createQueue("app." + user)));
+        jms("reply", "send", (session, user) -> send(session, replies));
+        jms("use a temporary queue", "create", (session, user) -> {
+            var queue = session.createTemporaryQueue();
+            send(session, queue);
+            session.createConsumer(queue).close();
+            queue.delete();
+        });
+        jms(
+                "choose a dead-letter queue",
+                "consume+send",
+                (session, user) -> server.connect(user, "?deadLetterQueue=app.b")
+                        .createSession()
+                        .createConsumer(session.createQueue("app.a"))
+                        .close());
+        assertThat(wrongCells).isEmpty();
+    }
+
+    @Test
+    void messagingThroughTheCommand() throws Exception {
+        check("send", "send", user -> command(user, "message send app.a --text hello"));
+        check("send elsewhere", "", user -> command(user, "message send secret --text hello"));
+        check("peek", "browse", user -> command(user, "message peek app.a"));
+        check("peek retained", "browse", user -> command(user, "message peek topic:app.a --retained"));
+        check("consume", "consume", user -> command(user, "message consume app.a --count 1 --wait 30s"));
+        assertThat(wrongCells).isEmpty();
+    }
+
+    @Test
+    void messagingThroughHttp() throws Exception {
+        for (String name : List.of("app.a", "secret")) {
+            boolean granted = name.equals("app.a");
+            for (String kind : List.of("queue", "topic")) {
+                check(
+                        "send " + kind + " " + name,
+                        granted ? "send" : "",
+                        user -> post(user, "message.send", Map.of("name", name, "kind", kind, "text", "hello")));
+            }
+            check(
+                    "browse " + name,
+                    granted ? "browse" : "",
+                    user -> post(user, "message.browse", Map.of("name", name)));
+        }
+        assertThat(wrongCells).isEmpty();
+    }
+
+    @Test
+    void listsShowOnlyWhatTheUserHasARightOn() throws Exception {
+        for (String name : List.of("a1", "a2", "a3", "a4", "a5", "a6", "other.z")) {
+            server.administer(
+                    "queue create " + name, "topic create " + name, "subscription create " + name + " " + name);
+        }
+        for (AdminVerb verb : List.of(AdminVerb.QUEUE_LIST, AdminVerb.TOPIC_LIST, AdminVerb.SUBSCRIPTION_LIST)) {
+            AdminRequest list = verb.parse(Map.of("limit", "1"));
+            assertThat(((AdminConnection) connection("elsewhere")).administer(verb, list.arguments()))
+                    .map(row -> row.get(verb.columns().get(0)))
+                    .containsExactly("other.z");
+            for (String user : List.of("nothing", "monitor")) {
+                assertThat(((ServerFrame.Rows) Objects.requireNonNull(oldClients.get(user))
+                                        .ask(list))
+                                .rows())
+                        .hasSize(user.equals("monitor") ? 1 : 0);
+            }
+        }
+    }
+
+    private void check(String operation, String sufficient, Attempt attempt) throws Exception {
+        for (String user : users) {
+            List<String> rights = List.of((user + "+everyone").split("\\+", -1));
+            boolean permitted = Arrays.stream((sufficient + " admin").split(" ", -1))
+                    .anyMatch(needed -> rights.containsAll(List.of(needed.split("\\+", -1))));
+            String error = attempt.by(user);
+            if (permitted ? !error.isEmpty() : !error.contains(DENIED)) {
+                wrongCells.add(operation + " by " + user + ": " + (error.isEmpty() ? "permitted" : error));
+            }
+        }
+    }
+
+    private void jms(String name, String sufficient, JmsOperation operation) throws Exception {
+        check(name, sufficient, user -> attempt(user, operation));
+    }
+
+    private String attempt(String user, JmsOperation operation) {
+        try (Session session = connection(user).createSession()) {
+            operation.run(session, user);
+            return "";
+        } catch (JMSException e) {
+            assertThat(e instanceof JMSSecurityException)
+                    .as(e.toString())
+                    .isEqualTo(e.toString().contains(DENIED));
+            return e.toString();
+        }
+    }
+
+    private String command(String user, String words) {
+        CommandRun run = server.run(user, words);
+        return run.status() == ExitCode.OK ? "" : run.status() + " " + run.err();
+    }
+
+    private String post(String user, String verb, Map<String, String> arguments) throws Exception {
+        String body = arguments.entrySet().stream()
+                .map(each -> "\"%s\":\"%s\"".formatted(each.getKey(), each.getValue()))
+                .collect(Collectors.joining(",", "{", "}"));
+        byte[] credentials = (user + ":" + SecuredNode.PASSWORD).getBytes(StandardCharsets.UTF_8);
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(server.node.httpUrl().orElseThrow()).resolve("/api/v1/" + verb.replace('.', '/')))
+                .header("Content-Type", "application/json")
+                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials))
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode() == 403)
+                .as(response.body())
+                .isEqualTo(response.body().contains(DENIED));
+        return response.statusCode() == 200 ? "" : response.body();
+    }
+
+    private Connection connection(String user) {
+        return Objects.requireNonNull(connections.get(user));
+    }
+
+    private static void send(Session session, Destination to) throws JMSException {
+        session.createProducer(to).send(session.createTextMessage("hello"));
+    }
+}

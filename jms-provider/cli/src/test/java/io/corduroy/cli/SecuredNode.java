@@ -1,0 +1,93 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.server.Node;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.login.Authentication;
+import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.login.Identity;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import picocli.CommandLine;
+
+/** A listening node on which every user's password is "secret", and everyone is in the group "staff". */
+final class SecuredNode implements AutoCloseable {
+    static final String PASSWORD = "secret";
+
+    final Node node;
+    final String url;
+    private final List<Connection> connections = new ArrayList<>();
+    private final CommandLine commandLine = Main.commandLine(); // slow to build
+
+    private static final class TestUsers implements Authenticator {
+        @Override
+        public CompletionStage<Verdict> authenticate(Login login) {
+            return identify(login).thenApply(Authentication::verdict);
+        }
+
+        @Override
+        public CompletionStage<Authentication> identify(Login login) {
+            return CompletableFuture.completedFuture(
+                    login.password().equals(PASSWORD)
+                            ? Authentication.accepted(new Identity(login.user(), Set.of("staff")))
+                            : Authentication.REJECTED);
+        }
+    }
+
+    SecuredNode(String... settings) throws IOException {
+        NodeConfig config = NodeConfig.defaults()
+                .withAssignment("listen.address=127.0.0.1:0")
+                .withAssignment("node.partitions=3")
+                .withAssignment("log.segment-size=8MiB");
+        for (String setting : settings) {
+            config = config.withAssignment(setting);
+        }
+        node = Node.start(config, new TestUsers());
+        url = node.listen();
+    }
+
+    /** Runs a command whose words are separated by spaces. */
+    CommandRun run(String user, String command) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        commandLine.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+        int status = commandLine.execute(
+                (command + " --url " + url + " --user " + user + " --password " + PASSWORD).split(" +", -1));
+        return new CommandRun(status, out.toString(), err.toString());
+    }
+
+    /** Runs commands as the user "admin"; each must succeed. */
+    void administer(String... commands) {
+        for (String command : commands) {
+            CommandRun run = run("admin", command);
+            assertThat(run.status()).as(command + ": " + run.err()).isZero();
+        }
+    }
+
+    /** A started connection that is closed with the node. */
+    Connection connect(String user, String options) throws JMSException {
+        Connection connection = new CorduroyConnectionFactory(url + options).createConnection(user, PASSWORD);
+        connections.add(connection);
+        connection.start();
+        return connection;
+    }
+
+    @Override
+    public void close() throws JMSException {
+        try (node) {
+            for (Connection connection : connections) {
+                connection.close();
+            }
+        }
+    }
+}

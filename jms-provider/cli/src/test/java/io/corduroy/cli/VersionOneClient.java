@@ -1,0 +1,62 @@
+package io.corduroy.cli;
+
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.Node;
+import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.Loop;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** Sends administrative requests straight to partitions, as clients of protocol version 1 do. */
+final class VersionOneClient implements LinkHandler<Frame> {
+    private final BlockingQueue<Frame> answers = new LinkedBlockingQueue<>();
+    private final String user;
+    private final Link<Frame> link;
+    private final MetadataImage image;
+
+    VersionOneClient(Node node, Loop loop, String user) throws InterruptedException {
+        this.user = user;
+        link = node.connect(loop, this);
+        image = ((ServerFrame.Welcome) answers.take()).image();
+        for (MetadataImage.PartitionInfo each : image.partitions()) {
+            link.send(new ClientFrame.Attach(each.partition(), 1));
+            answers.take();
+        }
+    }
+
+    Frame ask(AdminRequest request) throws InterruptedException {
+        int partition = request.verb()
+                .destinationArgument()
+                .map(name -> image.partitionOf(new DestinationName(DestinationName.Kind.QUEUE, request.required(name))))
+                .orElse(request.verb().isOfCluster() ? 0 : 1);
+        link.send(new ClientFrame.Admin(partition, 2, request.verb().key(), request.arguments()));
+        return answers.take();
+    }
+
+    @Override
+    public void onOpen(Link<Frame> opened) {
+        opened.send(new ClientFrame.Hello(
+                1, 1, new ClientInstanceId(1, user.hashCode()), "", user, SecuredNode.PASSWORD, 0, false, "test"));
+    }
+
+    @Override
+    public void onFrame(Link<Frame> from, Frame frame) {
+        if (frame instanceof ServerFrame) {
+            answers.add(frame);
+        }
+    }
+
+    @Override
+    public void onClosed(Link<Frame> from, CloseReason reason) {
+        answers.add(new ServerFrame.Refused(ErrorCode.INTERNAL, reason.text()));
+    }
+}
