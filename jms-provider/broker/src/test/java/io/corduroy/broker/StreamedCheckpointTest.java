@@ -40,8 +40,36 @@ class StreamedCheckpointTest {
     /** The file holds the length of the kept pages, those pages, and the items of a checkpoint of {@code loaded(4_100)}. */
     @Test
     void readsTheGoldenStateOfVersionTwo() throws IOException {
+        assertLoaded(golden("state-v2-paged.gz"), 4_100);
+    }
+
+    /** The same layout and load, with every item of version 2: a second queue has one delayed message, and the epoch is ending. */
+    @Test
+    void readsAGoldenStateWithEveryItemOfVersionTwo() throws IOException {
+        PartitionState state = golden("state-v2-whole.gz");
+
+        Subscription orders = Objects.requireNonNull(state.subscription(1));
+        Transaction transaction = Objects.requireNonNull(state.transactions().get(1));
+        assertThat(state.level()).isEqualTo(2);
+        assertThat(state.dispatchHistory().isEpochEnding()).isTrue();
+        assertThat(state.dispatchHistory().subscriptionsOf(transaction.client()))
+                .containsExactly(1);
+        assertThat(state.dispatchHistory()
+                        .subscriptionsOf(Objects.requireNonNull(state.clients().get(2))))
+                .isEmpty();
+        assertThat(transaction.sendCount()).isEqualTo(4_100);
+        assertThat(transaction.acknowledgmentCount()).isOne();
+        assertThat(orders.depth()).isEqualTo(RELEASED + 1);
+        assertThat(orders.releasedCount(4, RELEASED)).isOne();
+        assertThat(orders.destination().scheduledCount()).isEqualTo(DELAYED);
+        assertThat(Objects.requireNonNull(state.destination(2)).scheduledCount())
+                .isOne();
+        assertThat(state.nextDueMs()).isEqualTo(1_000_000 + DELAY_MS);
+    }
+
+    private PartitionState golden(String name) throws IOException {
         ByteBuffer file;
-        try (InputStream in = new GZIPInputStream(getClass().getResourceAsStream("state-v2-paged.gz"))) {
+        try (InputStream in = new GZIPInputStream(getClass().getResourceAsStream(name))) {
             file = ByteBuffer.wrap(in.readAllBytes());
         }
         ByteBuffer pages = file.slice(Integer.BYTES, file.getInt());
@@ -57,9 +85,11 @@ class StreamedCheckpointTest {
                 uncounted,
                 new LaneMemory(1 << 20, 4, place -> pages.slice((int) place.offset(), place.lengthBytes())));
 
-        new StateReader(state).accept(file.position(file.position() + pages.remaining()));
+        StateReader reader = new StateReader(state);
+        reader.accept(file.position(file.position() + pages.remaining()));
 
-        assertLoaded(state, 4_100);
+        assertThat(reader.hasEnded()).isTrue();
+        return state;
     }
 
     private static TestPartition loaded(int sends) {
