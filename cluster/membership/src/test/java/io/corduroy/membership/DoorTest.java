@@ -141,7 +141,7 @@ class DoorTest {
         LinkOptions both = tls("listener").withSecret(new SharedSecret("known to nodes 1 and 2"));
         assertSeeEachOther(both);
 
-        assertStaysAlone(tls("listener"), "refused 127.0.0.1");
+        assertStaysAlone(tls("listener"), "rejected a membership connection from 127.0.0.1");
     }
 
     @Test
