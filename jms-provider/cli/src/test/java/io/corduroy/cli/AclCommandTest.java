@@ -16,6 +16,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +70,23 @@ class AclCommandTest {
                             .status())
                     .isZero();
             assertThat(server.run("eve", SEND).status()).isZero();
+        }
+    }
+
+    @Test
+    void aConsumerReachesEveryPartitionOfAQueueThatWasCreatedOnFirstUse() throws Exception {
+        try (SecuredNode server = new SecuredNode("destinations.defaults.partitions=3")) {
+            server.administer(SETUP);
+            server.administer(
+                    "message send plain --text hello",
+                    "message send altered --text hello",
+                    "queue alter altered --max-deliveries 3",
+                    "acl grant user:bob consume --on *");
+
+            for (String queue : List.of("plain", "altered")) {
+                CommandRun run = server.run("bob", "message consume " + queue + " --count 1 --wait 20s");
+                assertThat(run.out()).as(run.err()).contains("hello");
+            }
         }
     }
 

@@ -58,6 +58,12 @@ record Contender(
 
     static final List<Contender> ALL = List.of(
             corduroy("corduroy", ""),
+            corduroy("corduroy-bare", "", "metrics.jmx=false"),
+            corduroy(
+                    SecuredSetup.NAME,
+                    SecuredSetup.URL_OPTIONS,
+                    (index, ports, data, durability) ->
+                            corduroy(data, ports.get(0), durability, SecuredSetup.settings(data, ports.get(0)))),
             corduroy("corduroy-lz4", "?compression=lz4"),
             corduroy("corduroy-zstd", "?compression=zstd"),
             corduroy("corduroy-1-of-4", "", "node.partitions=4"),
@@ -113,6 +119,11 @@ record Contender(
     }
 
     private static Contender corduroy(String name, String options, String... settings) {
+        return corduroy(
+                name, options, (index, ports, data, durability) -> corduroy(data, ports.get(0), durability, settings));
+    }
+
+    private static Contender corduroy(String name, String options, StartCommand server) {
         String url = "corduroy://127.0.0.1:%d" + options;
         return new Contender(
                 name,
@@ -124,7 +135,7 @@ record Contender(
                 List.of(),
                 List.of(), // its own script runs it
                 1,
-                (index, ports, data, durability) -> corduroy(data, ports.get(0), durability, settings));
+                server);
     }
 
     /** Three nodes, each message forced by two of them before it is confirmed. */
@@ -247,7 +258,11 @@ record Contender(
 
     /** Whether it knows such a thing at all. */
     boolean can(Scenario scenario) {
-        return jms || !scenario.needsJms();
+        return (jms || !scenario.needsJms()) && !(isSecured() && scenario.driverStarts());
+    }
+
+    boolean isSecured() {
+        return name.startsWith(SecuredSetup.NAME);
     }
 
     /** How many lines with {@link #SETTINGS} are written when everything is ready. */
@@ -275,7 +290,7 @@ record Contender(
         return commands;
     }
 
-    private List<String> beginning(Path contenders, List<String> common) throws IOException {
+    List<String> beginning(Path contenders, List<String> common) throws IOException {
         List<String> command = new ArrayList<>();
         if (isOurs()) {
             command.add("env");

@@ -74,7 +74,9 @@ final class Sitting implements AutoCloseable {
                 log,
                 directory);
         try {
-            if (!scenario.driverStarts()) {
+            if (contender.isSecured()) {
+                new SecuredSetup(contender.beginning(contenders, List.of()), data, ports.get(0), log).start(server);
+            } else if (!scenario.driverStarts()) {
                 server.start();
                 server.awaitReady();
             }
@@ -83,7 +85,7 @@ final class Sitting implements AutoCloseable {
             line.addAll(options);
             Child driver = Child.start(DRIVER_PROCESSOR, line, log, true);
             return new Sitting(scenario, contender, directory, data, log, options, server, driver);
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | InterruptedException | RuntimeException e) {
             server.close();
             delete(data);
             throw e;
