@@ -1,5 +1,11 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.transaction.InDoubtTransactions;
+import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.transaction.TransactionCoordinator;
 import io.corduroy.broker.PartitionMessage.AskOutcome;
 import io.corduroy.broker.PartitionMessage.ConfirmOutcome;
 import io.corduroy.broker.PartitionMessage.TellOutcome;
@@ -19,19 +25,19 @@ final class Agreement implements PartitionMessage.Handler {
     private final int partition;
     private final PartitionState state;
     private final Journal journal;
-    private final Clients clients;
+    private final AttachedClients clients;
     private final Transactions transactions;
-    private final InDoubt inDoubt;
-    private final Decider decider;
+    private final InDoubtTransactions inDoubt;
+    private final TransactionCoordinator decider;
 
     Agreement(
             int partition,
             PartitionState state,
             Journal journal,
-            Clients clients,
+            AttachedClients clients,
             Transactions transactions,
-            InDoubt inDoubt,
-            Decider decider) {
+            InDoubtTransactions inDoubt,
+            TransactionCoordinator decider) {
         this.partition = partition;
         this.state = state;
         this.journal = journal;
@@ -55,7 +61,7 @@ final class Agreement implements PartitionMessage.Handler {
         TransactionName name = message.transaction();
         AttachedClient client = clients.find(name.instance());
         boolean attached = client != null && client.client != null;
-        InDoubt.Part asked = inDoubt.find(name);
+        InDoubtTransactions.Part asked = inDoubt.find(name);
         if (state.preparations().decision(name) != null || transactions.isCommitting(name)) {
             journal.whenApplied(() -> tellOutcome(message));
         } else if (asked != null && asked.draft.branch != null) {
@@ -89,7 +95,7 @@ final class Agreement implements PartitionMessage.Handler {
 
     @Override
     public void onTellOutcome(TellOutcome message) {
-        InDoubt.Part part = inDoubt.find(message.transaction());
+        InDoubtTransactions.Part part = inDoubt.find(message.transaction());
         if (part == null) {
             if (message.committed()) { // by its client, or when this was told before
                 journal.whenApplied(() -> inDoubt.confirm(message.from(), message.transaction()));
@@ -124,7 +130,7 @@ final class Agreement implements PartitionMessage.Handler {
         decider.run();
     }
 
-    /** When there is something to do next; {@link Clockwork#NEVER} if nothing. */
+    /** When there is something to do next; {@code PartitionTimers.NEVER} if nothing. */
     long nextDueMs() {
         return Math.min(inDoubt.nextDueMs(), decider.nextDueMs());
     }

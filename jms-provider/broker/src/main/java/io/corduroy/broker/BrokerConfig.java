@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.log.Durability;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
@@ -39,7 +40,7 @@ public record BrokerConfig(
         long laneMemoryBytes,
         int entriesPerChunk,
         Function<DestinationName, DestinationSettings> newDestinations,
-        long memoryBytes) {
+        long memoryBytes) implements PartitionSettings {
 
     private static final int RECORD_HEAD_BYTES = 512;
     private static final long DEFAULT_MEMORY_BYTES = 1L << 30;

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.port.ClientIdentity;
 import io.corduroy.broker.access.Subject;
 import io.corduroy.protocol.ProtocolVersion;
 import java.util.Set;
@@ -30,4 +31,6 @@ public record ClientInfo(
     public ClientInfo(boolean resumable, String clientId, String user) {
         this(resumable, clientId, user, false);
     }
+
+ClientIdentity identity() { return new ClientIdentity(resumable, clientId, user, userIdRequired, protocolVersion, subject); }
 }

@@ -1,5 +1,8 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.timer.Redelivery;
+import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.state.Producer;

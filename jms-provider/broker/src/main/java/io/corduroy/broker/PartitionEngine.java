@@ -1,5 +1,46 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.Outboxes;
+import io.corduroy.broker.destination.DeadLetterRouter;
+import io.corduroy.broker.port.ReplicaView;
+import io.corduroy.broker.admin.IncrementalTasks;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.admin.PolicyReplication;
+import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.command.DeferredCommands;
+import io.corduroy.broker.admin.OldestMessages;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.timer.Redelivery;
+import io.corduroy.broker.admin.AdminTables;
+import io.corduroy.broker.timer.RetentionMeasure;
+import io.corduroy.broker.connection.AwaitedClients;
+import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.consume.Deliveries;
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.transaction.TransactionCoordinator;
+import io.corduroy.broker.storage.FollowerApplier;
+import io.corduroy.broker.send.Sends;
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.destination.DeadLetterCopies;
+import io.corduroy.broker.command.RequestLimits;
+import io.corduroy.broker.command.FrameRules;
+import io.corduroy.broker.consume.Subscriptions;
+import io.corduroy.broker.transaction.XABranches;
+import io.corduroy.broker.timer.PartitionTimers;
+import io.corduroy.broker.admin.Administration;
+import io.corduroy.broker.storage.LogMaintenance;
+import io.corduroy.broker.transaction.InDoubtTransactions;
+import io.corduroy.broker.consume.PartitionDeliveryPort;
+import io.corduroy.broker.command.SessionCleanup;
+import io.corduroy.broker.timer.RetentionSweep;
+import io.corduroy.broker.command.Revocations;
+import io.corduroy.broker.storage.StateRecovery;
+import io.corduroy.broker.admin.TransactionTable;
+import io.corduroy.broker.command.CommandRouter;
+import io.corduroy.broker.storage.FlushScheduler;
+import io.corduroy.broker.timer.Expiry;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.state.Client;
@@ -46,27 +87,27 @@ public final class PartitionEngine {
     private final PartitionState state;
     private final Journal journal;
     private final Dispatcher dispatcher;
-    private final Clients clients;
+    private final AttachedClients clients;
     private final AwaitedClients awaited;
     private final Transactions transactions;
-    private final InDoubt inDoubt;
+    private final InDoubtTransactions inDoubt;
     private final Agreement agreement;
     private final Sends sends;
     private final RequestLimits limits;
     private final Deliveries deliveries;
     private final CommandRouter router;
-    private final HeldBack heldBack;
-    private final Chores chores = new Chores();
+    private final DeferredCommands heldBack;
+    private final IncrementalTasks chores = new IncrementalTasks();
     private final AdminTables tables;
-    private final Clockwork clockwork;
+    private final PartitionTimers clockwork;
     private final Outboxes outboxes;
     private final DeadLetterCopies copies;
     private final PolicyReplication policies;
     private final Redelivery redelivery;
     private final OldestMessages oldest;
-    private final Flushes flushes;
-    private final Maintenance maintenance;
-    private final Folding folding;
+    private final FlushScheduler flushes;
+    private final LogMaintenance maintenance;
+    private final FollowerApplier folding;
     private final Replication replication;
 
     private boolean started;
@@ -102,26 +143,28 @@ public final class PartitionEngine {
         this.config = config;
         this.logs = new Logs(log, transientLog);
         this.shell = shell;
+Effects effects = new ShellEffects(partition, shell);
+ReplicaView replica = new ReplicationAdapter(replication);
         LaneMemory lanes = new LaneMemory(config.laneMemoryBytes(), config.entriesPerChunk(), log::read);
         state = new PartitionState(new LogLiveness(log), new LogLiveness(transientLog), lanes);
-        journal = new Journal(log, transientLog, state, config, replication);
-        heldBack = new HeldBack(log, transientLog, journal);
-        PartitionPort port = new PartitionPort(partition, config, logs, state, journal, shell);
+        journal = new Journal(log, transientLog, state, config, replica);
+        heldBack = new DeferredCommands(log, transientLog, journal);
+        PartitionDeliveryPort port = new PartitionDeliveryPort(partition, config, logs, state, journal, effects);
         dispatcher = new Dispatcher(port, config.memoryBytes());
         awaited = new AwaitedClients(state, journal, dispatcher);
         oldest = new OldestMessages(state, port, dispatcher);
-        Placement placement = new Placement(partition, shell);
+        Placement placement = new Placement(partition, effects);
         Deletions deletions = new Deletions(state, journal, dispatcher);
-        outboxes = new Outboxes(partition, state, journal, placement, deletions, shell);
+        outboxes = new Outboxes(partition, state, journal, placement, deletions, effects);
         copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
-        Removals removals = new Removals(state, journal, placement, outboxes, copies);
+        DeadLetterRouter removals = new DeadLetterRouter(state, journal, placement, outboxes, copies);
         redelivery = new Redelivery(state, journal, removals);
-        inDoubt = new InDoubt(partition, state, journal, shell);
-        Decider decider = new Decider(partition, state.preparations(), journal, shell);
+        inDoubt = new InDoubtTransactions(state, journal, effects);
+        TransactionCoordinator decider = new TransactionCoordinator(state.preparations(), journal, effects);
         transactions = new Transactions(partition, state, journal, inDoubt, decider, redelivery);
-        clients = new Clients(partition, config, state, journal, awaited, shell);
-        GlobalBranches branches =
-                new GlobalBranches(partition, state, journal, clients, transactions, inDoubt, decider);
+        clients = new AttachedClients(partition, config, state, journal, awaited, effects);
+        XABranches branches =
+                new XABranches(partition, state, journal, clients, transactions, inDoubt, decider);
         agreement = new Agreement(partition, state, journal, clients, transactions, inDoubt, decider);
         limits = new RequestLimits(partition, config, state, journal, clients);
         sends = new Sends(partition, config, state, journal, deletions, transactions, clients, limits.memory);
@@ -131,12 +174,12 @@ public final class PartitionEngine {
         Subscriptions subscriptions = new Subscriptions(state, journal, deliveries, transactions);
         RetentionSweep retention = new RetentionSweep(partition, state, journal);
         RetentionMeasure measure = new RetentionMeasure(state, journal, port, dispatcher);
-        clockwork = new Clockwork(state, journal, redelivery, expiry, retention, measure);
+        clockwork = new PartitionTimers(state, journal, redelivery, expiry, retention, measure);
         tables = new AdminTables(partition, state, dispatcher, log);
         TransactionTable transactionTable = new TransactionTable(partition, state, inDoubt);
         FrameRules rules = new FrameRules(config, state, placement, branches);
         Revocations revocations = new Revocations(partition, journal, clients, deliveries, rules);
-        policies = new PolicyReplication(partition, config, state, journal, shell, revocations::onPolicyApplied);
+        policies = new PolicyReplication(partition, config, state, journal, effects, revocations::onPolicyApplied);
         Administration administration = new Administration(
                 partition,
                 state,
@@ -152,7 +195,7 @@ public final class PartitionEngine {
                 deletions,
                 outboxes,
                 policies,
-                shell);
+                effects);
         router = new CommandRouter(
                 partition,
                 config,
@@ -168,12 +211,12 @@ public final class PartitionEngine {
                 administration,
                 placement,
                 rules);
-        clients.use(new SessionEnds(sends, transactions, inDoubt, deliveries, subscriptions));
+        clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries, subscriptions));
         boolean replicated = !(replication instanceof Alone);
-        flushes = new Flushes(logs, journal, shell, replicated, replicated && config.durability() == Durability.FORCED);
-        maintenance = new Maintenance(config, logs, state, journal, shell, replication);
+        flushes = new FlushScheduler(logs, journal, effects, replicated, replicated && config.durability() == Durability.FORCED);
+        maintenance = new LogMaintenance(config, logs, state, journal, effects, replica);
         this.replication = replication;
-        folding = new Folding(log, state, replication, shell);
+        folding = new FollowerApplier(log, state, replica, effects);
     }
 
     // Beginning
@@ -187,7 +230,7 @@ public final class PartitionEngine {
      */
     public void recover(OpenedLog opened, long newLogId, long nowMs) throws IOException {
         journal.setNow(nowMs);
-        new Rebuilding(partition, logs.durable(), state).run(opened);
+        new StateRecovery(partition, logs.durable(), state).run(opened);
         logs.durable().beginEpoch(Math.max(logs.durable().epoch(), state.epoch()) + 1);
         begin(newLogId);
     }
@@ -206,7 +249,7 @@ public final class PartitionEngine {
         journal.setNow(nowMs);
         following = true;
         flushes.setFollowing(true);
-        new Rebuilding(partition, logs.durable(), state).restore(opened, replicas);
+        new StateRecovery(partition, logs.durable(), state).restore(opened, replicas);
         opened.inspect(found);
         maintenance.hurry();
     }
@@ -287,7 +330,7 @@ public final class PartitionEngine {
 
     /** A link of a client is up; a second one of the same instance takes the first one's place. */
     public void onConnected(ClientInstanceId client, ClientInfo info) {
-        clients.onConnected(client, info);
+        clients.onConnected(client, info.identity());
     }
 
     /** A client commands something; payloads need to be valid only during the call. */
@@ -347,7 +390,7 @@ public final class PartitionEngine {
         journal.setNow(nowMs);
         if (started && failure == null && !journal.isStuck()) {
             if (message instanceof PartitionMessage.Policy policy) {
-                policies.onMessage(policy);
+                policies.onMessage(policy.from(), policy.version(), policy.text());
             } else {
                 agreement.onMessage(message);
             }
@@ -471,7 +514,7 @@ public final class PartitionEngine {
         if (failure != null) {
             return;
         }
-        logs.of(name).onFlushed(result);
+        logs.of(name.kind()).onFlushed(result);
         if (name == LogName.DURABLE && !following) {
             tables.onFlushed(result.forced());
             journal.applyCommitted();
@@ -495,8 +538,8 @@ public final class PartitionEngine {
 
     /** A flush failed: the partition stops, unless it was the transient log's and the disk was merely full. */
     public void onFlushFailed(LogName name, IOException cause) {
-        logs.of(name).onFlushFailed(cause);
-        if (logs.of(name).isFailed()) {
+        logs.of(name.kind()).onFlushFailed(cause);
+        if (logs.of(name.kind()).isFailed()) {
             fail(cause);
         }
     }
@@ -512,18 +555,18 @@ public final class PartitionEngine {
 
     /** A read has ended. */
     public void onRead(LogName name, ReadTask.Result result) {
-        logs.of(name).onRead(result);
+        logs.of(name.kind()).onRead(result);
         if (following) {
             folding.onRead();
             return;
         }
-        maintenance.onRead(name, result);
+        maintenance.onRead(name.kind(), result);
         dispatcher.onRead(name == LogName.TRANSIENT, result.task().position());
     }
 
     /** A read failed: bytes that were once confirmed cannot be had, so the partition stops. */
     public void onReadFailed(LogName name, ReadTask task, IOException cause) {
-        logs.of(name).onReadFailed(task);
+        logs.of(name.kind()).onReadFailed(task);
         fail(cause);
     }
 
@@ -538,7 +581,7 @@ public final class PartitionEngine {
 
     /** Maintenance has ended. */
     public void onMaintained(LogName name, MaintenanceTask.Result result) {
-        logs.of(name).onMaintained(result);
+        logs.of(name.kind()).onMaintained(result);
         if (failure == null) {
             journal.goOn();
         }

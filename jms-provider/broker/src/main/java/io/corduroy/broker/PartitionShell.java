@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.command.FrameRules;
 import static io.corduroy.broker.TestClient.NEWS;
 import static io.corduroy.broker.TestClient.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;

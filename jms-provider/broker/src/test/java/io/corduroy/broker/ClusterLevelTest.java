@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.journal.Journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,7 +54,7 @@ class ClusterLevelTest {
     @Test
     void newerRecordsAndSettingsCannotBeWrittenAtLevel1() {
         Journal journal = new Journal(
-                partition.log, partition.log, partition.engine.state(), partition.config, new Replication() {
+                partition.log, partition.log, partition.engine.state(), partition.config, new ReplicationAdapter(new Replication() {
                     @Override
                     public long commitPosition() {
                         return 0;
@@ -68,7 +69,7 @@ class ClusterLevelTest {
                     public Optional<ByteBuffer> history(long appliedPosition, long firstPosition) {
                         return Optional.empty();
                     }
-                });
+                }));
 
         assertThatThrownBy(() -> journal.append(journal.write.destinationReplaced(1, TestClient.ORDERS, Map.of())))
                 .hasMessageContaining("requires cluster level 2");

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.send.LargeSends;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.BodyType;

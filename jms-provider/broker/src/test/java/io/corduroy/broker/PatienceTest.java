@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.journal.LingerPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.frame.ClientFrame;
@@ -22,7 +23,7 @@ class PatienceTest {
         producer = client.producer(1);
         client.send(producer, queue, "first");
         client.consume(1, queue, 10);
-        partition.advance(Patience.MAX_MS);
+        partition.advance(LingerPolicy.MAX_MS);
         held = client.takeDeliveries();
         client.received.clear();
     }
@@ -36,7 +37,7 @@ class PatienceTest {
         assertThat(partition.log.writtenPosition()).isEqualTo(before);
         assertThat(client.all(ServerFrame.Done.class)).isEmpty();
 
-        partition.advance(Patience.MAX_MS);
+        partition.advance(LingerPolicy.MAX_MS);
         assertThat(partition.log.writtenPosition()).isGreaterThan(before);
         assertThat(client.all(ServerFrame.Done.class)).hasSize(1);
     }
@@ -58,7 +59,7 @@ class PatienceTest {
         client.tell(patient(held));
         partition.settleAtOnce();
 
-        assertThat(partition.wakeAtMs).isLessThanOrEqualTo(partition.nowMs + Patience.MAX_MS);
+        assertThat(partition.wakeAtMs).isLessThanOrEqualTo(partition.nowMs + LingerPolicy.MAX_MS);
     }
 
     @Test
@@ -68,7 +69,7 @@ class PatienceTest {
         client.tell(patient(held));
         partition.turn();
 
-        partition.nowMs += Patience.MAX_MS;
+        partition.nowMs += LingerPolicy.MAX_MS;
         partition.wakeAtMs = Long.MAX_VALUE;
         partition.engine.onTimer(partition.nowMs);
         partition.turn();

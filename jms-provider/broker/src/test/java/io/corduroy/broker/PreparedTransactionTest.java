@@ -1,5 +1,7 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.transaction.InDoubtTransactions;
+import io.corduroy.broker.transaction.TransactionCoordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.state.TransactionName;
@@ -158,7 +160,7 @@ class PreparedTransactionTest {
         partitions.of(1).assertRebuilt();
 
         partitions.loses = () -> false;
-        partitions.advance(Decider.TELL_AGAIN_MS);
+        partitions.advance(TransactionCoordinator.TELL_AGAIN_MS);
 
         assertThat(left(2)).containsExactly("out");
         assertNothingIsRemembered();
@@ -269,7 +271,7 @@ class PreparedTransactionTest {
         other.done(other.consumer(1, 1, queues[1], SubscriptionSpec.OF_QUEUE, "", 1, TestClient.rangesOf(in)));
 
         partitions.loses = () -> false;
-        partitions.advance(InDoubt.ASK_AGAIN_MS);
+        partitions.advance(InDoubtTransactions.ASK_AGAIN_MS);
         assertThat(partitions.of(2).engine.state().transactions().size()).isZero();
         assertThat(other.takeTexts()).as("its release may be on the way").isEmpty();
         other.release(1, true, in);

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.send.SenderCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.ErrorCode;
@@ -26,36 +27,36 @@ class SenderCheckTest {
 
     @Test
     void takesAMessageInTheNameOfItsSender() {
-        assertThat(SenderCheck.complaint(ALICE, from("alice"))).isNull();
+        assertThat(SenderCheck.complaint(ALICE.identity(), from("alice"))).isNull();
     }
 
     @Test
     void takesAMessageThatNamesNobody() {
-        assertThat(SenderCheck.complaint(ALICE, ofNobody())).isNull();
-        assertThat(SenderCheck.complaint(NOBODY, ofNobody())).isNull();
+        assertThat(SenderCheck.complaint(ALICE.identity(), ofNobody())).isNull();
+        assertThat(SenderCheck.complaint(NOBODY.identity(), ofNobody())).isNull();
     }
 
     @Test
     void refusesAMessageInTheNameOfSomebodyElse() {
-        assertThat(SenderCheck.complaint(ALICE, from("bob"))).contains("\"bob\"", "\"alice\"");
-        assertThat(SenderCheck.complaint(ALICE, from(""))).isNotNull();
-        assertThat(SenderCheck.complaint(NOBODY, from("alice"))).contains("nobody");
-        assertThat(SenderCheck.complaint(NOBODY, from(""))).contains("nobody");
+        assertThat(SenderCheck.complaint(ALICE.identity(), from("bob"))).contains("\"bob\"", "\"alice\"");
+        assertThat(SenderCheck.complaint(ALICE.identity(), from(""))).isNotNull();
+        assertThat(SenderCheck.complaint(NOBODY.identity(), from("alice"))).contains("nobody");
+        assertThat(SenderCheck.complaint(NOBODY.identity(), from(""))).contains("nobody");
     }
 
     @Test
     void refusesANameThatIsNoText() {
         ByteBuffer message = MessageEncoder.encode(new MessageFields().property("JMSXUserID", null));
 
-        assertThat(SenderCheck.complaint(ALICE, message)).isNotNull();
+        assertThat(SenderCheck.complaint(ALICE.identity(), message)).isNotNull();
     }
 
     @Test
     void refusesAMessageThatNamesNobodyIfItHasTo() {
         ClientInfo strict = new ClientInfo(true, "", "alice", true);
 
-        assertThat(SenderCheck.complaint(strict, ofNobody())).contains("login.populate-user-id");
-        assertThat(SenderCheck.complaint(strict, from("alice"))).isNull();
+        assertThat(SenderCheck.complaint(strict.identity(), ofNobody())).contains("login.populate-user-id");
+        assertThat(SenderCheck.complaint(strict.identity(), from("alice"))).isNull();
     }
 
     private static ServerFrame send(TestPartition partition, TestClient client, String user) {
@@ -95,6 +96,6 @@ class SenderCheckTest {
     void leavesWhatCannotBeReadToItsConsumers() {
         ByteBuffer noMessage = ByteBuffer.wrap(new byte[] {(byte) 0x40, 0x7f});
 
-        assertThat(SenderCheck.complaint(ALICE, noMessage)).isNull();
+        assertThat(SenderCheck.complaint(ALICE.identity(), noMessage)).isNull();
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.journal.LingerPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.lane.LaneMemory;
@@ -287,7 +288,7 @@ final class TestPartition implements PartitionShell {
     void settle() {
         settleAtOnce();
         if (!engine.isFailed() && !engine.isSettled()) {
-            nowMs += Patience.MAX_MS;
+            nowMs += LingerPolicy.MAX_MS;
             settleAtOnce();
         }
     }

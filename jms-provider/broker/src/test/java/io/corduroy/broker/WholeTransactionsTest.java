@@ -1,5 +1,7 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.transaction.InDoubtTransactions;
+import io.corduroy.broker.command.RequestIds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.ErrorCode;
@@ -131,7 +133,7 @@ class WholeTransactionsTest {
         }
 
         private void tell(int i, ClientFrame.Command command) {
-            pending[i] = Requests.idOf(command);
+            pending[i] = RequestIds.idOf(command);
             faces.get(i).tell(command);
         }
 
@@ -275,7 +277,7 @@ class WholeTransactionsTest {
         partitions.loses = () -> false;
         for (int i = 0; i < 6; i++) {
             partitions.settle();
-            partitions.advance(CONFIG.graceMs() + InDoubt.ASK_AGAIN_MS);
+            partitions.advance(CONFIG.graceMs() + InDoubtTransactions.ASK_AGAIN_MS);
         }
         List<Set<String>> found = new ArrayList<>();
         for (TestPartition each : partitions.all()) {

@@ -1,6 +1,5 @@
 package io.corduroy.protocol;
 
-import io.corduroy.protocol.frame.Frame;
 import java.util.OptionalInt;
 
 /** Versions of the protocol that this build speaks; see {@code decisions/0001-frames.md} for when one is added. */
@@ -43,26 +42,4 @@ public final class ProtocolVersion {
         return type <= (type < FIRST_SERVER_TYPE ? LAST_V1_CLIENT_TYPE : LAST_V1_SERVER_TYPE) ? OLDEST : V2;
     }
 
-    /** Whether a peer that speaks the version can be sent the frame, if need be without its optional fields. */
-    public static boolean canSend(Frame frame, int version) {
-        return version >= NEWEST || frame.forVersion(version).sinceVersion() <= version;
-    }
-
-    /**
-     * The frame as it is sent to a peer that speaks the version.
-     *
-     * @throws IllegalStateException if the version cannot express it
-     */
-    @SuppressWarnings("unchecked") // forVersion keeps a frame's class
-    public static <F extends Frame> F fit(F frame, int version) {
-        if (version >= NEWEST) {
-            return frame;
-        }
-        Frame older = frame.forVersion(version);
-        if (older.sinceVersion() > version) {
-            throw new IllegalStateException(frame.getClass().getSimpleName() + " requires protocol version "
-                    + older.sinceVersion() + ", but the peer speaks " + version);
-        }
-        return (F) older;
-    }
 }

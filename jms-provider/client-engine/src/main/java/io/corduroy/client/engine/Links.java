@@ -1,5 +1,6 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
@@ -122,10 +123,10 @@ final class Links {
             settle();
             awaitNext();
         } else if (frame instanceof Command command && command.partition() != 0) {
-            outbox.send(way(command.partition()).link(), ProtocolVersion.fit(command, version(command.partition())));
+            outbox.send(way(command.partition()).link(), FrameVersions.fit(command, version(command.partition())));
         } else {
             hello = frame instanceof Hello greeting ? greeting : hello;
-            outbox.send(own.number, ProtocolVersion.fit(frame, own.version));
+            outbox.send(own.number, FrameVersions.fit(frame, own.version));
         }
     }
 
@@ -494,7 +495,7 @@ final class Links {
             if (way.mayAsk(info, latestMs)) {
                 NodeLink link = linkTo(info);
                 if (link != null && link.open) {
-                    outbox.send(link.number, ProtocolVersion.fit(way.ask(link.number, info.epoch()), link.version));
+                    outbox.send(link.number, FrameVersions.fit(way.ask(link.number, info.epoch()), link.version));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
@@ -77,7 +78,7 @@ final class Wire {
         if (problem.isPresent()) {
             underWay(request.partition()).remove(id);
             request.onFailed(Failure.refused(ErrorCode.INVALID_ARGUMENT, "request not sent: " + problem.get()));
-        } else if (ProtocolVersion.canSend(frame, uplink.version(request.partition()))) {
+        } else if (FrameVersions.canSend(frame, uplink.version(request.partition()))) {
             uplink.send(frame);
         } else {
             underWay(request.partition()).remove(id);

@@ -1,5 +1,6 @@
 package io.corduroy.protocol.codec;
 
+import io.corduroy.protocol.frame.FrameVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,14 +50,14 @@ class Version2FramesTest {
 
     @Test
     void aVersion1PeerGetsNoOptionalField() {
-        assertThat(ProtocolVersion.fit(deliver, 1).origin()).isEqualTo(new Origin("queue://a", "EXPIRED"));
-        assertThat(ProtocolVersion.fit(deliver, 2)).isSameAs(deliver);
+        assertThat(FrameVersions.fit(deliver, 1).origin()).isEqualTo(new Origin("queue://a", "EXPIRED"));
+        assertThat(FrameVersions.fit(deliver, 2)).isSameAs(deliver);
     }
 
     @Test
     void aFrameThatVersion1CannotExpressIsNotSent() {
-        assertThat(ProtocolVersion.canSend(send, 1)).isFalse();
-        assertThatThrownBy(() -> ProtocolVersion.fit(new ServerFrame.Clock(1), 1))
+        assertThat(FrameVersions.canSend(send, 1)).isFalse();
+        assertThatThrownBy(() -> FrameVersions.fit(new ServerFrame.Clock(1), 1))
                 .hasMessageContaining("requires protocol version 2");
     }
 }

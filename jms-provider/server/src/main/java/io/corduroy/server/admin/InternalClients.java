@@ -1,6 +1,6 @@
 package io.corduroy.server.admin;
 
-import io.corduroy.broker.Forwarder;
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;

@@ -1,6 +1,6 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.broker.Forwarder;
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;

@@ -1,7 +1,7 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.ClientInfo;
-import io.corduroy.broker.Forwarder;
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;

@@ -1,6 +1,6 @@
 package io.corduroy.simulation.cluster;
 
-import io.corduroy.broker.Forwarder;
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;

@@ -1,0 +1,49 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.access.AuditLog;
+import io.corduroy.broker.access.VerbRules;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationName.Kind;
+import java.util.Optional;
+
+/** Authorizes and audits the administrative requests that clients send straight to a partition. */
+final class AdminAccess {
+    private AdminAccess() {}
+
+    static Optional<String> denial(PartitionState state, AttachedClient client, AdminRequest request, long nowMs) {
+        if (client.instance.isInternal() || deletesOwnTemporary(state, client, request)) {
+            return Optional.empty();
+        }
+        Optional<String> denial = VerbRules.denial(client.access.permissions(state), request);
+        if (denial.isPresent()) {
+            client.access.auditDenial(request.verb().key(), denial.get(), nowMs);
+        } else if (!VerbRules.isReadOnly(request.verb())) {
+            client.access.audit(
+                    AuditLog.Outcome.ALLOWED,
+                    request.verb().key(),
+                    request.arguments().toString());
+        }
+        return denial;
+    }
+
+    private static boolean deletesOwnTemporary(PartitionState state, AttachedClient client, AdminRequest request) {
+        boolean queue = request.verb() == AdminVerb.QUEUE_DELETE;
+        if (!queue && request.verb() != AdminVerb.TOPIC_DELETE) {
+            return false;
+        }
+        String name = request.required(AdminArgument.NAME);
+        if (state.destination(new DestinationName(queue ? Kind.QUEUE : Kind.TOPIC, name)) != null) {
+            return false; // the request would delete this one
+        }
+        Destination temporary =
+                state.destination(new DestinationName(queue ? Kind.TEMPORARY_QUEUE : Kind.TEMPORARY_TOPIC, name));
+        // A deletion that is repeated after a reconnect finds nothing.
+        return temporary == null ? name.startsWith(client.instance.toString()) : client.access.owns(temporary);
+    }
+}

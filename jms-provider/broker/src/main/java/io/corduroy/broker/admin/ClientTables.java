@@ -1,0 +1,115 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The connections and consumers of one partition, as rows for administrators. */
+record ClientTables(int partition, AttachedClients clients) {
+
+    List<Map<String, String>> connections() {
+        return clients.external().stream().map(this::connection).toList();
+    }
+
+    Map<String, String> connection(AttachedClient client) {
+        List<Consumer> consumers = consumersOf(client);
+        Map<AdminColumn, String> cells = cellsOf(client);
+        cells.put(AdminColumn.STATUS, client.connected ? "connected" : "reconnecting");
+        cells.put(
+                AdminColumn.IN_FLIGHT,
+                String.valueOf(consumers.stream().mapToLong(Consumer::heldCount).sum()));
+        Map<String, String> row = AdminTables.row(AdminVerb.CONNECTION_LIST, cells);
+        // Numbers instead of a count: a consumer of a partitioned queue is open on several partitions.
+        row.put(
+                AdminColumn.CONSUMER.key(),
+                consumers.stream()
+                        .filter(each -> !each.isClosed())
+                        .map(each -> String.valueOf(each.id()))
+                        .collect(Collectors.joining(",")));
+        return row;
+    }
+
+    /** The clients that a request selects: the one it names, or all. */
+    List<AttachedClient> selected(AdminRequest request) {
+        return clients.external().stream()
+                .filter(each -> request.text(AdminArgument.CONNECTION)
+                        .map(each.instance.toString()::equals)
+                        .orElse(true))
+                .toList();
+    }
+
+    List<Map<String, String>> consumers(AdminRequest request, Pattern names, long nowMs) {
+        List<Map<String, String>> rows = new ArrayList<>();
+        for (AttachedClient client : selected(request)) {
+            for (Consumer consumer : consumersOf(client)) {
+                Destination destination = consumer.destination();
+                if (destination != null
+                        && names.matcher(destination.name().name()).matches()) {
+                    rows.add(consumer(client, consumer, destination, nowMs));
+                }
+            }
+        }
+        return rows.stream()
+                .sorted(Comparator.comparing(row -> row.getOrDefault(AdminColumn.NAME.key(), "")))
+                .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
+                .toList();
+    }
+
+    private Map<String, String> consumer(
+            AttachedClient client, Consumer consumer, Destination destination, long nowMs) {
+        Map<AdminColumn, String> cells = cellsOf(client);
+        cells.put(AdminColumn.NAME, destination.name().name());
+        cells.put(AdminColumn.KIND, AdminTables.kind(destination.name().kind()));
+        cells.put(AdminColumn.CONSUMER, String.valueOf(consumer.id()));
+        cells.put(AdminColumn.SELECTOR, consumer.selectorText());
+        SubscriptionDelivery delivery = consumer.delivery();
+        if (delivery != null && !destination.isQueue()) {
+            cells.put(AdminColumn.SUBSCRIPTION, delivery.subscription().spec().name());
+            cells.put(AdminColumn.SELECTOR, delivery.subscription().selectorText());
+        }
+        cells.put(AdminColumn.STATUS, status(consumer));
+        cells.put(AdminColumn.IN_FLIGHT, String.valueOf(consumer.heldCount()));
+        cells.put(AdminColumn.HELD_MS, consumer.heldCount() == 0 ? "" : String.valueOf(consumer.heldMs(nowMs)));
+        return AdminTables.row(AdminVerb.CONSUMER_LIST, cells);
+    }
+
+    private static String status(Consumer consumer) {
+        if (!consumer.link().isOpen()) {
+            return "reconnecting";
+        }
+        if (consumer.isClosed()) {
+            return "closed";
+        }
+        return consumer.browser() == null ? "active" : "browsing";
+    }
+
+    private Map<AdminColumn, String> cellsOf(AttachedClient client) {
+        Map<AdminColumn, String> cells = new LinkedHashMap<>();
+        cells.put(AdminColumn.CONNECTION, client.instance.toString());
+        cells.put(AdminColumn.CLIENT_ID, client.info.clientId());
+        cells.put(AdminColumn.USER, client.info.user());
+        cells.put(AdminColumn.PARTITION, String.valueOf(partition));
+        return cells;
+    }
+
+    private static List<Consumer> consumersOf(AttachedClient client) {
+        List<Consumer> all = new ArrayList<>();
+        client.consumers.forEach(all::add);
+        client.stale.forEach(all::add);
+        all.removeIf(each -> each.isClosed() && each.heldCount() == 0);
+        return all;
+    }
+}

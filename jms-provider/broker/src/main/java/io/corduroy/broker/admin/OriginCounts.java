@@ -1,0 +1,56 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.Origin;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Counts the messages of a dead-letter queue by their original destination. */
+final class OriginCounts {
+    private static final int MAX_ORIGINS = 10_000;
+
+    private final Map<String, Long> counts = new LinkedHashMap<>();
+    private long overflow;
+
+    void add(Origin origin) {
+        if (counts.size() < MAX_ORIGINS || counts.containsKey(origin.destination())) {
+            counts.merge(origin.destination(), 1L, Long::sum);
+        } else {
+            overflow++;
+        }
+    }
+
+    /** A row per origin, oldest first. Only a row without a detail names a queue that messages can return to. */
+    List<Map<String, String>> rows() {
+        String queuePrefix = "queue://";
+        List<Map<String, String>> rows = new ArrayList<>();
+        counts.forEach((origin, count) -> {
+            if (origin.startsWith(queuePrefix)) {
+                rows.add(row(origin.substring(queuePrefix.length()), count, ""));
+            } else if (origin.isEmpty()) {
+                rows.add(row("", count, "sent directly to this queue, or the original destination was deleted"));
+            } else {
+                rows.add(row(origin, count, "publishing again would duplicate them for the other subscriptions"));
+            }
+        });
+        if (overflow > 0) {
+            rows.add(row(
+                    "",
+                    overflow,
+                    "more than " + MAX_ORIGINS + " original destinations; repeat the command or use a selector"));
+        }
+        return rows;
+    }
+
+    private static Map<String, String> row(String target, long count, String detail) {
+        return Map.of(
+                AdminColumn.TARGET.key(),
+                target,
+                AdminColumn.MESSAGES.key(),
+                String.valueOf(count),
+                AdminColumn.DETAIL.key(),
+                detail);
+    }
+}

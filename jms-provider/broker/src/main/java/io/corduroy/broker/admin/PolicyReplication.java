@@ -1,0 +1,162 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.access.PolicyEdits;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.frame.ServerFrame;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Keeps the same access policy in the log of every partition. Partition 1 orders the changes and confirms one when all
+ * partitions have applied it. A new leader offers its version too, and the higher version wins.
+ */
+public final class PolicyReplication {
+    private static final int ORIGIN = 1;
+    private static final int RETRY_MS = 500;
+    private static final int CONFIRM_TIMEOUT_MS = 10_000;
+
+    private final int partition;
+    private final int maxBytes;
+    private final PartitionState state;
+    private final Journal journal;
+    private final Effects shell;
+    private final Runnable onApplied;
+    /** The highest version that each other partition has reported. */
+    private final Map<Integer, Long> confirmed = new HashMap<>();
+
+    private final List<Change> changes = new ArrayList<>();
+    private AccessPolicy appended = AccessPolicy.NONE;
+    private long offeredVersion;
+    private long retryMs = Long.MAX_VALUE;
+
+    private record Change(AccessPolicy policy, AttachedClient.LinkSide link, long requestId, long deadlineMs) {}
+
+    public PolicyReplication(
+            int partition,
+            PartitionSettings config,
+            PartitionState state,
+            Journal journal,
+            Effects shell,
+            Runnable onApplied) {
+        this.partition = partition;
+        this.maxBytes = Math.min(AccessPolicy.MAX_BYTES, config.maxMessageBytes());
+        this.state = state;
+        this.journal = journal;
+        this.shell = shell;
+        this.onApplied = onApplied;
+    }
+
+    /** Runs an {@code acl} command, which the administration service has authorized. */
+    void onRequest(AdminRequest request, AttachedClient.LinkSide link, long requestId) throws InvalidArgumentException {
+        if (link.isInternal() && request.verb() == AdminVerb.ACL_LIST) {
+            link.send(
+                    new ServerFrame.Rows(partition, requestId, List.of(applied().toRow())));
+            return;
+        }
+        if (journal.level() < ClusterLevel.L2) {
+            throw new InvalidArgumentException(ClusterLevel.required("authorization", ClusterLevel.L2));
+        }
+        if (!link.isInternal() || partition != ORIGIN) {
+            throw new InvalidArgumentException("acl commands must be sent to the administration service");
+        }
+        AccessPolicy changed = PolicyEdits.apply(newest(), request, journal.nowMs());
+        int bytes = changed.text().getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > maxBytes && changed.entries().size() > newest().entries().size()) {
+            throw new InvalidArgumentException(
+                    "the rules would exceed " + maxBytes + " bytes; combine them with roles and patterns");
+        }
+        append(changed);
+        changes.add(new Change(changed, link, requestId, journal.nowMs() + CONFIRM_TIMEOUT_MS));
+    }
+
+    public void onMessage(int from, long version, String text) {
+        confirmed.merge(from, version, Math::max);
+        if (text.isEmpty() || journal.level() < ClusterLevel.L2) {
+            return;
+        }
+        if (version > newest().version()) {
+            append(AccessPolicy.parse(version, text));
+        }
+        journal.whenApplied(() -> shell.sendPolicy(from, applied().version(), ""));
+    }
+
+    /** Called at the end of each of the leader's turns, before messages are dispatched. */
+    public void run() {
+        AccessPolicy policy = applied();
+        if (policy.version() != offeredVersion || retryMs <= journal.nowMs()) {
+            offeredVersion = policy.version();
+            List<Integer> behind = behind(policy);
+            behind.forEach(other ->
+                    shell.sendPolicy(other, policy.version(), policy.text()));
+            retryMs = behind.isEmpty() ? Long.MAX_VALUE : journal.nowMs() + RETRY_MS;
+        }
+        if (!changes.isEmpty()) {
+            changes.removeIf(this::answer);
+        }
+    }
+
+    public long nextDueMs() {
+        return retryMs;
+    }
+
+    private boolean answer(Change change) {
+        if (applied().version() < change.policy().version()) {
+            return false;
+        }
+        List<Integer> behind = behind(change.policy());
+        if (behind.isEmpty()) {
+            change.link()
+                    .send(new ServerFrame.Rows(
+                            partition, change.requestId(), change.policy().status()));
+            return true;
+        }
+        if (journal.nowMs() < change.deadlineMs()) {
+            return false;
+        }
+        change.link()
+                .failed(
+                        change.requestId(),
+                        ErrorCode.RESOURCE_EXHAUSTED,
+                        "the change is stored, but partitions " + behind
+                                + " have not confirmed it; they apply it when they are available again");
+        return true;
+    }
+
+    private List<Integer> behind(AccessPolicy policy) {
+        List<Integer> behind = new ArrayList<>();
+        int last = partition == ORIGIN ? shell.partitionCount() : ORIGIN;
+        for (int other = 1; other <= last; other++) {
+            if (other != partition && confirmed.getOrDefault(other, 0L) < policy.version()) {
+                behind.add(other);
+            }
+        }
+        return behind;
+    }
+
+    private void append(AccessPolicy policy) {
+        journal.append(journal.write.accessPolicy(policy.version(), policy.text()));
+        appended = policy;
+        journal.whenApplied(onApplied);
+    }
+
+    private AccessPolicy applied() {
+        return state.access().policy();
+    }
+
+    private AccessPolicy newest() {
+        return appended.version() > applied().version() ? appended : applied();
+    }
+}

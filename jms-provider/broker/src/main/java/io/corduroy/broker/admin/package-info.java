@@ -1,0 +1,5 @@
+/** Internal: administrative requests on one partition. */
+@NullMarked
+package io.corduroy.broker.admin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,165 @@
+package io.corduroy.broker.attachment;
+
+import io.corduroy.broker.port.ClientIdentity;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.protocol.frame.FrameVersions;
+import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.delivery.PieceReader;
+import io.corduroy.broker.state.Client;
+import io.corduroy.broker.state.NumberMap;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.DuplicateDetection;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/** The volatile side of a client instance: its link, its consumers, what its sessions have under way. */
+public final class AttachedClient {
+    public final ClientInstanceId instance;
+    /** As it came last: after a restart nothing is known of it before it comes. */
+    public ClientIdentity info;
+
+    public final ClientAccess access = new ClientAccess(this);
+    public final NumberMap<Consumer> consumers = new NumberMap<>();
+    public final NumberMap<SessionSide> sessions = new NumberMap<>();
+    /** Commands that came before the attachment was durable. */
+    public final ArrayDeque<ClientFrame.Command> deferred = new ArrayDeque<>();
+
+    /** Commands that wait until there is room in the log. */
+    public final ArrayDeque<ClientFrame.Command> heldBack = new ArrayDeque<>();
+
+    /** Who reads pieces of large messages for the present link, or for the one before it. */
+    public @Nullable
+    PieceReader pieces;
+
+    public LinkSide link;
+    /** Null until the attachment is applied. */
+    public @Nullable
+    Client client;
+    /** Consumers of the link before, until the client has resumed. */
+    public NumberMap<Consumer> stale = new NumberMap<>();
+
+    public boolean connected;
+    /** Between the attachment and Resumed. */
+    public boolean resuming;
+
+    public boolean attached;
+    public boolean attaching;
+    public boolean detaching;
+    /** It was attached before, and came back too late: what it had may be with others. */
+    public boolean wasGivenUp;
+    /** It was attached to this partition before. */
+    public boolean reattached;
+
+    /** When it is given up, while it is not connected. */
+    public long graceEndMs;
+
+    public AttachedClient(ClientInstanceId instance, ClientIdentity info, Effects shell, int partition) {
+        this.instance = instance;
+        this.info = info;
+        this.link = new LinkSide(instance, shell, partition, info.protocolVersion());
+    }
+
+    /** The durable side, once the attachment is applied. */
+    public Client client() {
+        Client found = client;
+        if (found == null) {
+            throw new IllegalStateException("client " + instance + " is not attached");
+        }
+        return found;
+    }
+
+    /** Whether a consumer is this client's, on this link or the one before. */
+    public boolean has(Consumer consumer) {
+        return consumers.get(consumer.id()) == consumer || stale.get(consumer.id()) == consumer;
+    }
+
+    public SessionSide session(int id) {
+        SessionSide session = sessions.get(id);
+        if (session == null) {
+            session = new SessionSide(id);
+            sessions.put(id, session);
+        }
+        return session;
+    }
+
+    /** One link of the client; answers meant for it never go to the next one, which numbers its requests anew. */
+    public static final class LinkSide implements Consumer.ConsumerLink {
+        private final ClientInstanceId instance;
+        private final Effects shell;
+        private final int partition;
+        private final int protocolVersion;
+        private boolean open = true;
+
+        public LinkSide(ClientInstanceId instance, Effects shell, int partition, int protocolVersion) {
+            this.protocolVersion = protocolVersion;
+            this.instance = instance;
+            this.shell = shell;
+            this.partition = partition;
+        }
+
+        @Override
+        public int protocolVersion() {
+            return protocolVersion;
+        }
+
+        public void close() {
+            open = false;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return open;
+        }
+
+        @Override
+        public boolean isWritable() {
+            return open && shell.isWritable(instance);
+        }
+
+        @Override
+        public void send(ServerFrame frame) {
+            if (open) {
+                shell.send(instance, FrameVersions.fit(markMoved(frame), protocolVersion));
+            }
+        }
+
+        private ServerFrame markMoved(ServerFrame frame) {
+            return frame instanceof ServerFrame.Deliver moved && moved.origin().isElsewhere() && !isInternal()
+                    ? moved.with(moved.origin(), DuplicateDetection.markMoved(moved.message(), moved.origin()))
+                    : frame;
+        }
+
+        /** Whether the client is run by a server. */
+        public boolean isInternal() {
+            return instance.isInternal();
+        }
+
+        public void done(long requestId) {
+            send(new ServerFrame.Done(partition, requestId));
+        }
+
+        public void failed(long requestId, ErrorCode code, String text) {
+            send(new ServerFrame.Failed(partition, requestId, code, text));
+        }
+    }
+
+    /** What one session has under way. */
+    public static final class SessionSide {
+        public final int id;
+
+        public @Nullable
+        TransactionDraft draft;
+        /** Its work in branches of global transactions that it is not in at the moment, by number, not prepared. */
+        public final NumberMap<TransactionDraft> ofBranches = new NumberMap<>();
+        /** Transactions up to this one were decided. */
+        public long decidedTransaction;
+
+        SessionSide(int id) {
+            this.id = id;
+        }
+    }
+}

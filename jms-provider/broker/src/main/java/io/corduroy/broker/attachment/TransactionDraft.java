@@ -1,0 +1,92 @@
+package io.corduroy.broker.attachment;
+
+import io.corduroy.broker.delivery.RedeliveryPolicy;
+import io.corduroy.broker.delivery.SessionName;
+import io.corduroy.broker.delivery.UndecidedSession;
+import io.corduroy.broker.state.Prepared;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.Transaction;
+import io.corduroy.broker.state.TransactionName;
+import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.TransactionNumber;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A transaction as far as it was decided about, ahead of what is applied. */
+public final class TransactionDraft {
+    public final long id;
+    public final TransactionName name;
+    public final long number;
+    public long sends;
+    public long acknowledgments;
+    public final List<HeldBefore> acknowledged = new ArrayList<>();
+    /** Who answers for what was acknowledged in it. */
+    public final UndecidedSession holder;
+    /** Nothing is added to it any more, and its counts were right. */
+    public boolean prepared;
+    /** The other partition that decides about it, 0 if there is none. */
+    public int decider;
+    /** The branch that it is prepared under, for a transaction manager to decide about. */
+    public @Nullable
+    BranchId branch;
+    /** If so: the other partitions with a part of it. */
+    public List<Integer> others = List.of();
+
+    /** What a consumer held when it was acknowledged: it gets it back if the transaction is rolled back. */
+    public record HeldBefore(Subscription subscription, int consumerId, RedeliveryPolicy redelivery, LaneRange range) {
+        public boolean isVolatile() {
+            return !subscription.isDurable(range.lane());
+        }
+
+        boolean covers(Subscription other, int lane, long sequence) {
+            return subscription == other
+                    && range.lane() == lane
+                    && range.firstSequence() <= sequence
+                    && sequence <= range.lastSequence();
+        }
+    }
+
+    public TransactionDraft(long id, TransactionName name) {
+        this.id = id;
+        this.name = name;
+        this.number = name.number();
+        this.holder = new UndecidedSession(new SessionName(name.instance(), name.session()));
+    }
+
+    /** Of what an earlier epoch left open. */
+    public static TransactionDraft of(Transaction open) {
+        TransactionDraft draft = new TransactionDraft(open.id(), open.name());
+        draft.sends = open.sendCount();
+        draft.acknowledgments = open.acknowledgmentCount();
+        Prepared prepared = open.prepared();
+        if (prepared != null) {
+            draft.prepared = true;
+            draft.decider = prepared.decider();
+            draft.branch = prepared.branch();
+            draft.others = prepared.others();
+        }
+        return draft;
+    }
+
+    /** Whether it has acknowledged something that a consumer held. */
+    public boolean hasOf(int consumerId) {
+        return acknowledged.stream().anyMatch(held -> held.consumerId() == consumerId);
+    }
+
+    /** Whether it is known to have acknowledged a message; of what an earlier epoch left the state knows more. */
+    public boolean hasAcknowledged(Subscription subscription, int lane, long sequence) {
+        return acknowledged.stream().anyMatch(held -> held.covers(subscription, lane, sequence));
+    }
+
+    /** Whether it is not for its client, nor for this partition, to roll it back. */
+    public boolean isDecidedElsewhere() {
+        return prepared && (decider != 0 || branch != null);
+    }
+
+    /** Whether its session may go on without its being given up. */
+    public boolean waits() {
+        return TransactionNumber.isOfBranch(number);
+    }
+}

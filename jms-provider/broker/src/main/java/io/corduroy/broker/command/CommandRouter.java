@@ -1,0 +1,318 @@
+package io.corduroy.broker.command;
+
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.Outboxes;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.admin.Administration;
+import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.consume.Deliveries;
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.consume.Subscriptions;
+import io.corduroy.broker.transaction.XABranches;
+import io.corduroy.broker.send.Sends;
+import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Brings each command to who decides about it, in the name of the client that it came from. */
+public final class CommandRouter implements ClientFrame.CommandHandler {
+    private final int partition;
+    private final PartitionSettings config;
+    private final PartitionState state;
+    private final Journal journal;
+    private final AttachedClients clients;
+    private final Sends sends;
+    private final RequestLimits limits;
+    private final Transactions transactions;
+    private final XABranches branches;
+    private final Deliveries deliveries;
+    private final Subscriptions subscriptions;
+    private final Administration administration;
+    private final Placement placement;
+    private final FrameRules rules;
+    private @Nullable AttachedClient current;
+
+    public CommandRouter(
+            int partition,
+            PartitionSettings config,
+            PartitionState state,
+            Journal journal,
+            AttachedClients clients,
+            Sends sends,
+            RequestLimits limits,
+            Transactions transactions,
+            XABranches branches,
+            Deliveries deliveries,
+            Subscriptions subscriptions,
+            Administration administration,
+            Placement placement,
+            FrameRules rules) {
+        this.partition = partition;
+        this.config = config;
+        this.state = state;
+        this.journal = journal;
+        this.clients = clients;
+        this.sends = sends;
+        this.limits = limits;
+        this.transactions = transactions;
+        this.branches = branches;
+        this.deliveries = deliveries;
+        this.subscriptions = subscriptions;
+        this.administration = administration;
+        this.placement = placement;
+        this.rules = rules;
+    }
+
+    public void route(AttachedClient client, ClientFrame.Command command) {
+        if (!client.attached && !(command instanceof ClientFrame.Attach)) {
+            if (client.attaching
+                    && !(command instanceof ClientFrame.Send)
+                    && !(command instanceof ClientFrame.SendPiece)) {
+                client.deferred.add(command); // it came on the heels of Attach
+            } else {
+                refuse(client, command, ErrorCode.PROTOCOL, "attach to partition " + partition + " first");
+            }
+            return;
+        }
+        Optional<String> denial = rules.denial(client, command);
+        if (denial.isPresent()) {
+            client.access.auditDenial(command.getClass().getSimpleName(), denial.get(), journal.nowMs());
+            refuse(client, command, ErrorCode.NOT_AUTHORIZED, denial.get());
+            return;
+        }
+        String refusal = limits.admit(client, command);
+        if (refusal != null) {
+            refuse(client, command, ErrorCode.RESOURCE_EXHAUSTED, refusal);
+            return;
+        }
+        current = client;
+        command.dispatch(this);
+    }
+
+    private AttachedClient client() {
+        AttachedClient client = current;
+        if (client == null) {
+            throw new IllegalStateException("no command is being executed");
+        }
+        return client;
+    }
+
+    /** Answers a command, whatever it is, with a refusal. */
+    public void refuse(AttachedClient client, ClientFrame.Command command, ErrorCode code, String text) {
+        if (command instanceof ClientFrame.Send send) {
+            client.link.send(new ServerFrame.SendRejected(partition, send.producer(), send.sequence(), code, text));
+        } else if (command instanceof ClientFrame.SendPiece piece) {
+            client.link.send(new ServerFrame.SendRejected(partition, piece.producer(), piece.sequence(), code, text));
+        } else {
+            long requestId = RequestIds.idOf(command);
+            if (requestId != 0) {
+                client.link.failed(requestId, code, text);
+            }
+        }
+    }
+
+    @Override
+    public void onAttach(ClientFrame.Attach command) {
+        AttachedClient client = client();
+        clients.onAttach(client, command, () -> {
+            while (!client.deferred.isEmpty()) {
+                route(client, client.deferred.remove());
+            }
+        });
+    }
+
+    @Override
+    public void onResumed(ClientFrame.Resumed command) {
+        clients.onResumed(client(), command);
+    }
+
+    @Override
+    public void onOpenDestination(ClientFrame.OpenDestination command) {
+        AttachedClient client = client();
+        DestinationName name = command.destination();
+        if (name.name().isEmpty() || name.name().length() > DestinationName.MAX_NAME_LENGTH) {
+            client.link.failed(
+                    command.requestId(),
+                    ErrorCode.INVALID_ARGUMENT,
+                    "a destination's name has 1 to " + DestinationName.MAX_NAME_LENGTH + " characters, not "
+                            + name.name().length());
+            return;
+        }
+        if (state.destination(name) == null) {
+            try {
+                create(client, command);
+            } catch (InvalidArgumentException e) {
+                client.link.failed(command.requestId(), ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+                return;
+            }
+        }
+        AttachedClient.LinkSide link = client.link;
+        journal.whenApplied(() -> {
+            Destination destination = state.destination(name);
+            if (destination == null) {
+                link.failed(
+                        command.requestId(),
+                        ErrorCode.DESTINATION_UNKNOWN,
+                        name + " does not exist and is not created automatically");
+            } else {
+                link.send(new ServerFrame.DestinationOpened(
+                        partition, command.requestId(), destination.id(), spreadOf(destination)));
+            }
+        });
+    }
+
+    private void create(AttachedClient client, ClientFrame.OpenDestination command) throws InvalidArgumentException {
+        DestinationName name = command.destination();
+        if (name.isOutbox()) {
+            throw new InvalidArgumentException(Outboxes.RESERVED);
+        }
+        boolean temporary = name.kind().isTemporary();
+        if (!command.settings().isEmpty() && !placement.isHere(name)) {
+            journal.createShare(name, DestinationSettings.DEFAULTS.with(command.settings()));
+        } else if (command.create() && (temporary || config.autoCreate() || client.instance.isInternal())) {
+            journal.createDestination(name, temporary ? client.client().number() : 0, Map.of());
+        }
+    }
+
+    /** What the home of a queue that is spread says about it. */
+    private Map<String, String> spreadOf(Destination destination) {
+        DestinationSettings settings = destination.settings();
+        if (settings.partitions() == 1 || !placement.isHere(destination.name())) {
+            return Map.of();
+        }
+        Map<String, String> all = settings.toMap();
+        all.remove(
+                DestinationSetting.PAUSED.key(), "false"); // the client may pass them to a node that knows only level 1
+        return all;
+    }
+
+    @Override
+    public void onOpenProducer(ClientFrame.OpenProducer command) {
+        sends.onOpenProducer(client(), command);
+    }
+
+    @Override
+    public void onSend(ClientFrame.Send command) {
+        sends.onSend(client(), command);
+    }
+
+    @Override
+    public void onSendPiece(ClientFrame.SendPiece command) {
+        sends.onSendPiece(client(), command);
+    }
+
+    @Override
+    public void onOpenConsumer(ClientFrame.OpenConsumer command) {
+        subscriptions.onOpenConsumer(client(), command);
+    }
+
+    @Override
+    public void onCredit(ClientFrame.Credit command) {
+        Consumer consumer = client().consumers.get(command.consumerId());
+        if (consumer != null && !consumer.isClosed()) {
+            consumer.addCredit(command.add());
+        }
+    }
+
+    @Override
+    public void onProcessing(ClientFrame.Processing command) {
+        Consumer consumer = client().consumers.get(command.consumerId());
+        if (consumer != null) {
+            consumer.onProcessing(command.ranges());
+        }
+    }
+
+    @Override
+    public void onDrain(ClientFrame.Drain command) {
+        Consumer consumer = client().consumers.get(command.consumerId());
+        if (consumer == null
+                || consumer.isClosed()) { // its session may be closed by another thread: nothing more comes
+            client().link.send(new ServerFrame.Drained(partition, command.requestId(), command.consumerId()));
+        } else {
+            consumer.drain(partition, command.requestId());
+        }
+    }
+
+    @Override
+    public void onCloseConsumer(ClientFrame.CloseConsumer command) {
+        subscriptions.onCloseConsumer(client(), command);
+    }
+
+    @Override
+    public void onCloseSession(ClientFrame.CloseSession command) {
+        clients.onCloseSession(client(), command);
+    }
+
+    @Override
+    public void onAcknowledge(ClientFrame.Acknowledge command) {
+        deliveries.onAcknowledge(client(), command);
+    }
+
+    @Override
+    public void onRelease(ClientFrame.Release command) {
+        deliveries.onRelease(client(), command);
+    }
+
+    @Override
+    public void onFetchPiece(ClientFrame.FetchPiece command) {
+        deliveries.onFetchPiece(client(), command);
+    }
+
+    @Override
+    public void onCommit(ClientFrame.Commit command) {
+        transactions.onCommit(client(), command);
+    }
+
+    @Override
+    public void onRollback(ClientFrame.Rollback command) {
+        transactions.onRollback(client(), command);
+        sends.onRollback(client(), command.sessionId());
+    }
+
+    @Override
+    public void onPrepare(ClientFrame.Prepare command) {
+        transactions.onPrepare(client(), command);
+    }
+
+    @Override
+    public void onPrepareBranch(ClientFrame.PrepareBranch command) {
+        branches.onPrepare(client(), command);
+    }
+
+    @Override
+    public void onDecideBranch(ClientFrame.DecideBranch command) {
+        branches.onDecide(client(), command);
+    }
+
+    @Override
+    public void onRecoverBranches(ClientFrame.RecoverBranches command) {
+        branches.onRecover(client(), command);
+    }
+
+    @Override
+    public void onForgetBranch(ClientFrame.ForgetBranch command) {
+        branches.onForget(client(), command);
+    }
+
+    @Override
+    public void onUnsubscribe(ClientFrame.Unsubscribe command) {
+        subscriptions.onUnsubscribe(client(), command);
+    }
+
+    @Override
+    public void onAdmin(ClientFrame.Admin command) {
+        administration.onAdmin(client(), command);
+    }
+}

@@ -1,0 +1,201 @@
+package io.corduroy.broker.command;
+
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.transaction.XABranches;
+import io.corduroy.broker.access.Permissions;
+import io.corduroy.broker.access.Right;
+import io.corduroy.broker.delivery.Browser;
+import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.frame.ClientFrame;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The rights that each client command requires. A command without a rule is denied. */
+public final class FrameRules {
+    private static final Map<Class<?>, Rule<ClientFrame.Command>> RULES = new HashMap<>();
+
+    static {
+        rule(ClientFrame.OpenDestination.class, FrameRules::openDestination);
+        rule(ClientFrame.OpenConsumer.class, FrameRules::openConsumer);
+        rule(ClientFrame.SendPiece.class, (rules, client, piece) -> rules.sendPiece(client));
+        rule(
+                ClientFrame.Unsubscribe.class,
+                (rules, client, frame) -> rules.subscription(client, rules.state.subscription(frame.subscription())));
+        rule(ClientFrame.PrepareBranch.class, (rules, client, frame) -> rules.branch(client, frame.branch()));
+        rule(ClientFrame.DecideBranch.class, (rules, client, frame) -> rules.branch(client, frame.branch()));
+        rule(ClientFrame.ForgetBranch.class, (rules, client, frame) -> rules.branch(client, frame.branch()));
+
+        // Checked by Sends after deduplication: a repeated send that is already stored must be confirmed.
+        allow(ClientFrame.Send.class);
+        // Checked by Administration with VerbRules.
+        allow(ClientFrame.Admin.class);
+        // Filtered by GlobalBranches.
+        allow(ClientFrame.RecoverBranches.class);
+
+        // These reach only the connection's own sessions, and consumers that are still permitted.
+        allow(ClientFrame.Attach.class);
+        allow(ClientFrame.Resumed.class);
+        allow(ClientFrame.OpenProducer.class);
+        allow(ClientFrame.Credit.class);
+        allow(ClientFrame.Processing.class);
+        allow(ClientFrame.Drain.class);
+        allow(ClientFrame.CloseConsumer.class);
+        allow(ClientFrame.CloseSession.class);
+        allow(ClientFrame.Acknowledge.class);
+        allow(ClientFrame.Release.class);
+        allow(ClientFrame.FetchPiece.class);
+        allow(ClientFrame.Commit.class);
+        allow(ClientFrame.Rollback.class);
+        allow(ClientFrame.Prepare.class);
+    }
+
+    private final PartitionSettings config;
+    private final PartitionState state;
+    private final Placement placement;
+    private final XABranches branches;
+
+    private interface Rule<T> {
+        Optional<String> denial(FrameRules rules, AttachedClient client, T command);
+    }
+
+    public FrameRules(PartitionSettings config, PartitionState state, Placement placement, XABranches branches) {
+        this.config = config;
+        this.state = state;
+        this.placement = placement;
+        this.branches = branches;
+    }
+
+    private static <T extends ClientFrame.Command> void rule(Class<T> type, Rule<T> rule) {
+        RULES.put(type, (rules, client, command) -> rule.denial(rules, client, type.cast(command)));
+    }
+
+    private static void allow(Class<? extends ClientFrame.Command> type) {
+        RULES.put(type, (rules, client, command) -> Optional.empty());
+    }
+
+    public static boolean covers(Class<?> type) {
+        return RULES.containsKey(type);
+    }
+
+    /** Why a command is denied; empty if it is permitted. */
+    Optional<String> denial(AttachedClient client, ClientFrame.Command command) {
+        Permissions user = user(client);
+        if (user.has(Right.ADMIN)) {
+            return Optional.empty();
+        }
+        Rule<ClientFrame.Command> rule = RULES.get(command.getClass());
+        return rule == null ? user.denial(Right.ADMIN) : rule.denial(this, client, command);
+    }
+
+    /** Why an existing consumer may not continue. */
+    Optional<String> denialToContinue(AttachedClient client, Consumer consumer) {
+        Browser browser = consumer.browser();
+        SubscriptionDelivery delivery = consumer.delivery();
+        if (delivery == null) {
+            return browser == null ? Optional.empty() : read(client, Right.BROWSE, browser.destination());
+        }
+        Destination destination = delivery.subscription().destination();
+        DestinationSettings settings = destination.settings();
+        return read(client, Right.CONSUME, destination)
+                .or(() -> subscription(client, delivery.subscription()))
+                .or(() -> targets(client, consumer.redelivery().over(settings).toMap(), settings));
+    }
+
+    private Permissions user(AttachedClient client) {
+        return client.access.permissions(state);
+    }
+
+    private Optional<String> openDestination(AttachedClient client, ClientFrame.OpenDestination command) {
+        DestinationName name = command.destination();
+        Destination existing = state.destination(name);
+        if (existing != null) {
+            return client.access.owns(existing)
+                    ? Optional.empty()
+                    : user(client).denialToSee(name);
+        }
+        if (!command.settings().isEmpty() && !placement.isHere(name)) {
+            return share(client, name, command.settings());
+        }
+        boolean temporary = name.kind().isTemporary();
+        if (command.create() && temporary && !name.name().startsWith(client.instance.toString())) {
+            return user(client).deny("the name of a temporary destination must start with the connection's ID");
+        }
+        return command.create() && (temporary || config.autoCreate())
+                ? user(client).denial(Right.CREATE, name)
+                : user(client).denialToSee(name);
+    }
+
+    /** The client supplies the settings of a partitioned queue's share, so any but the configured ones count as its choice. */
+    private Optional<String> share(AttachedClient client, DestinationName name, Map<String, String> settings) {
+        if (name.kind() != DestinationName.Kind.QUEUE) {
+            return user(client).deny("only queues can be partitioned");
+        }
+        DestinationSettings configured = config.newDestinations().apply(name);
+        if (configured.partitions() > 1 && configured.toMap().equals(settings)) {
+            return user(client).denialToSee(name);
+        }
+        return user(client).denial(Right.CREATE, name).or(() -> targets(client, settings, configured));
+    }
+
+    private Optional<String> openConsumer(AttachedClient client, ClientFrame.OpenConsumer command) {
+        Destination destination = state.destination(command.destinationId());
+        if (destination == null) {
+            return Optional.empty(); // fails as unknown
+        }
+        if (command.mode().isBrowser()) {
+            return read(client, Right.BROWSE, destination);
+        }
+        return read(client, Right.CONSUME, destination)
+                .or(() -> subscription(client, state.subscription(command.subscription())))
+                .or(() -> targets(client, command.redelivery(), destination.settings()));
+    }
+
+    private Optional<String> read(AttachedClient client, Right right, Destination destination) {
+        if (client.access.owns(destination) || user(client).has(right, destination.name())) {
+            return Optional.empty();
+        }
+        return destination.name().kind().isTemporary()
+                ? user(client).deny("temporary " + destination.name() + " belongs to another connection")
+                : user(client).denial(right, destination.name());
+    }
+
+    private Optional<String> targets(AttachedClient client, Map<String, String> chosen, DestinationSettings given) {
+        Map<String, String> changed = new LinkedHashMap<>(chosen);
+        given.toMap().forEach(changed::remove);
+        return user(client).denialOfTargets(changed);
+    }
+
+    /** Using, replacing or deleting an existing subscription, which may be on another topic than the command names. */
+    private Optional<String> subscription(AttachedClient client, @Nullable Subscription existing) {
+        if (existing == null
+                || user(client).has(Right.MANAGE, existing.destination().name())) {
+            return Optional.empty();
+        }
+        return client.access.isOwner(existing.user())
+                ? read(client, Right.CONSUME, existing.destination())
+                : user(client).deny("subscription \"" + existing.spec().name() + "\" belongs to another user");
+    }
+
+    /** A piece names no destination; the send that completes the message does. The creator may send to a temporary one. */
+    private Optional<String> sendPiece(AttachedClient client) {
+        return user(client).has(Right.CREATE) ? Optional.empty() : user(client).denial(Right.SEND);
+    }
+
+    private Optional<String> branch(AttachedClient client, BranchId branch) {
+        return client.access.mayDecide(state, branches.ownerOf(branch))
+                ? Optional.empty()
+                : user(client).deny("XA branch " + branch + " belongs to another user; the recover right is required");
+    }
+}

@@ -1,0 +1,152 @@
+package io.corduroy.broker.command;
+
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.limit.MemoryLimits;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.Footprint.Usage;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ClientFrame;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the {@link MemoryLimits} to the commands that create destinations, subscriptions, producers and consumers. */
+public final class RequestLimits {
+    /** A lane counts the subscriptions that need a message in 15 bits. */
+    static final int MAX_SUBSCRIPTIONS_PER_TOPIC = 32_000;
+
+    private static final int ENDPOINT_BYTES = 800;
+    private static final int REGISTRATION_BYTES = 48;
+
+    public final MemoryLimits memory;
+    private final boolean autoCreate;
+    private final PartitionState state;
+    private final Journal journal;
+    private final AttachedClients clients;
+    private int subscriptionsThisTurn;
+    private int unappliedSubscriptions;
+
+    public RequestLimits(int partition, PartitionSettings config, PartitionState state, Journal journal, AttachedClients clients) {
+        this.autoCreate = config.autoCreate();
+        this.state = state;
+        this.journal = journal;
+        this.clients = clients;
+        this.memory = new MemoryLimits(partition, config.memoryBytes(), state, this::sessions, journal::nowMs);
+    }
+
+    /** Returns why a command is refused, or null after charging it. */
+    @Nullable
+    String admit(AttachedClient client, ClientFrame.Command command) {
+        if (client.instance.isInternal() && !(command instanceof ClientFrame.Admin)) {
+            return null; // it moves messages that were admitted before
+        }
+        if (command instanceof ClientFrame.OpenDestination open) {
+            return admitDestination(open);
+        }
+        if (command instanceof ClientFrame.OpenProducer open && client.client().producer(open.sessionId()) == null) {
+            return unlessResuming(client, memory.admitEndpoint(ENDPOINT_BYTES, openCount(client)));
+        }
+        if (command instanceof ClientFrame.OpenConsumer open) {
+            return admitConsumer(client, open);
+        }
+        return command instanceof ClientFrame.Admin admin ? admitAdmin(admin) : null;
+    }
+
+    /** What a client had open before a reconnection or failover was admitted once, and is not taken from it. */
+    private static @Nullable String unlessResuming(AttachedClient client, @Nullable String refusal) {
+        return client.resuming && client.reattached ? null : refusal;
+    }
+
+    private @Nullable String admitDestination(ClientFrame.OpenDestination command) {
+        DestinationName name = command.destination();
+        boolean temporary = name.kind().isTemporary();
+        boolean share = !command.settings().isEmpty();
+        boolean creates = state.destination(name) == null && (share || (command.create() && (temporary || autoCreate)));
+        return creates ? memory.admitDestination(Footprint.destinationBytes(name.name()), temporary || share) : null;
+    }
+
+    private @Nullable String admitConsumer(AttachedClient client, ClientFrame.OpenConsumer command) {
+        if (client.stale.get(command.consumerId()) != null) {
+            return null; // it replaces itself
+        }
+        SubscriptionSpec spec = command.subscription();
+        String refusal =
+                memory.admitEndpoint(ENDPOINT_BYTES + Footprint.selectorBytes(command.selector()), openCount(client));
+        boolean subscribes = spec.kind() != SubscriptionSpec.Kind.QUEUE
+                && !command.mode().isBrowser()
+                && state.subscription(spec) == null;
+        if (refusal == null && subscribes) {
+            refusal = memory.admitDestination(
+                    Footprint.subscriptionBytes(spec, command.selector()),
+                    !spec.kind().isDurable());
+        }
+        refusal = unlessResuming(client, refusal);
+        return refusal == null && subscribes ? admitSubscriber(state.destination(command.destinationId())) : refusal;
+    }
+
+    private @Nullable String admitAdmin(ClientFrame.Admin command) {
+        String verb = command.verb();
+        boolean subscribes = verb.equals(AdminVerb.SUBSCRIPTION_CREATE.key());
+        if (!subscribes && !verb.equals(AdminVerb.QUEUE_CREATE.key()) && !verb.equals(AdminVerb.TOPIC_CREATE.key())) {
+            return null;
+        }
+        long bytes = Footprint.destinationBytes(argument(command, AdminArgument.NAME))
+                + Footprint.selectorBytes(argument(command, AdminArgument.SELECTOR));
+        String refusal = memory.admitDestination(bytes, true);
+        if (refusal != null || !subscribes) {
+            return refusal;
+        }
+        return admitSubscriber(state.destination(
+                new DestinationName(DestinationName.Kind.TOPIC, argument(command, AdminArgument.TOPIC))));
+    }
+
+    private static String argument(ClientFrame.Admin command, AdminArgument argument) {
+        return command.arguments().getOrDefault(argument.key(), "");
+    }
+
+    private @Nullable String admitSubscriber(@Nullable Destination topic) {
+        if (topic != null && topic.subscriptions().size() + unappliedSubscriptions >= MAX_SUBSCRIPTIONS_PER_TOPIC) {
+            return topic.name() + " has reached the limit of " + MAX_SUBSCRIPTIONS_PER_TOPIC
+                    + " subscriptions; delete unused ones, or use several topics";
+        }
+        subscriptionsThisTurn++;
+        unappliedSubscriptions++;
+        return null;
+    }
+
+    private int openCount(AttachedClient client) {
+        return Math.max(client.consumers.size(), state.dispatchHistory().registrationCount(client.client()))
+                + client.client().producerCount();
+    }
+
+    private Usage sessions() {
+        Usage usage = new Usage();
+        state.clients().forEach(durable -> {
+            usage.add((long) ENDPOINT_BYTES * durable.producerCount()
+                    + durable.gapBytes()
+                    + (long) REGISTRATION_BYTES * state.dispatchHistory().registrationCount(durable));
+            AttachedClient client = clients.find(durable.instance());
+            if (client != null) {
+                client.consumers.forEach(
+                        consumer -> usage.add(ENDPOINT_BYTES + Footprint.selectorBytes(consumer.selectorText())));
+            }
+        });
+        return usage;
+    }
+
+    /** Everything admitted so far is appended. */
+    public void onTurnEnd() {
+        memory.onTurnEnd(journal::onceApplied);
+        int count = subscriptionsThisTurn;
+        if (count > 0) {
+            subscriptionsThisTurn = 0;
+            journal.onceApplied(() -> unappliedSubscriptions -= count);
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.corduroy.broker.command;
+
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.consume.Deliveries;
+import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.state.Client;
+import io.corduroy.broker.state.NumberMap;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ServerFrame;
+import java.util.List;
+
+/** Closes the consumers and browsers that a new policy no longer permits, and takes back their messages. */
+public record Revocations(int partition, Journal journal, AttachedClients clients, Deliveries deliveries, FrameRules rules) {
+    public void onPolicyApplied() {
+        checkAll();
+        journal.whenApplied(this::checkAll); // consumers whose subscriptions are still being created
+    }
+
+    private void checkAll() {
+        for (Client durable : clients.attached()) {
+            AttachedClient client = clients.find(durable.instance());
+            if (client != null) {
+                check(client, client.consumers);
+                check(client, client.stale);
+            }
+        }
+    }
+
+    private void check(AttachedClient client, NumberMap<Consumer> consumers) {
+        consumers.forEach(consumer -> rules.denialToContinue(client, consumer).ifPresent(reason -> {
+            client.access.auditDenial("Consume", reason, journal.nowMs());
+            if (!consumer.isClosed()) {
+                consumer.link()
+                        .send(new ServerFrame.ConsumerClosed(
+                                partition, consumer.id(), ErrorCode.NOT_AUTHORIZED, reason));
+            }
+            deliveries.returnRevoked(consumer);
+            deliveries.onClose(consumer, List.of());
+            consumers.remove(consumer.id());
+        }));
+    }
+}

@@ -1,0 +1,66 @@
+package io.corduroy.broker.command;
+
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.transaction.InDoubtTransactions;
+import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.consume.Deliveries;
+import io.corduroy.broker.consume.Subscriptions;
+import io.corduroy.broker.send.Sends;
+import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.state.Client;
+import io.corduroy.protocol.ClientInstanceId;
+import java.util.List;
+
+/** Ends what a session has, when it is closed or its client is gone. */
+public final class SessionCleanup implements AttachedClients.Sessions {
+    private final Sends sends;
+    private final Transactions transactions;
+    private final InDoubtTransactions inDoubt;
+    private final Deliveries deliveries;
+    private final Subscriptions subscriptions;
+
+    public SessionCleanup(
+            Sends sends,
+            Transactions transactions,
+            InDoubtTransactions inDoubt,
+            Deliveries deliveries,
+            Subscriptions subscriptions) {
+        this.sends = sends;
+        this.transactions = transactions;
+        this.inDoubt = inDoubt;
+        this.deliveries = deliveries;
+        this.subscriptions = subscriptions;
+    }
+
+    @Override
+    public void rollBack(AttachedClient client, AttachedClient.SessionSide session) {
+        transactions.abort(client, session);
+    }
+
+    @Override
+    public void closeConsumer(Consumer consumer) {
+        if (consumer.link().isOpen() || consumer.isClosed()) {
+            deliveries.returnSeen(consumer, consumer.heldRanges());
+        } else {
+            deliveries.returnAbandoned(consumer);
+        }
+        deliveries.onClose(consumer, List.of());
+    }
+
+    @Override
+    public void discard(Consumer stale) {
+        subscriptions.discard(stale);
+    }
+
+    @Override
+    public void endSession(Client client, AttachedClient.SessionSide session) {
+        sends.onSessionClosed(client, session);
+    }
+
+    @Override
+    public void onGone(ClientInstanceId client) {
+        inDoubt.onGone(client);
+        transactions.onGone(client);
+    }
+}

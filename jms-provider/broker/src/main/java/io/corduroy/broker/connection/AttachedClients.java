@@ -1,0 +1,390 @@
+package io.corduroy.broker.connection;
+
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.port.ClientIdentity;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.Client;
+import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.frame.ClientFrame.Attach;
+import io.corduroy.protocol.frame.ClientFrame.CloseSession;
+import io.corduroy.protocol.frame.ClientFrame.Resumed;
+import io.corduroy.protocol.frame.ServerFrame;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Client instances: attached, lost, back again, gone. A resumable client whose link is lost keeps what it has for the
+ * grace period, and so does one that was attached before a restart.
+ */
+public final class AttachedClients {
+    private static final Logger LOG = LoggerFactory.getLogger(AttachedClients.class);
+
+    private final int partition;
+    private final PartitionSettings config;
+    private final PartitionState state;
+    private final Journal journal;
+
+    private final Effects shell;
+    private final Map<ClientInstanceId, AttachedClient> byInstance = new HashMap<>();
+    private final List<AttachedClient> inOrder = new ArrayList<>();
+    /** Clients of the epoch before that did not say yet what they hold. */
+    private final AwaitedClients awaited;
+    /** Whose end is decided and not yet applied; for look-ups only. */
+    private final Map<ClientInstanceId, Integer> departing = new HashMap<>();
+
+    // Set once all are made: sessions need clients and the other way round.
+    private @Nullable Sessions sessions;
+
+    /** What ends with a session, besides its client. */
+    public interface Sessions {
+        void rollBack(AttachedClient client, AttachedClient.SessionSide session);
+
+        void closeConsumer(Consumer consumer);
+
+        void discard(Consumer stale);
+
+        void endSession(Client client, AttachedClient.SessionSide session);
+
+        void onGone(ClientInstanceId client);
+    }
+
+    public AttachedClients(
+            int partition,
+            PartitionSettings config,
+            PartitionState state,
+            Journal journal,
+            AwaitedClients awaited,
+            Effects shell) {
+        this.partition = partition;
+        this.config = config;
+        this.state = state;
+        this.journal = journal;
+        this.awaited = awaited;
+        this.shell = shell;
+    }
+
+    public void use(Sessions newSessions) {
+        sessions = newSessions;
+    }
+
+    private Sessions sessions() {
+        Sessions used = sessions;
+        if (used == null) {
+            throw new IllegalStateException("sessions are not there yet");
+        }
+        return used;
+    }
+
+    public @Nullable
+    AttachedClient find(ClientInstanceId instance) {
+        return byInstance.get(instance);
+    }
+
+    /** The applications' clients, connected or within their grace period. */
+    public List<AttachedClient> external() {
+        return inOrder.stream().filter(each -> !each.instance.isInternal()).toList();
+    }
+
+    /** Ends a client at an administrator's request, without a grace period. */
+    public void evict(AttachedClient client) {
+        client.link.send(new ServerFrame.Refused(ErrorCode.NOT_AUTHORIZED, "closed by an administrator"));
+        detach(client);
+    }
+
+    /** Who is attached now. */
+    public List<Client> attached() {
+        List<Client> all = new ArrayList<>();
+        state.clients().forEach(all::add);
+        return all;
+    }
+
+    /**
+     * The epoch has begun: waits for those that may come back, and forgets the others.
+     *
+     * @param earlier who was attached when the epoch before ended: others came while this one began, and have nothing to resume
+     */
+    public void onEpochStarted(List<Client> earlier) {
+        earlier.forEach(client -> {
+            if (state.clients().get(client.number()) != client) {
+                awaited.remove(client, false);
+                return; // gone already
+            }
+            if (!client.resumable()) {
+                forgetUnlessConnected(client);
+                awaited.remove(client, false);
+                return;
+            }
+            AttachedClient lost = byInstance.get(client.instance());
+            if (lost == null) { // it is not back yet
+                lost = add(client.instance(), ClientIdentity.recovered(client.clientId()));
+                lost.client = client;
+                lose(lost);
+            }
+        });
+    }
+
+    /**
+     * Clients cache destination ids, and a send that does not wait could not be repeated with the new one. Temporary
+     * destinations are not announced: they are deleted often and never re-created.
+     */
+    public void announceDeleted(int destinationId, DestinationName name) {
+        if (name.kind().isTemporary()) {
+            return;
+        }
+        for (AttachedClient client : inOrder) {
+            if (client.link.protocolVersion() >= ProtocolVersion.V2) {
+                client.link.send(new ServerFrame.DestinationDeleted(partition, destinationId, name));
+            }
+        }
+    }
+
+    private AttachedClient add(ClientInstanceId instance, ClientIdentity info) {
+        AttachedClient client = new AttachedClient(instance, info, shell, partition);
+        byInstance.put(instance, client);
+        inOrder.add(client);
+        return client;
+    }
+
+    private void lose(AttachedClient client) {
+        client.connected = false;
+        client.attached = false;
+        client.link.close();
+        client.heldBack.clear();
+        client.graceEndMs = journal.nowMs() + config.graceMs();
+    }
+
+    /** Whether a user may connect with an instance ID, and so resume whatever that instance has left here. */
+    public boolean admits(ClientInstanceId instance, String user) {
+        AttachedClient present = byInstance.get(instance);
+        Client durable = state.client(instance);
+        String recorded = durable == null ? "" : durable.user();
+        String owner = recorded.isEmpty() && present != null ? present.info.user() : recorded;
+        return !state.access().policy().enforced() || owner.isEmpty() || owner.equals(user);
+    }
+
+    public void onConnected(ClientInstanceId instance, ClientIdentity info) {
+        AttachedClient client = byInstance.get(instance);
+        if (client == null) {
+            client = add(instance, info);
+            client.client = departing.containsKey(instance) ? null : state.client(instance);
+        } else {
+            client.info = info;
+            client.link.close();
+            client.link = new AttachedClient.LinkSide(instance, shell, partition, info.protocolVersion());
+        }
+        client.connected = true;
+        client.attached = false;
+        client.attaching = false;
+        client.deferred.clear();
+        client.heldBack.clear();
+    }
+
+    public void onAttach(AttachedClient client, Attach command, Runnable whenAttached) {
+        Client durable = client.client;
+        boolean known = durable != null && durable.number() == command.client();
+        client.consumers.forEach(consumer -> {
+            Consumer older = client.stale.get(consumer.id());
+            if (older != null) { // this link was lost before Resumed, but what was held had been claimed
+                sessions().discard(older);
+            }
+            client.stale.put(consumer.id(), consumer);
+        });
+        for (long id : client.consumers.sortedKeys()) {
+            client.consumers.remove(id);
+        }
+        client.resuming = true;
+        client.reattached = command.client() != 0;
+        client.attaching = true;
+        client.wasGivenUp = !known && command.client() != 0;
+        if (durable == null) {
+            journal.append(
+                    journal.write.clientAttached(client.instance, client.info.resumable(), client.info.clientId()));
+        }
+        if (journal.level() >= ClusterLevel.L2 && !client.info.user().equals(durable == null ? "" : durable.user())) {
+            journal.append(journal.write.clientOwner(client.instance, client.info.user()));
+        }
+        AttachedClient.LinkSide link = client.link;
+        journal.whenApplied(() -> {
+            if (client.link != link || client.detaching) {
+                return;
+            }
+            client.client = state.client(client.instance);
+            client.attached = true;
+            client.attaching = false;
+            link.send(new ServerFrame.Attached(
+                    partition,
+                    command.requestId(),
+                    state.epoch(),
+                    known,
+                    client.client().number()));
+            if (!known) {
+                stopAwaiting(client, false); // it has nothing to claim
+            }
+            detachPredecessors(client);
+            whenAttached.run();
+        });
+    }
+
+    public void onResumed(AttachedClient client, Resumed command) {
+        client.resuming = false;
+        NumberMap<Consumer> unclaimed = client.stale;
+        client.stale = new NumberMap<>();
+        unclaimed.forEach(sessions()::discard);
+        stopAwaiting(client, true);
+        journal.doneWhenApplied(client.link, command.requestId());
+    }
+
+    /** Whether it was attached in the epoch before and did not say yet, in this one, that it has resumed. */
+    public boolean isAwaited(AttachedClient client) {
+        Client durable = client.client;
+        return durable != null && awaited.contains(durable);
+    }
+
+    private void stopAwaiting(AttachedClient client, boolean resumed) {
+        if (client.client != null) {
+            awaited.remove(client.client, resumed);
+        }
+    }
+
+    /** A disconnected client cannot resume while another one has its client identifier (Jakarta Messaging 3.1, 6.1.2). */
+    private void detachPredecessors(AttachedClient client) {
+        String clientId = client.info.clientId();
+        if (clientId.isEmpty() || !client.connected) {
+            return;
+        }
+        for (AttachedClient other : List.copyOf(inOrder)) {
+            if (!other.connected && other.info.clientId().equals(clientId)) {
+                LOG.info(
+                        "disconnected client replaced by a new one with its client ID: partition={} client={}",
+                        partition,
+                        other.instance);
+                detach(other);
+            }
+        }
+    }
+
+    public void onCloseSession(AttachedClient client, CloseSession command) {
+        close(client, client.session(command.sessionId()));
+        journal.doneWhenApplied(client.link, command.requestId());
+    }
+
+    private void close(AttachedClient client, AttachedClient.SessionSide session) {
+        if (client.client != null) {
+            sessions().rollBack(client, session);
+        }
+        closeConsumers(client.consumers, session.id);
+        closeConsumers(client.stale, session.id);
+        client.sessions.remove(session.id);
+        if (client.client != null) {
+            sessions().endSession(client.client, session);
+        }
+    }
+
+    private void closeConsumers(NumberMap<Consumer> consumers, int session) {
+        consumers.forEach(consumer -> {
+            if (consumer.session() == session) {
+                sessions().closeConsumer(consumer);
+                consumers.remove(consumer.id());
+            }
+        });
+    }
+
+    public void onDisconnected(AttachedClient client, boolean orderly) {
+        if (orderly || !client.info.resumable()) {
+            detach(client);
+        } else {
+            LOG.info(
+                    "connection lost, waiting for the client to reconnect: partition={} client={} graceMs={}",
+                    partition,
+                    client.instance,
+                    config.graceMs());
+            lose(client);
+        }
+    }
+
+    /** The client will not come back: everything it has ends. */
+    private void detach(AttachedClient client) {
+        client.link.close();
+        client.connected = false;
+        client.detaching = true;
+        client.heldBack.clear();
+        client.sessions.forEach(session -> close(client, session));
+        client.consumers.forEach(sessions()::closeConsumer);
+        client.stale.forEach(sessions()::closeConsumer);
+        if (client.client != null) {
+            journal.append(journal.write.clientDetached(client.client.number()));
+        } else if (client.attaching) {
+            journal.whenApplied(() -> {
+                Client attached = state.client(client.instance);
+                if (attached != null) {
+                    forgetUnlessConnected(attached);
+                }
+            });
+        }
+        sessions().onGone(client.instance);
+        markDeparting(client.instance);
+        stopAwaiting(client, false);
+        inOrder.remove(client);
+        byInstance.remove(client.instance, client);
+    }
+
+    private void forgetUnlessConnected(Client client) {
+        if (!byInstance.containsKey(client.instance())) {
+            journal.append(journal.write.clientDetached(client.number()));
+            markDeparting(client.instance());
+        }
+    }
+
+    /** A client that connects before its detachment is applied has to attach as a new one. */
+    private void markDeparting(ClientInstanceId instance) {
+        departing.merge(instance, 1, Integer::sum);
+        journal.whenApplied(() -> departing.computeIfPresent(instance, (same, count) -> count == 1 ? null : count - 1));
+    }
+
+    public void onTimer() {
+        for (AttachedClient client : List.copyOf(inOrder)) {
+            if (!client.connected && client.graceEndMs <= journal.nowMs()) {
+                LOG.info(
+                        "client did not reconnect within the grace period: partition={} client={}",
+                        partition,
+                        client.instance);
+                detach(client);
+            }
+        }
+    }
+
+    /** When the next grace period ends; far away if none runs. */
+    public long nextDueMs() {
+        long due = Long.MAX_VALUE;
+        for (AttachedClient client : inOrder) {
+            if (!client.connected) {
+                due = Math.min(due, client.graceEndMs);
+            }
+        }
+        return due;
+    }
+
+    public void onWritable(ClientInstanceId instance) {
+        AttachedClient client = byInstance.get(instance);
+        if (client != null) {
+            client.consumers.forEach(Consumer::signal);
+            if (client.pieces != null) {
+                client.pieces.signal();
+            }
+        }
+    }
+}

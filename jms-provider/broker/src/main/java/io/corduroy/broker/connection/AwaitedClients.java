@@ -1,0 +1,183 @@
+package io.corduroy.broker.connection;
+
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.Client;
+import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.LaneRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Carries dispatch from one epoch to the next. A subscription waits until the clients that consumed from it have said what they
+ * hold, or are gone. If the previous epoch ended as planned and they all resumed, the unclaimed messages were never seen, and
+ * are not flagged redelivered.
+ */
+public final class AwaitedClients {
+    private final PartitionState state;
+    private final Journal journal;
+    private final Dispatcher dispatcher;
+    private final NumberMap<Cohort> byClient = new NumberMap<>();
+    private final NumberMap<Waiting> bySubscription = new NumberMap<>();
+
+    /** Clients that the same subscriptions wait for: a single one, or all that attached at cluster level 1. */
+    private static final class Cohort {
+        final long[] subscriptions;
+        int missing;
+        boolean allResumed = true;
+
+        Cohort(long[] subscriptions) {
+            this.subscriptions = subscriptions;
+        }
+    }
+
+    private record Mark(int lane, long sequence) {}
+
+    private static final class Waiting {
+        final Subscription subscription;
+        /** The redelivery marks to record if every client resumes. */
+        final List<Mark> exactMarks = new ArrayList<>(0);
+
+        int cohorts;
+
+        Waiting(Subscription subscription) {
+            this.subscription = subscription;
+        }
+    }
+
+    public AwaitedClients(PartitionState state, Journal journal, Dispatcher dispatcher) {
+        this.state = state;
+        this.journal = journal;
+        this.dispatcher = dispatcher;
+    }
+
+    /** The record that starts the epoch is appended and not yet applied. */
+    public void onEpochStarting() {
+        Cohort untracked = null;
+        for (long number : state.clients().sortedKeys()) {
+            Client client = Objects.requireNonNull(state.clients().get(number));
+            boolean tracked = state.dispatchHistory().isTracked(client);
+            Cohort cohort = tracked || untracked == null ? cohortOf(client) : untracked;
+            untracked = tracked ? untracked : cohort;
+            cohort.missing++;
+            byClient.put(number, cohort);
+        }
+        if (state.dispatchHistory().isEpochEnding()) {
+            state.subscriptions().forEach(this::noteExactMarks);
+        }
+        bySubscription.forEach(this::finishIfComplete);
+    }
+
+    private Cohort cohortOf(Client client) {
+        Cohort cohort = new Cohort(state.dispatchHistory().subscriptionsOf(client));
+        for (long id : cohort.subscriptions) {
+            waiting(Objects.requireNonNull(state.subscriptions().get(id))).cohorts++;
+        }
+        return cohort;
+    }
+
+    private Waiting waiting(Subscription subscription) {
+        Waiting waiting = bySubscription.get(subscription.id());
+        if (waiting == null) {
+            waiting = new Waiting(subscription);
+            bySubscription.put(subscription.id(), waiting);
+            dispatcher.of(subscription).awaitClients();
+        }
+        return waiting;
+    }
+
+    private void noteExactMarks(Subscription subscription) {
+        List<Mark> marks = exactMarks(subscription);
+        if (!marks.isEmpty()) {
+            waiting(subscription).exactMarks.addAll(marks);
+        }
+    }
+
+    /** For each lane whose dispatch mark is too high: the end of what is in flight, or in doubt since an earlier crash. */
+    private List<Mark> exactMarks(Subscription subscription) {
+        List<Mark> marks = new ArrayList<>(0);
+        for (int lane = 0; lane < LaneRange.FIRST_VOLATILE && subscription.isDurable(); lane++) {
+            LaneProgress progress = subscription.lane(lane);
+            if (progress != null && progress.pendingCount() > 0) {
+                long inFlightEnd = subscription.watcher() instanceof SubscriptionDelivery delivery
+                        ? delivery.inFlightEnd(lane)
+                        : 0;
+                long end = Math.max(progress.redeliveredBelow(), inFlightEnd);
+                if (end < progress.dispatchMark()) {
+                    marks.add(new Mark(lane, end));
+                }
+            }
+        }
+        return marks;
+    }
+
+    boolean contains(Client client) {
+        return byClient.get(client.number()) != null;
+    }
+
+    /** @param resumed whether the client has claimed everything that it holds */
+    void remove(Client client, boolean resumed) {
+        Cohort cohort = byClient.remove(client.number());
+        if (cohort == null) {
+            return;
+        }
+        cohort.allResumed &= resumed;
+        if (--cohort.missing > 0) {
+            return;
+        }
+        for (long id : cohort.subscriptions) {
+            Waiting waiting = Objects.requireNonNull(bySubscription.get(id));
+            if (!cohort.allResumed) {
+                waiting.exactMarks.clear();
+            }
+            waiting.cohorts--;
+            finishIfComplete(waiting);
+        }
+    }
+
+    private void finishIfComplete(Waiting waiting) {
+        if (waiting.cohorts > 0) {
+            return;
+        }
+        int id = waiting.subscription.id();
+        bySubscription.remove(id);
+        SubscriptionDelivery delivery = dispatcher.of(waiting.subscription);
+        if (waiting.exactMarks.isEmpty()) {
+            delivery.onWithheldFreed();
+            return;
+        }
+        waiting.exactMarks.forEach(
+                mark -> journal.append(journal.write.redeliveryMarkLowered(id, mark.lane, mark.sequence)));
+        journal.whenApplied(delivery::onWithheldFreed);
+    }
+
+    /** Records that the epoch is about to end as planned. */
+    public void onEpochEnding() {
+        if (mayRecord() && !state.dispatchHistory().isEpochEnding()) {
+            journal.append(journal.write.epochEnding());
+        }
+    }
+
+    /** Stops dispatch for good and records how far it really got, in case a client does not resume. */
+    public void onStopping() {
+        dispatcher.stop();
+        onEpochEnding();
+        if (mayRecord()) {
+            state.subscriptions().forEach(subscription -> {
+                for (Mark mark : exactMarks(subscription)) {
+                    journal.append(journal.write.dispatchMarkLowered(subscription.id(), mark.lane, mark.sequence));
+                }
+            });
+        }
+    }
+
+    private boolean mayRecord() {
+        return journal.level() >= ClusterLevel.L2 && !journal.isStuck() && !journal.isReserveLow();
+    }
+}

@@ -1,0 +1,153 @@
+package io.corduroy.broker.destination;
+
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.record.PieceRecord;
+import io.corduroy.broker.record.RelocatedRecord;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.LargeMessage;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.log.Admission;
+import io.corduroy.log.LogFullException;
+import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.LaneRange;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/**
+ * Moves messages of the partition's log out of non-durable subscriptions. Replicas do not know those subscriptions and may
+ * have deleted the bytes, so no record can refer to them. The leader copies them to its transient log instead.
+ */
+public final class DeadLetterCopies {
+    /** Further messages wait in their subscription. */
+    private static final int MAX_PINNED = 4_096;
+
+    private static final int BYTES_PER_TURN = 1 << 20;
+
+    private final Logs logs;
+    private final PartitionState state;
+    private final Journal journal;
+    private final Dispatcher dispatcher;
+    private final Outboxes outboxes;
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Pinned> pinned = new ArrayDeque<>();
+    /** Waiting for a read, or for the target to be created. */
+    private boolean blocked;
+
+    private record Move(MoveReason reason, Subscription from, Supplier<DestinationName> target) {}
+
+    private record Waiting(Move move, LaneRange range) {}
+
+    /** A record that is kept in the log until it is copied; {@code piece} is -1 for the message, which follows its chunks. */
+    private record Pinned(Move move, int lane, int piece, long position, int index) {}
+
+    public DeadLetterCopies(Logs logs, PartitionState state, Journal journal, Dispatcher dispatcher, Outboxes outboxes) {
+        this.logs = logs;
+        this.state = state;
+        this.journal = journal;
+        this.dispatcher = dispatcher;
+        this.outboxes = outboxes;
+    }
+
+    /** Moves taken messages to a queue on this partition. */
+    void add(MoveReason reason, Subscription from, LaneRange range, Supplier<DestinationName> target) {
+        waiting.add(new Waiting(new Move(reason, from, target), range));
+        pinWaiting();
+    }
+
+    private void pinWaiting() {
+        while (!waiting.isEmpty() && pinned.size() < MAX_PINNED) {
+            Waiting next = waiting.remove();
+            LaneRange range = next.range();
+            if (next.move().from().isDeleted()) {
+                continue;
+            }
+            pin(next.move(), range.lane(), range.firstSequence());
+            if (range.count() > 1) {
+                waiting.addFirst(new Waiting(
+                        next.move(), new LaneRange(range.lane(), range.firstSequence() + 1, range.lastSequence())));
+            }
+        }
+    }
+
+    private void pin(Move move, int number, long sequence) {
+        Destination topic = move.from().destination();
+        Lane lane = Objects.requireNonNull(topic.laneIfPresent(number));
+        long position = lane.positionOf(sequence);
+        int index = lane.recordIndexOf(sequence);
+        LargeMessage body = state.largeMessages(false).of(position, index, topic.id(), number, sequence);
+        for (int piece = 0; body != null && piece < body.pieces(); piece++) {
+            pin(new Pinned(move, number, piece, body.positionOf(piece), body.recordIndexOf(piece)));
+        }
+        pin(new Pinned(move, number, -1, position, index));
+        state.volatileChanges().remove(move.reason(), move.from(), new LaneRange(number, sequence, sequence));
+    }
+
+    private void pin(Pinned record) {
+        logs.durable().addLive(record.position());
+        pinned.add(record);
+    }
+
+    /** Copies some records; returns whether to call again at once. */
+    public boolean run() {
+        long bytes = 0;
+        while (!pinned.isEmpty()
+                && !blocked
+                && bytes < BYTES_PER_TURN
+                && logs.transientLog().admission() == Admission.OPEN) {
+            Pinned next = pinned.element();
+            RecordBatch batch = logs.durable().cached(next.position());
+            if (batch == null) {
+                blocked = true;
+                dispatcher.awaitRead(() -> blocked = false, next.lane(), next.position());
+            } else if (next.piece() < 0 ? copyMessage(next, batch) : copyPiece(next, batch)) {
+                bytes += batch.recordLength(next.index());
+                logs.durable().removeLive(pinned.remove().position());
+                pinWaiting();
+            } else {
+                break;
+            }
+        }
+        return bytes > 0;
+    }
+
+    private boolean copyPiece(Pinned next, RecordBatch batch) {
+        PieceRecord piece = new PieceRecord();
+        piece.read(batch.record(next.index()));
+        return append(RelocatedRecord.COPIED_PIECE, piece.bytes().remaining(), next.piece(), 0, batch, next.index());
+    }
+
+    private boolean copyMessage(Pinned next, RecordBatch batch) {
+        Move move = next.move();
+        DestinationName name = move.target().get();
+        Destination target = outboxes.prepare(name);
+        if (target == null) {
+            blocked = true;
+            journal.whenApplied(() -> blocked = false);
+            return false;
+        }
+        outboxes.onMoved(name);
+        int lane = LaneRange.FIRST_PERSISTENT_FOR_NOBODY + next.lane();
+        return append(RelocatedRecord.COPY, target.id(), lane, move.reason().number(), batch, next.index());
+    }
+
+    private boolean append(int holder, long owner, int part, long item, RecordBatch batch, int index) {
+        ByteBuffer record = batch.record(index);
+        long baseMs = batch.baseTimestampMs() + RelocatedRecord.skipHead(record);
+        try {
+            journal.appendRelocated(LogKind.TRANSIENT, holder, owner, part, item, record, baseMs);
+        } catch (LogFullException e) {
+            return false; // a later turn retries
+        }
+        journal.applyTransient();
+        return true;
+    }
+}

@@ -1,0 +1,100 @@
+package io.corduroy.broker.destination;
+
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.LaneRange;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes messages out of a subscription because they expired or cannot be consumed: to the queue that settings
+ * name for that (through {@link Outboxes} if it is on another partition), which is created when it is needed, or to nowhere.
+ */
+public final class DeadLetterRouter {
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetterRouter.class);
+    private static final int FIRST_TRANSIENT = LaneRange.FIRST_VOLATILE;
+
+    private final PartitionState state;
+    private final Journal journal;
+    private final Placement placement;
+    private final Outboxes outboxes;
+    private final DeadLetterCopies copies;
+
+    public DeadLetterRouter(PartitionState state, Journal journal, Placement placement, Outboxes outboxes, DeadLetterCopies copies) {
+        this.copies = copies;
+        this.outboxes = outboxes;
+        this.state = state;
+        this.journal = journal;
+        this.placement = placement;
+    }
+
+    /** Whether the queue of a name in settings, empty for none, is the one that the messages are in. */
+    public boolean isThereAlready(String target, Subscription subscription) {
+        DestinationName own = subscription.destination().name();
+        return !target.isEmpty()
+                && (own.isOutbox() || own.equals(queue(target)) || own.equals(placement.queueHere(target)));
+    }
+
+    private static DestinationName queue(String name) {
+        return new DestinationName(DestinationName.Kind.QUEUE, name);
+    }
+
+    /** Below cluster level 2 a message cannot leave its partition, so NAME.n stands in for a queue elsewhere. */
+    private DestinationName localQueue(Subscription from, String named) {
+        return outboxes.canForward()
+                ? outboxes.localQueueFor(from.destination(), queue(named))
+                : placement.queueHere(named);
+    }
+
+    /**
+     * Removes messages that are taken and held by nobody.
+     *
+     * @param named the queue that settings name for the reason; empty for none
+     */
+    public void remove(MoveReason reason, String named, Subscription subscription, List<LaneRange> ranges) {
+        List<LaneRange> durable = new ArrayList<>();
+        List<LaneRange> volatiles = new ArrayList<>();
+        boolean moves = !named.isEmpty() && !isThereAlready(named, subscription);
+        if (reason == MoveReason.DELIVERIES_USED_UP) {
+            LOG.warn(
+                    "messages dead-lettered: destination={} subscription={} messages={} target={}",
+                    subscription.destination().name(),
+                    subscription.spec().name(),
+                    ranges.stream().mapToLong(LaneRange::count).sum(),
+                    moves ? named : "(discarded)");
+        }
+        for (LaneRange range : ranges) {
+            if (subscription.isDurable(range.lane())) {
+                durable.add(range);
+            } else if (!moves) {
+                state.volatileChanges().remove(reason, subscription, range);
+            } else if (range.lane() >= FIRST_TRANSIENT) {
+                volatiles.add(range);
+            } else {
+                copies.add(reason, subscription, range, () -> persistingQueue(named));
+            }
+        }
+        if (!moves && !durable.isEmpty()) {
+            journal.append(journal.write.removed(reason, subscription.id(), durable));
+        } else if (!durable.isEmpty() || !volatiles.isEmpty()) {
+            boolean persists =
+                    volatiles.stream().anyMatch(range -> range.lane() >= LaneRange.FIRST_PERSISTENT_FOR_NOBODY);
+            outboxes.move(
+                    reason,
+                    subscription,
+                    durable,
+                    volatiles,
+                    persists ? persistingQueue(named) : localQueue(subscription, named));
+        }
+    }
+
+    /** For PERSISTENT messages in the transient log: forwarding makes them durable, even if the target is on this partition. */
+    private DestinationName persistingQueue(String named) {
+        return outboxes.canForward() ? outboxes.open(queue(named)) : placement.queueHere(named);
+    }
+}

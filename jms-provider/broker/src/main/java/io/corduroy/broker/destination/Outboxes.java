@@ -1,0 +1,320 @@
+package io.corduroy.broker.destination;
+
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.LaneRange;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves to queues on other partitions. A move within the partition puts the messages into an outbox, a queue whose {@code
+ * dead-letter-queue} setting names the target, and the {@code Forwarder} empties it. The outbox is the only durable state,
+ * so a new leader simply continues.
+ */
+public final class Outboxes {
+    private static final Logger LOG = LoggerFactory.getLogger(Outboxes.class);
+    public static final String RESERVED =
+            "queue names that start with \"" + DestinationName.OUTBOX_PREFIX + "\" are reserved for the server";
+    private static final int MAX_RUNNING = 8;
+    private static final int RETRY_MS = 500;
+    private static final int SCAN_MS = 10_000;
+
+    /** Forwarding that has failed for this long is reported. */
+    private static final int REPORT_MS = 30_000;
+
+    /** Longer target names are shortened in the outbox's name. */
+    private static final int MAX_TARGET_LENGTH = 900;
+
+    private final int partition;
+    private final PartitionState state;
+    private final Journal journal;
+    private final Placement placement;
+    private final Deletions deletions;
+    private final Effects shell;
+    private final Map<DestinationName, Active> active = new LinkedHashMap<>();
+    private final ArrayDeque<DestinationName> sharesToCheck = new ArrayDeque<>();
+    private boolean checkingShare;
+    private int running;
+    private long nextScanMs;
+
+    /** An outbox that may hold messages. */
+    private static final class Active {
+        final List<Waiter> waiters = new ArrayList<>();
+        int unappliedMoves;
+        boolean running;
+        long retryAtMs;
+        long reportAtMs = Long.MAX_VALUE;
+    }
+
+    /** Waits until the outbox has no message below these sequences, by lane. */
+    private record Waiter(List<Long> ends, Consumer<Optional<String>> whenEnded) {}
+
+    public Outboxes(
+            int partition,
+            PartitionState state,
+            Journal journal,
+            Placement placement,
+            Deletions deletions,
+            Effects shell) {
+        this.partition = partition;
+        this.state = state;
+        this.journal = journal;
+        this.placement = placement;
+        this.deletions = deletions;
+        this.shell = shell;
+    }
+
+    public boolean canForward() {
+        return journal.level() >= ClusterLevel.L2 && shell.forwarder().isPresent();
+    }
+
+    /** The queue on this partition that takes messages for a target: the target itself if it can, else its outbox. */
+    public DestinationName localQueueFor(Destination source, DestinationName target) {
+        Destination here = state.destination(target);
+        boolean direct = here == null
+                ? placement.isHere(target)
+                : deletions.admit(here) && (here.settings().partitions() == 1 || !mayHaveGroups(source));
+        // Groups have a fixed partition, and no message may overtake those in the outbox.
+        return direct && !isInUse(outboxOf(target)) ? target : open(target);
+    }
+
+    /** The state records groups of persistent messages only. */
+    private static boolean mayHaveGroups(Destination source) {
+        for (int number = LaneRange.FIRST_VOLATILE; number < LaneRange.LANES; number++) {
+            Lane lane = source.laneIfPresent(number);
+            if (lane != null && lane.liveCount() > 0) {
+                return true;
+            }
+        }
+        return source.hasHadGroups();
+    }
+
+    /** The outbox of a target, created if necessary. */
+    public DestinationName open(DestinationName target) {
+        DestinationName name = outboxOf(target);
+        Destination outbox = state.destination(name);
+        if (outbox == null || !deletions.admit(outbox)) {
+            journal.append(journal.write.destinationCreated(
+                    name,
+                    0,
+                    Map.of(
+                            DestinationSetting.DEAD_LETTER_QUEUE.key(),
+                            target.name(),
+                            DestinationSetting.MAX_DELIVERIES.key(),
+                            "unlimited")));
+        }
+        return name;
+    }
+
+    /** After a restart an outbox holds messages before the first scan has activated it. */
+    private boolean isInUse(DestinationName name) {
+        Destination outbox = state.destination(name);
+        return active.containsKey(name) || (outbox != null && !isEmpty(outbox));
+    }
+
+    private DestinationName outboxOf(DestinationName target) {
+        String name = target.name();
+        if (name.length() > MAX_TARGET_LENGTH) {
+            name = name.substring(0, MAX_TARGET_LENGTH) + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+        }
+        return placement.numberedQueueHere(DestinationName.OUTBOX_PREFIX + name);
+    }
+
+    /** Moves taken messages to a queue on this partition, which is created if necessary and forwarded if it is an outbox. */
+    public void move(
+            MoveReason reason,
+            Subscription from,
+            List<LaneRange> durable,
+            List<LaneRange> volatiles,
+            DestinationName to) {
+        prepare(to);
+        if (!durable.isEmpty()) {
+            journal.append(journal.write.moved(reason, from.id(), to, durable));
+        }
+        if (!volatiles.isEmpty()) {
+            journal.whenApplied(() -> state.volatileChanges().move(reason, from, volatiles, to));
+        }
+        onMoved(to);
+    }
+
+    /** The queue that is about to receive messages; null if it does not exist yet, in which case it is created. */
+    @Nullable
+    Destination prepare(DestinationName queue) {
+        Destination target = state.destination(queue);
+        if (target != null && deletions.admit(target)) {
+            return target;
+        }
+        if (queue.kind() == DestinationName.Kind.QUEUE && !queue.isOutbox() && placement.isHere(queue)) {
+            journal.createDestination(queue, 0, Map.of());
+        }
+        return null;
+    }
+
+    /** An outbox is active from the append of a move, so that no direct move overtakes it. */
+    void onMoved(DestinationName to) {
+        if (to.isOutbox()) {
+            Active outbox = activate(to);
+            outbox.unappliedMoves++;
+            journal.whenApplied(() -> outbox.unappliedMoves--);
+        }
+    }
+
+    private Active activate(DestinationName outbox) {
+        return active.computeIfAbsent(outbox, name -> new Active());
+    }
+
+    /** Calls back when the messages now in the outbox have reached the target, or with the reason why they are stuck. */
+    public void whenForwarded(DestinationName target, Consumer<Optional<String>> whenEnded) {
+        Destination outbox = state.destination(outboxOf(target));
+        if (outbox == null) {
+            whenEnded.accept(Optional.empty());
+            return;
+        }
+        List<Long> ends = new ArrayList<>();
+        for (int number = 0; number < LaneRange.LANES; number++) {
+            Lane lane = outbox.laneIfPresent(number);
+            ends.add(lane == null ? 0 : lane.nextSequence());
+        }
+        activate(outbox.name()).waiters.add(new Waiter(ends, whenEnded));
+    }
+
+    /** Starts whatever is due; called on every turn. */
+    public void run() {
+        boolean scan = journal.nowMs() >= nextScanMs;
+        if ((!scan && active.isEmpty()) || !canForward()) {
+            return;
+        }
+        if (scan) {
+            scan();
+        }
+        for (DestinationName name : List.copyOf(active.keySet())) {
+            Active each = activate(name);
+            if (!each.running) {
+                resume(name, each);
+            }
+        }
+    }
+
+    private void resume(DestinationName name, Active each) {
+        Destination outbox = state.destination(name);
+        for (Waiter waiter : List.copyOf(each.waiters)) {
+            if (outbox == null || hasPassed(outbox, waiter.ends())) {
+                each.waiters.remove(waiter);
+                waiter.whenEnded().accept(Optional.empty());
+            }
+        }
+        if (outbox == null || isEmpty(outbox)) {
+            if (each.unappliedMoves == 0) {
+                active.remove(name);
+            }
+        } else if (running < MAX_RUNNING && journal.nowMs() >= each.retryAtMs) {
+            if (hasUndecidedTransfer(outbox)) {
+                onFailed(name, each, "an earlier transfer is still in doubt");
+            } else {
+                start(outbox, each);
+            }
+        }
+    }
+
+    private void start(Destination outbox, Active each) {
+        each.running = true;
+        running++;
+        active.remove(outbox.name());
+        active.put(outbox.name(), each); // the other outboxes come first next time
+        DestinationName target = new DestinationName(
+                DestinationName.Kind.QUEUE, outbox.settings().deadLetterQueue());
+        shell.forwarder().orElseThrow().forward(outbox.name(), target, failure -> {
+            each.running = false;
+            running--;
+            failure.ifPresentOrElse(why -> onFailed(outbox.name(), each, why), () -> each.reportAtMs = Long.MAX_VALUE);
+        });
+    }
+
+    private void onFailed(DestinationName name, Active each, String why) {
+        LOG.debug("forwarding failed: outbox={} reason={}", name, why);
+        each.retryAtMs = journal.nowMs() + RETRY_MS;
+        each.reportAtMs = Math.min(each.reportAtMs, journal.nowMs() + REPORT_MS);
+        if (journal.nowMs() >= each.reportAtMs) {
+            LOG.warn("cannot forward messages, still retrying: partition={} outbox={} reason={}", partition, name, why);
+            each.reportAtMs = Long.MAX_VALUE;
+            each.waiters.forEach(waiter -> waiter.whenEnded()
+                    .accept(Optional.of(
+                            "the messages wait in " + name + " and the server keeps trying to deliver them: " + why)));
+            each.waiters.clear();
+        }
+    }
+
+    /** A transfer that may still roll back must not be overtaken. */
+    private boolean hasUndecidedTransfer(Destination outbox) {
+        Set<Integer> subscriptions = new HashSet<>();
+        state.transactions()
+                .forEach(transaction -> transaction.forEachAcknowledged((id, range) -> subscriptions.add(id)));
+        return subscriptions.contains(outbox.subscriptions().get(0).id());
+    }
+
+    private static boolean isEmpty(Destination queue) {
+        return queue.subscriptions().get(0).depth() == 0;
+    }
+
+    private static boolean hasPassed(Destination outbox, List<Long> ends) {
+        for (int number = 0; number < ends.size(); number++) {
+            LaneProgress progress = outbox.subscriptions().get(0).lane(number);
+            long first = progress == null ? -1 : progress.nextPending(0);
+            if (first >= 0 && first < ends.get(number)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Finds outboxes of an earlier leader, and shares that hold messages: a client that cached a queue's former partition count
+     * can create a share which no consumer opens.
+     */
+    private void scan() {
+        nextScanMs = journal.nowMs() + SCAN_MS;
+        state.destinations().forEach(each -> {
+            if (each.name().isOutbox() && !isEmpty(each)) {
+                activate(each.name());
+            } else if (!checkingShare
+                    && each.isQueue()
+                    && each.settings().partitions() > 1
+                    && !isEmpty(each)
+                    && !placement.isHere(each.name())) {
+                sharesToCheck.add(each.name());
+            }
+        });
+        if (!checkingShare) {
+            checkNextShare();
+        }
+    }
+
+    private void checkNextShare() {
+        DestinationName next = sharesToCheck.poll();
+        checkingShare = next != null;
+        if (next != null) {
+            shell.forwarder().orElseThrow().checkShare(next, partition, failure -> checkNextShare());
+        } // the next scan retries
+    }
+}

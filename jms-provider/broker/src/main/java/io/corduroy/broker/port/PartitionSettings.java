@@ -1,0 +1,32 @@
+package io.corduroy.broker.port;
+
+import io.corduroy.protocol.DestinationName;
+import java.util.function.Function;
+import io.corduroy.log.Durability;
+import io.corduroy.protocol.DestinationSettings;
+
+/** The settings that the parts of a partition read. {@code BrokerConfig} implements and documents them. */
+public interface PartitionSettings {
+
+Durability durability();
+
+boolean autoCreate();
+
+int maxMessageBytes();
+
+long maxBodyBytes();
+
+long graceMs();
+
+int readAheadBytes();
+
+long checkpointBytes();
+
+long relocationBytesPerSecond();
+
+long laneMemoryBytes();
+
+Function<DestinationName, DestinationSettings> newDestinations();
+
+long memoryBytes();
+}

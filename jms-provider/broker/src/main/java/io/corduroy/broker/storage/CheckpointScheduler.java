@@ -1,0 +1,148 @@
+package io.corduroy.broker.storage;
+
+import io.corduroy.broker.port.ReplicaView;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.StateSnapshot;
+import io.corduroy.log.Admission;
+import io.corduroy.log.CheckpointState;
+import io.corduroy.log.CheckpointTask;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.SegmentInfo;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the state is written down, and has it done: when the log has grown so much that a restart would read long,
+ * when lanes take so much memory that some of them has to leave it, and when there is disk space to be had by it, for a dead segment is deleted only after two checkpoints.
+ */
+final class CheckpointScheduler {
+    /** A large state is written less often, so that it never makes up most of what is written. */
+    private static final int GROWTH_PER_STATE = 4;
+    /** Under steady traffic two distances' worth of segments wait for their checkpoints anyway. */
+    private static final int DISTANCES_OF_DEAD_SEGMENTS = 4;
+
+    /** Pageable state grows by this part of the heap share before a checkpoint begins, and by as much while it runs. */
+    private static final int PAGING_PART = 64;
+
+    private static final long PAUSE_AFTER_FAILURE_MS = 5_000;
+
+    private final PartitionSettings config;
+    private final PartitionLog log;
+    private final PartitionState state;
+    private final Effects shell;
+    private final ReplicaView replication;
+    private final Footprint footprint;
+    private final long pagingStepBytes;
+    private @Nullable StateSnapshot underWay;
+    private long lastStateBytes;
+    private long excessBytesAtBegin;
+    private boolean failedBefore;
+    private long notBeforeMs = Long.MIN_VALUE;
+
+    CheckpointScheduler(
+            PartitionSettings config,
+            PartitionLog log,
+            PartitionState state,
+            Effects shell,
+            ReplicaView replication) {
+        this.config = config;
+        this.log = log;
+        this.state = state;
+        this.shell = shell;
+        this.replication = replication;
+        this.footprint = new Footprint(state);
+        this.pagingStepBytes = config.memoryBytes() / PAGING_PART;
+    }
+
+    /** Begins a checkpoint if one is worth it. */
+    void consider(long nowMs) {
+        if (underWay == null && nowMs >= notBeforeMs && isWorthwhile()) {
+            begin();
+        }
+    }
+
+    /** Begins a checkpoint if memory cannot wait for the next round of maintenance; cheap enough for every turn. */
+    void considerPaging(long nowMs) {
+        boolean needed = footprint.pageableDelayedBytes() > pagingStepBytes
+                || (state.laneMemory().wantsCheckpoint() && excessBytes() > pagingStepBytes);
+        if (needed && nowMs >= notBeforeMs && log.appliedPosition() > log.checkpointPosition()) {
+            begin();
+        }
+    }
+
+    /** Whether pageable state grows faster than the disk takes it. */
+    boolean isPagingBehind() {
+        return underWay != null && excessBytes() - excessBytesAtBegin > pagingStepBytes;
+    }
+
+    /** Heap that waits for a checkpoint to be freed. */
+    private long excessBytes() {
+        return footprint.pageableDelayedBytes()
+                + Math.max(0, state.laneMemory().usedBytes() - config.laneMemoryBytes());
+    }
+
+    private boolean isWorthwhile() {
+        long grown = log.appliedPosition() - log.checkpointPosition();
+        long distance = Math.max(config.checkpointBytes(), GROWTH_PER_STATE * lastStateBytes);
+        if (grown >= distance || (grown > 0 && state.laneMemory().wantsCheckpoint())) {
+            return true;
+        }
+        long dead = log.deadBytesAwaitingCheckpoints();
+        return dead > 0 && (log.admission() == Admission.RESERVE_ONLY || dead >= DISTANCES_OF_DEAD_SEGMENTS * distance);
+    }
+
+    /** Begins a checkpoint of everything that is applied, unless one is under way. */
+    void begin() {
+        if (underWay != null) {
+            return;
+        }
+        StateSnapshot snapshot = state.checkpoint(!failedBefore && log.admission() == Admission.OPEN);
+        CheckpointTask task = log.checkpoint(withHistory(snapshot));
+        if (task != null) {
+            underWay = snapshot;
+            excessBytesAtBegin = excessBytes();
+            shell.submitCheckpoint(task);
+        }
+    }
+
+    private CheckpointState withHistory(StateSnapshot snapshot) {
+        long first = log.segments().stream()
+                .mapToLong(SegmentInfo::basePosition)
+                .findFirst()
+                .orElse(0);
+        Optional<ByteBuffer> history = replication.history(log.appliedPosition(), first);
+        return history.isEmpty()
+                ? snapshot
+                : new CheckpointState() {
+                    @Override
+                    public List<Long> references() {
+                        return snapshot.references();
+                    }
+
+                    @Override
+                    public void writeTo(Sink sink) throws IOException {
+                        sink.write(history.get().duplicate());
+                        snapshot.writeTo(sink);
+                    }
+                };
+    }
+
+    void onEnded(CheckpointTask.Result result, long nowMs) {
+        StateSnapshot written = underWay;
+        underWay = null;
+        log.onCheckpointed(result);
+        failedBefore = result.failure().isPresent();
+        if (failedBefore) {
+            notBeforeMs = nowMs + PAUSE_AFTER_FAILURE_MS;
+        } else if (written != null) {
+            lastStateBytes = written.writtenBytes();
+            state.onCheckpointed(written);
+        }
+    }
+}

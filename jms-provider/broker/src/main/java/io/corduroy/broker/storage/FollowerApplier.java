@@ -1,0 +1,49 @@
+package io.corduroy.broker.storage;
+
+import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.ReplicaView;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.RecordBatch;
+
+/** The part of a replica that does not lead: it folds into its state what is committed, so that it can lead at any time, and appends nothing. */
+public final class FollowerApplier {
+    private static final int BATCHES_PER_TURN = 256;
+    private static final int READ_BYTES = 1 << 20;
+
+    private final PartitionLog log;
+    private final PartitionState state;
+    private final ReplicaView replication;
+    private final Effects shell;
+    private boolean reading;
+
+    public FollowerApplier(PartitionLog log, PartitionState state, ReplicaView replication, Effects shell) {
+        this.log = log;
+        this.state = state;
+        this.replication = replication;
+        this.shell = shell;
+    }
+
+    /** Applies what is committed and written here, a portion at a time. */
+    public void run() {
+        long commit = Math.min(replication.commitPosition(), log.writtenPosition());
+        for (int i = 0; i < BATCHES_PER_TURN && log.appliedPosition() < commit && !reading; i++) {
+            RecordBatch batch = log.cached(log.appliedPosition());
+            if (batch == null) { // found at the start, or long ago
+                reading = true;
+                shell.submitRead(LogKind.DURABLE, log.read(log.appliedPosition(), READ_BYTES));
+            } else {
+                state.apply(batch);
+                log.onApplied(batch);
+            }
+        }
+        if (log.appliedPosition() < commit && !reading) {
+            shell.continueSoon();
+        }
+    }
+
+    public void onRead() {
+        reading = false;
+    }
+}

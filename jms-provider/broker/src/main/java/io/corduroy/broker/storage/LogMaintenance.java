@@ -1,0 +1,108 @@
+package io.corduroy.broker.storage;
+
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.ReplicaView;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.log.CheckpointTask;
+import io.corduroy.log.MaintenanceTask;
+import io.corduroy.log.ReadTask;
+
+/** Keeps the logs short and ready: checkpoints, relocation, and what the logs do themselves with their segments. */
+public final class LogMaintenance {
+    private static final int INTERVAL_MS = 1_000;
+
+    private final Logs logs;
+    private final Journal journal;
+    private final Effects shell;
+    private final CheckpointScheduler checkpointing;
+    private final Relocation relocation;
+    private final Relocation transientRelocation;
+    private long nextRoundMs;
+
+    public LogMaintenance(
+            PartitionSettings config,
+            Logs logs,
+            PartitionState state,
+            Journal journal,
+            Effects shell,
+            ReplicaView replication) {
+        this.logs = logs;
+        this.journal = journal;
+        this.shell = shell;
+        checkpointing = new CheckpointScheduler(config, logs.durable(), state, shell, replication);
+        long pace = config.relocationBytesPerSecond();
+        relocation = new Relocation(LogKind.DURABLE, logs.durable(), state, journal, shell, pace);
+        transientRelocation = new Relocation(LogKind.TRANSIENT, logs.transientLog(), state, journal, shell, pace);
+    }
+
+    /**
+     * Relocates a portion.
+     *
+     * @return whether there is more to do at once
+     */
+    public boolean relocate() {
+        boolean more = !journal.isStuck() && relocation.run();
+        return transientRelocation.run() || more;
+    }
+
+    public boolean isWaitingForTime() {
+        return relocation.isWaitingForTime() || transientRelocation.isWaitingForTime();
+    }
+
+    /** When to relocate the next portion. */
+    public long nextRelocationMs() {
+        return Math.min(relocation.nextDueMs(), transientRelocation.nextDueMs());
+    }
+
+    /** The next round is due. */
+    public void hurry() {
+        nextRoundMs = journal.nowMs();
+    }
+
+    public long nextRoundMs() {
+        return nextRoundMs;
+    }
+
+    /** Begins what is worth it, if a round is due or a log waits for its next segment. */
+    public void consider(boolean urgent) {
+        checkpointing.considerPaging(journal.nowMs());
+        if (journal.nowMs() < nextRoundMs && !urgent) {
+            return;
+        }
+        nextRoundMs = journal.nowMs() + INTERVAL_MS;
+        checkpointing.consider(journal.nowMs());
+        begin(LogKind.DURABLE);
+        begin(LogKind.TRANSIENT);
+        relocation.consider();
+        transientRelocation.consider();
+    }
+
+    /** Whether clients have to wait for the running checkpoint to free memory. */
+    public boolean isPagingBehind() {
+        return checkpointing.isPagingBehind();
+    }
+
+    private void begin(LogKind name) {
+        MaintenanceTask task = logs.of(name).takeMaintenance(journal.nowMs());
+        if (task != null) {
+            shell.submitMaintenance(name, task);
+        }
+    }
+
+    /** Begins a checkpoint of everything that is applied, unless one is under way. */
+    public void checkpoint() {
+        checkpointing.begin();
+    }
+
+    public void onRead(LogKind name, ReadTask.Result result) {
+        (name == LogKind.DURABLE ? relocation : transientRelocation).onRead(result);
+    }
+
+    public void onCheckpointed(CheckpointTask.Result result) {
+        checkpointing.onEnded(result, journal.nowMs());
+    }
+}

@@ -1,0 +1,99 @@
+package io.corduroy.broker.storage;
+
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.StateReader;
+import io.corduroy.log.OpenedLog;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.SegmentInfo;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Makes the state again out of the newest checkpoint and what the log holds after it. */
+public final class StateRecovery {
+    private final int partition;
+    private final PartitionLog log;
+    private final PartitionState state;
+
+    public StateRecovery(int partition, PartitionLog log, PartitionState state) {
+        this.partition = partition;
+        this.log = log;
+        this.state = state;
+    }
+
+    /**
+     * Reads all of it.
+     *
+     * @param opened the log
+     * @throws IOException if it cannot be read
+     */
+    public void run(OpenedLog opened) throws IOException {
+        restore(opened, entry -> {});
+        opened.replay(batch -> {
+            state.apply(batch);
+            state.laneMemory().trim();
+        });
+    }
+
+    /**
+     * Reads the checkpoint only.
+     *
+     * @param replicas takes what it keeps for {@code Replication}
+     */
+    public void restore(OpenedLog opened, Consumer<ByteBuffer> replicas) throws IOException {
+        StateReader reader = new StateReader(state);
+        opened.restore(entry -> {
+            if (entry.hasRemaining() && entry.get(entry.position()) == 0) {
+                replicas.accept(entry);
+            } else {
+                reader.accept(entry);
+            }
+        });
+        if (opened.hasCheckpoint()) {
+            if (!reader.hasEnded()) {
+                throw new IllegalStateException("the checkpoint of partition " + partition + " ends too early");
+            }
+            forgetVolatileNeeds();
+        }
+    }
+
+    /** The segment that a position is in. */
+    private static int indexOf(List<SegmentInfo> segments, long position) {
+        int low = 0;
+        int high = segments.size() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (segments.get(middle).basePosition() <= position) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /** What only volatile subscriptions needed when the checkpoint was made is needed by nobody now. */
+    private void forgetVolatileNeeds() {
+        List<SegmentInfo> segments = log.segments();
+        long[] needed = new long[segments.size()];
+        state.holders().visitNeeds((lowest, highest, count) -> {
+            int segment = indexOf(segments, lowest);
+            if (segment != indexOf(segments, highest)) {
+                return false;
+            }
+            needed[segment] += count;
+            return true;
+        });
+        for (int i = 0; i < needed.length; i++) {
+            SegmentInfo segment = segments.get(i);
+            if (segment.liveRecords() < needed[i]) {
+                throw new IllegalStateException("segment " + segment.basePosition() + " of partition " + partition
+                        + " counts " + segment.liveRecords() + " live records, but " + needed[i] + " are needed");
+            }
+            for (long surplus = segment.liveRecords() - needed[i]; surplus > 0; surplus--) {
+                log.removeLive(segment.basePosition());
+            }
+        }
+    }
+}

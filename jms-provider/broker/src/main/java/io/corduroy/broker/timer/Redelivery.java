@@ -1,0 +1,164 @@
+package io.corduroy.broker.timer;
+
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.destination.DeadLetterRouter;
+import io.corduroy.broker.delivery.RangeBuilder;
+import io.corduroy.broker.delivery.RedeliveryPolicy;
+import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.LaneRange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+
+/**
+ * What becomes of deliveries that come back seen: they count, rest for the redelivery delay, and once they were delivered
+ * as often as is allowed they go to the dead-letter queue, as the destination's settings say, or their consumer. What rests
+ * is hidden from consumers and stays at its place; the others pass it.
+ */
+public final class Redelivery {
+    private final PartitionState state;
+    private final Journal journal;
+    private final DeadLetterRouter removals;
+    private final PriorityQueue<Rest> resting = new PriorityQueue<>(Comparator.comparingLong(Rest::dueMs));
+
+    /** What was released, or has rested, and that is not applied yet. */
+    private final List<Released> returning = new ArrayList<>();
+
+    private record Rest(long dueMs, Subscription subscription, int lane, long sequence) {}
+
+    private record Released(Subscription subscription, List<LaneRange> ranges) {
+        boolean contains(Subscription other, int lane, long sequence) {
+            if (subscription != other) {
+                return false;
+            }
+            for (LaneRange range : ranges) {
+                if (range.lane() == lane && range.firstSequence() <= sequence && sequence <= range.lastSequence()) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    public Redelivery(PartitionState state, Journal journal, DeadLetterRouter removals) {
+        this.state = state;
+        this.journal = journal;
+        this.removals = removals;
+    }
+
+    /** After a restart: what rested rests on, as long as no record says that it may be delivered. */
+    public void onRecovered() {
+        state.subscriptions()
+                .forEach(subscription -> subscription.forEachResting(0, (key, dueMs) -> {
+                    int lane = Subscription.laneOf(key);
+                    long sequence = Subscription.sequenceOf(key);
+                    state.volatileChanges().take(subscription, new LaneRange(lane, sequence, sequence));
+                    onResting(subscription, lane, sequence, dueMs);
+                }));
+    }
+
+    /** A message that is taken, and held by nobody, shall rest. */
+    public void onResting(Subscription subscription, int lane, long sequence, long dueMs) {
+        resting.add(new Rest(dueMs, subscription, lane, sequence));
+    }
+
+    /**
+     * Returns what is taken and was held until now, or is in a transaction whose end is decided: that end must not return
+     * it uncounted and ahead of its rest, see {@link #isReturning}.
+     *
+     * @param policy of the consumer that it was delivered to
+     */
+    public void release(Subscription subscription, RedeliveryPolicy policy, List<LaneRange> ranges) {
+        Released released = new Released(subscription, ranges);
+        returning.add(released);
+        DestinationSettings settings = policy.over(subscription.destination().settings());
+        boolean mayDie = !removals.isThereAlready(settings.deadLetterQueue(), subscription);
+        RangeBuilder dead = new RangeBuilder();
+        Map<Long, RangeBuilder> byDueTime = new LinkedHashMap<>();
+        for (LaneRange range : ranges) {
+            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
+                int deliveries = subscription.nextDeliveryCount(range.lane(), s);
+                if (mayDie && settings.isExhausted(deliveries)) {
+                    dead.add(range.lane(), s);
+                } else {
+                    long delayMs = settings.delayAfterDeliveriesMs(deliveries);
+                    long dueMs = delayMs == 0 ? 0 : journal.nowMs() + delayMs;
+                    byDueTime.computeIfAbsent(dueMs, due -> new RangeBuilder()).add(range.lane(), s);
+                }
+            }
+        }
+        List<LaneRange> deadRanges = dead.build();
+        if (!deadRanges.isEmpty()) {
+            removals.remove(MoveReason.DELIVERIES_USED_UP, settings.deadLetterQueue(), subscription, deadRanges);
+        }
+        byDueTime.forEach((dueMs, builder) -> release(subscription, dueMs, builder.build()));
+        journal.whenApplied(() -> returning.remove(released));
+    }
+
+    /** Whether a delivery was released, and it is not applied yet whether it rests, dies or is available. */
+    public boolean isReturning(Subscription subscription, int lane, long sequence) {
+        for (int i = 0; i < returning.size(); i++) {
+            if (returning.get(i).contains(subscription, lane, sequence)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void release(Subscription subscription, long dueMs, List<LaneRange> ranges) {
+        List<LaneRange> durable = ranges.stream()
+                .filter(range -> subscription.isDurable(range.lane()))
+                .toList();
+        if (!durable.isEmpty()) {
+            journal.append(journal.write.released(subscription.id(), dueMs, durable));
+        }
+        for (LaneRange range : ranges) {
+            if (!subscription.isDurable(range.lane())) {
+                state.volatileChanges().release(subscription, range, dueMs);
+            }
+        }
+    }
+
+    /**
+     * Makes available what has rested; returns whether there is more. That is a decision like others: a leader whose clock is behind would otherwise let a message rest again
+     * that this one has handed out.
+     */
+    boolean run(int atMost) {
+        Map<Subscription, RangeBuilder> rested = new LinkedHashMap<>();
+        for (int i = 0; i < atMost && nextDueMs() <= journal.nowMs(); i++) {
+            Rest rest = resting.remove();
+            Subscription subscription = rest.subscription();
+            LaneProgress progress = subscription.isDeleted() ? null : subscription.lane(rest.lane());
+            boolean same = subscription.restsUntilMs(rest.lane(), rest.sequence()) == rest.dueMs();
+            if (progress == null || !same || !progress.isPending(rest.sequence())) {
+                continue;
+            }
+            if (subscription.isDurable(rest.lane())) {
+                rested.computeIfAbsent(subscription, any -> new RangeBuilder()).add(rest.lane(), rest.sequence());
+            } else {
+                state.volatileChanges().giveBack(subscription, rest.lane(), rest.sequence());
+            }
+        }
+        rested.forEach((subscription, ranges) -> endRest(subscription, ranges.build()));
+        return nextDueMs() <= journal.nowMs();
+    }
+
+    private void endRest(Subscription subscription, List<LaneRange> ranges) {
+        Released ended = new Released(subscription, ranges);
+        returning.add(ended);
+        journal.append(journal.write.rested(subscription.id(), journal.nowMs(), ranges));
+        journal.whenApplied(() -> returning.remove(ended));
+    }
+
+    long nextDueMs() {
+        Rest next = resting.peek();
+        return next == null ? PartitionTimers.NEVER : next.dueMs();
+    }
+}
