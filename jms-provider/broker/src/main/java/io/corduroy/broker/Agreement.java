@@ -1,17 +1,17 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.connection.AttachedClients;
-import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.transaction.InDoubtTransactions;
-import io.corduroy.broker.transaction.Transactions;
-import io.corduroy.broker.transaction.TransactionCoordinator;
 import io.corduroy.broker.PartitionMessage.AskOutcome;
 import io.corduroy.broker.PartitionMessage.ConfirmOutcome;
 import io.corduroy.broker.PartitionMessage.TellOutcome;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.transaction.InDoubtTransactions;
+import io.corduroy.broker.transaction.TransactionCoordinator;
+import io.corduroy.broker.transaction.Transactions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,10 +65,10 @@ final class Agreement implements PartitionMessage.Handler {
         if (state.preparations().decision(name) != null || transactions.isCommitting(name)) {
             journal.whenApplied(() -> tellOutcome(message));
         } else if (asked != null && asked.draft.branch != null) {
-            LOG.debug("asked about a branch that waits for its transaction manager: asked={}", message);
+            LOG.debug("outcome requested for an XA branch that waits for its transaction manager: request={}", message);
         } else if (asked != null) {
             LOG.error(
-                    "asked about a transaction that another partition decides: partition={} asked={}",
+                    "outcome requested for a transaction that another partition coordinates: partition={} request={}",
                     partition,
                     message);
         } else if (client != null
@@ -103,11 +103,14 @@ final class Agreement implements PartitionMessage.Handler {
             return;
         }
         if (part.draft.decider != message.from()) {
-            LOG.error("told an outcome by who does not decide it: partition={} told={}", partition, message);
+            LOG.error(
+                    "outcome received from a partition that is not the coordinator: partition={} message={}",
+                    partition,
+                    message);
             return;
         }
         LOG.info(
-                "outcome of a transaction whose client did not bring it: partition={} transaction={} committed={}",
+                "in-doubt transaction resolved by its coordinator: partition={} transaction={} committed={}",
                 partition,
                 message.transaction(),
                 message.committed());

@@ -40,7 +40,8 @@ public record BrokerConfig(
         long laneMemoryBytes,
         int entriesPerChunk,
         Function<DestinationName, DestinationSettings> newDestinations,
-        long memoryBytes) implements PartitionSettings {
+        long memoryBytes)
+        implements PartitionSettings {
 
     private static final int RECORD_HEAD_BYTES = 512;
     private static final long DEFAULT_MEMORY_BYTES = 1L << 30;

@@ -1,7 +1,7 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.port.ClientIdentity;
 import io.corduroy.broker.access.Subject;
+import io.corduroy.broker.port.ClientIdentity;
 import io.corduroy.protocol.ProtocolVersion;
 import java.util.Set;
 
@@ -32,5 +32,7 @@ public record ClientInfo(
         this(resumable, clientId, user, false);
     }
 
-ClientIdentity identity() { return new ClientIdentity(resumable, clientId, user, userIdRequired, protocolVersion, subject); }
+    ClientIdentity identity() {
+        return new ClientIdentity(resumable, clientId, user, userIdRequired, protocolVersion, subject);
+    }
 }

@@ -1,14 +1,14 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.timer.Redelivery;
-import io.corduroy.broker.transaction.Transactions;
-import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.broker.state.StateListener;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Transaction;
+import io.corduroy.broker.timer.Redelivery;
+import io.corduroy.broker.transaction.Transactions;
 
 /** Tells those who answer and deliver what has been applied. */
 final class LeaderListener implements StateListener {

@@ -9,7 +9,11 @@ public enum LogName {
     /** The log of NON_PERSISTENT messages, which is empty after a restart. */
     TRANSIENT;
 
-static LogName of(LogKind kind) { return kind == LogKind.DURABLE ? DURABLE : TRANSIENT; }
+    static LogName of(LogKind kind) {
+        return kind == LogKind.DURABLE ? DURABLE : TRANSIENT;
+    }
 
-LogKind kind() { return this == DURABLE ? LogKind.DURABLE : LogKind.TRANSIENT; }
+    LogKind kind() {
+        return this == DURABLE ? LogKind.DURABLE : LogKind.TRANSIENT;
+    }
 }

@@ -81,7 +81,7 @@ public final class PartitionMessageCodec {
                 case ROLLED_BACK -> new TellOutcome(from, transaction, false);
                 case COMMITTED -> new TellOutcome(from, transaction, true);
                 case CONFIRM -> new ConfirmOutcome(from, transaction);
-                default -> throw new IllegalArgumentException("partitions say nothing of kind " + kind);
+                default -> throw new IllegalArgumentException("unknown partition message kind " + kind);
             };
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a message between partitions ends too early", e);

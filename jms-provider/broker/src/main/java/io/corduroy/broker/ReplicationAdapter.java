@@ -1,15 +1,24 @@
 package io.corduroy.broker;
 
 import io.corduroy.broker.port.ReplicaView;
-import java.util.Optional;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /** Shows the shell's {@link Replication} to the parts of a partition. */
 record ReplicationAdapter(Replication replication) implements ReplicaView {
 
-@Override public long commitPosition() { return replication.commitPosition(); }
+    @Override
+    public long commitPosition() {
+        return replication.commitPosition();
+    }
 
-@Override public Optional<ByteBuffer> history(long appliedPosition, long firstPosition) { return replication.history(appliedPosition, firstPosition); }
+    @Override
+    public Optional<ByteBuffer> history(long appliedPosition, long firstPosition) {
+        return replication.history(appliedPosition, firstPosition);
+    }
 
-@Override public int level() { return replication.level(); }
+    @Override
+    public int level() {
+        return replication.level();
+    }
 }

@@ -1,68 +1,104 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.port.LogKind;
-import io.corduroy.log.MaintenanceTask;
-import java.util.Optional;
-import io.corduroy.protocol.DestinationName;
+import io.corduroy.broker.state.TransactionName;
+import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
+import io.corduroy.log.MaintenanceTask;
+import io.corduroy.log.ReadTask;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
-import io.corduroy.broker.state.TransactionName;
-import io.corduroy.log.ReadTask;
-import io.corduroy.log.CheckpointTask;
-import io.corduroy.protocol.ClientInstanceId;
+import java.util.Optional;
 
 /** Passes a partition's effects to its shell, in the shell's public types. */
 record ShellEffects(int partition, PartitionShell shell) implements Effects {
 
-@Override
-public void submitFlush(LogKind log, FlushTask task) { shell.submitFlush(LogName.of(log), task); }
+    @Override
+    public void submitFlush(LogKind log, FlushTask task) {
+        shell.submitFlush(LogName.of(log), task);
+    }
 
-@Override
-public void submitRead(LogKind log, ReadTask task) { shell.submitRead(LogName.of(log), task); }
+    @Override
+    public void submitRead(LogKind log, ReadTask task) {
+        shell.submitRead(LogName.of(log), task);
+    }
 
-@Override
-public void submitCheckpoint(CheckpointTask task) { shell.submitCheckpoint(task); }
+    @Override
+    public void submitCheckpoint(CheckpointTask task) {
+        shell.submitCheckpoint(task);
+    }
 
-@Override
-public void submitMaintenance(LogKind log, MaintenanceTask task) { shell.submitMaintenance(LogName.of(log), task); }
+    @Override
+    public void submitMaintenance(LogKind log, MaintenanceTask task) {
+        shell.submitMaintenance(LogName.of(log), task);
+    }
 
-@Override
-public void send(ClientInstanceId client, ServerFrame frame) { shell.send(client, frame); }
+    @Override
+    public void send(ClientInstanceId client, ServerFrame frame) {
+        shell.send(client, frame);
+    }
 
-@Override
-public int partitionOf(DestinationName destination) { return shell.partitionOf(destination); }
+    @Override
+    public int partitionOf(DestinationName destination) {
+        return shell.partitionOf(destination);
+    }
 
-@Override
-public int partitionCount() { return shell.partitionCount(); }
+    @Override
+    public int partitionCount() {
+        return shell.partitionCount();
+    }
 
-@Override
-public Optional<Forwarder> forwarder() { return shell.forwarder(); }
+    @Override
+    public Optional<Forwarder> forwarder() {
+        return shell.forwarder();
+    }
 
-@Override
-public boolean isWritable(ClientInstanceId client) { return shell.isWritable(client); }
+    @Override
+    public boolean isWritable(ClientInstanceId client) {
+        return shell.isWritable(client);
+    }
 
-@Override
-public void continueSoon() { shell.continueSoon(); }
+    @Override
+    public void continueSoon() {
+        shell.continueSoon();
+    }
 
-@Override
-public void askOutcome(int to, TransactionName transaction) { shell.toPartition(to, new PartitionMessage.AskOutcome(partition, transaction)); }
+    @Override
+    public void askOutcome(int to, TransactionName transaction) {
+        shell.toPartition(to, new PartitionMessage.AskOutcome(partition, transaction));
+    }
 
-@Override
-public void tellOutcome(int to, TransactionName transaction, boolean committed) { shell.toPartition(to, new PartitionMessage.TellOutcome(partition, transaction, committed)); }
+    @Override
+    public void tellOutcome(int to, TransactionName transaction, boolean committed) {
+        shell.toPartition(to, new PartitionMessage.TellOutcome(partition, transaction, committed));
+    }
 
-@Override
-public void confirmOutcome(int to, TransactionName transaction) { shell.toPartition(to, new PartitionMessage.ConfirmOutcome(partition, transaction)); }
+    @Override
+    public void confirmOutcome(int to, TransactionName transaction) {
+        shell.toPartition(to, new PartitionMessage.ConfirmOutcome(partition, transaction));
+    }
 
-@Override
-public void sendPolicy(int to, long version, String text) { shell.toPartition(to, new PartitionMessage.Policy(partition, version, text)); }
+    @Override
+    public void sendPolicy(int to, long version, String text) {
+        shell.toPartition(to, new PartitionMessage.Policy(partition, version, text));
+    }
 
-@Override
-public void backUp(String label, BackupOutcome outcome) { shell.backUp(label, new PartitionShell.BackupOutcome() {
-@Override public void done(String location, List<Long> endPositions) { outcome.done(location, endPositions); }
+    @Override
+    public void backUp(String label, BackupOutcome outcome) {
+        shell.backUp(label, new PartitionShell.BackupOutcome() {
+            @Override
+            public void done(String location, List<Long> endPositions) {
+                outcome.done(location, endPositions);
+            }
 
-@Override public void failed(String why) { outcome.failed(why); }
-}); }
+            @Override
+            public void failed(String why) {
+                outcome.failed(why);
+            }
+        });
+    }
 }

@@ -1,10 +1,10 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.command.FrameRules;
 import static io.corduroy.broker.TestClient.NEWS;
 import static io.corduroy.broker.TestClient.ORDERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.command.FrameRules;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;

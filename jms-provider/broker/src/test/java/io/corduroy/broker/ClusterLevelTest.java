@@ -1,9 +1,9 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.journal.Journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.ClusterLevel;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -54,7 +54,11 @@ class ClusterLevelTest {
     @Test
     void newerRecordsAndSettingsCannotBeWrittenAtLevel1() {
         Journal journal = new Journal(
-                partition.log, partition.log, partition.engine.state(), partition.config, new ReplicationAdapter(new Replication() {
+                partition.log,
+                partition.log,
+                partition.engine.state(),
+                partition.config,
+                new ReplicationAdapter(new Replication() {
                     @Override
                     public long commitPosition() {
                         return 0;

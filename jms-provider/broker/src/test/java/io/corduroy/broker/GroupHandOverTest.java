@@ -225,7 +225,7 @@ class GroupHandOverTest {
         open(client, 1, Mode.SHARED, 0, List.of());
         ServerFrame.Failed failed = client.failed(new ClientFrame.Acknowledge(1, client.nextRequest(), 1, 1, 0, held));
 
-        assertThat(failed.text()).contains("were given to others");
+        assertThat(failed.text()).contains("were dispatched to other consumers");
         assertThat(partition.depth(queue)).isEqualTo(1);
     }
 

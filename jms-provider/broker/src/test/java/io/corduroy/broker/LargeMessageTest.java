@@ -475,7 +475,7 @@ class LargeMessageTest {
     @Test
     void aHostileClientIsRefusedAndNothingStays() {
         LargeBody first = new LargeBody(3, 3);
-        assertThat(rejected(first.piece(producer, 1, 1, true)).text()).contains("expected piece 0");
+        assertThat(rejected(first.piece(producer, 1, 1, true)).text()).contains("expected chunk 0");
 
         sendPieces(first, 2, 0, 2, true);
         assertThat(rejected(first.send(producer, 2, queue, 0, true)).code()).isEqualTo(ErrorCode.INVALID_ARGUMENT);

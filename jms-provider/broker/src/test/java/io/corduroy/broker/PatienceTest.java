@@ -1,8 +1,8 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.journal.LingerPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.journal.LingerPolicy;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.transaction.InDoubtTransactions;
-import io.corduroy.broker.transaction.TransactionCoordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.transaction.InDoubtTransactions;
+import io.corduroy.broker.transaction.TransactionCoordinator;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;

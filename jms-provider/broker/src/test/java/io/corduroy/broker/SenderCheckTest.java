@@ -1,8 +1,8 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.send.SenderCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.send.SenderCheck;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MessageEncoder;
@@ -40,8 +40,8 @@ class SenderCheckTest {
     void refusesAMessageInTheNameOfSomebodyElse() {
         assertThat(SenderCheck.complaint(ALICE.identity(), from("bob"))).contains("\"bob\"", "\"alice\"");
         assertThat(SenderCheck.complaint(ALICE.identity(), from(""))).isNotNull();
-        assertThat(SenderCheck.complaint(NOBODY.identity(), from("alice"))).contains("nobody");
-        assertThat(SenderCheck.complaint(NOBODY.identity(), from(""))).contains("nobody");
+        assertThat(SenderCheck.complaint(NOBODY.identity(), from("alice"))).contains("not authenticated");
+        assertThat(SenderCheck.complaint(NOBODY.identity(), from(""))).contains("not authenticated");
     }
 
     @Test

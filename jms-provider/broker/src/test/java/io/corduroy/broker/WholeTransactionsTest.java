@@ -1,9 +1,9 @@
 package io.corduroy.broker;
 
-import io.corduroy.broker.transaction.InDoubtTransactions;
-import io.corduroy.broker.command.RequestIds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.command.RequestIds;
+import io.corduroy.broker.transaction.InDoubtTransactions;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;

@@ -41,5 +41,4 @@ public final class ProtocolVersion {
     public static int ofFrameType(int type) {
         return type <= (type < FIRST_SERVER_TYPE ? LAST_V1_CLIENT_TYPE : LAST_V1_SERVER_TYPE) ? OLDEST : V2;
     }
-
 }

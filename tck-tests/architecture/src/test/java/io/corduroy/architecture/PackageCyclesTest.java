@@ -21,10 +21,30 @@ class PackageCyclesTest {
      * {@code io.corduroy.protocol}. Removing either direction would break the public API.
      */
     @ArchTest
-    static final ArchRule packagesFormNoCycles = slices().matching("io.corduroy.(**)").should().beFreeOfCycles().ignoreDependency(EmbeddedNodes.Share.class, Frame.class);
+    static final ArchRule packagesFormNoCycles = slices().matching("io.corduroy.(**)")
+            .should()
+            .beFreeOfCycles()
+            .ignoreDependency(EmbeddedNodes.Share.class, Frame.class);
 
     @ArchTest
     static void coversEveryShippedModule(JavaClasses classes) {
-        assertThat(classes.getPackage("io.corduroy").getSubpackages()).extracting(JavaPackage::getRelativeName).contains("broker", "cli", "client", "http", "junit", "log", "membership", "metadata", "protocol", "ra", "replication", "selector", "server", "spring", "transport");
+        assertThat(classes.getPackage("io.corduroy").getSubpackages())
+                .extracting(JavaPackage::getRelativeName)
+                .contains(
+                        "broker",
+                        "cli",
+                        "client",
+                        "http",
+                        "junit",
+                        "log",
+                        "membership",
+                        "metadata",
+                        "protocol",
+                        "ra",
+                        "replication",
+                        "selector",
+                        "server",
+                        "spring",
+                        "transport");
     }
 }

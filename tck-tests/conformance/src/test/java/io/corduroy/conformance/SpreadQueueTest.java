@@ -226,7 +226,7 @@ class SpreadQueueTest {
 
         assertThatThrownBy(() -> exclusive.createConsumer(orders))
                 .isInstanceOf(JMSException.class)
-                .hasMessageContaining("spread over 3 partitions");
+                .hasMessageContaining("partitioned across 3 partitions");
     }
 
     // Operators
@@ -335,11 +335,11 @@ class SpreadQueueTest {
     @Test
     void topicsAndExclusiveQueuesAreNotSpread() {
         assertThatThrownBy(() -> administer(AdminVerb.TOPIC_CREATE, Map.of("name", "news", "partitions", "2")))
-                .hasMessageContaining("only queues can be spread");
+                .hasMessageContaining("only queues can be partitioned");
         assertThatThrownBy(() -> administer(
                         AdminVerb.QUEUE_CREATE, Map.of("name", "single", "partitions", "2", "exclusive", "true")))
-                .hasMessageContaining("cannot be spread and exclusive");
+                .hasMessageContaining("cannot be partitioned and exclusive");
         assertThatThrownBy(() -> administer(AdminVerb.QUEUE_ALTER, Map.of("name", "orders", "exclusive", "true")))
-                .hasMessageContaining("cannot be spread and exclusive");
+                .hasMessageContaining("cannot be partitioned and exclusive");
     }
 }

@@ -1,8 +1,8 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.access.AuditLog;
 import io.corduroy.broker.access.VerbRules;
+import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.AdminArgument;

@@ -1,23 +1,23 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.destination.Outboxes;
-import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.destination.DurableSelectors;
-import io.corduroy.broker.destination.Deletions;
-import io.corduroy.broker.destination.Placement;
-import io.corduroy.broker.connection.AttachedClients;
-import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.VerbRules;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.DurableSelectors;
+import io.corduroy.broker.destination.Outboxes;
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -187,8 +187,7 @@ public final class Administration {
                     CLUSTER_LEAVE,
                     CLUSTER_UPGRADE,
                     CLUSTER_MOVES ->
-                throw new Refused(
-                        ErrorCode.INVALID_ARGUMENT, "a partition knows nothing of its cluster; ask partition 0");
+                throw new Refused(ErrorCode.INVALID_ARGUMENT, "cluster commands must be sent to partition 0");
         }
     }
 
@@ -246,7 +245,7 @@ public final class Administration {
         if (!branches.mayDecideByHand()) {
             throw new Refused(
                     ErrorCode.RESOURCE_EXHAUSTED,
-                    "too many decisions by hand are kept already; forget those whose transaction managers are gone");
+                    "too many heuristic outcomes are stored; forget those whose transaction managers no longer exist");
         }
         boolean commit = asked.verb() == AdminVerb.TRANSACTION_COMMIT;
         BranchId branch = branch(asked);
@@ -289,13 +288,12 @@ public final class Administration {
                 !settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1").equals("1");
         if (spread && name.kind() != DestinationName.Kind.QUEUE) {
             throw new Refused(
-                    ErrorCode.INVALID_ARGUMENT,
-                    name + " lives on one partition: only queues can be spread over several");
+                    ErrorCode.INVALID_ARGUMENT, name + " must have one partition: only queues can be partitioned");
         }
         if (spread && "true".equals(settings.get(DestinationSetting.EXCLUSIVE.key()))) {
             throw new Refused(
                     ErrorCode.INVALID_ARGUMENT,
-                    name + " cannot be spread and exclusive: one consumer at a time is what a single partition gives");
+                    name + " cannot be partitioned and exclusive: an exclusive consumer requires a single partition");
         }
     }
 
@@ -332,8 +330,8 @@ public final class Administration {
         } else {
             throw new Refused(
                     ErrorCode.IN_USE,
-                    destination.name() + " is spread over " + partitions
-                            + " partitions for as long as it exists; delete it and create it anew");
+                    destination.name() + " is partitioned across " + partitions
+                            + " partitions for as long as it exists; delete and recreate it");
         }
     }
 
@@ -460,7 +458,7 @@ public final class Administration {
         Destination topic = destination(asked, AdminArgument.TOPIC);
         SubscriptionSpec spec = spec(asked);
         if (spec.name().isEmpty()) {
-            throw new Refused(ErrorCode.INVALID_ARGUMENT, "a durable subscription has a name");
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, "a durable subscription requires a name");
         }
         if (state.subscription(spec) != null) {
             throw new Refused(ErrorCode.SUBSCRIPTION_CONFLICT, "subscription \"" + spec.name() + "\" exists already");

@@ -1,7 +1,7 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.state.Destination;

@@ -135,7 +135,7 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
     private boolean look(int lane, @Nullable RangeBuilder[] taken) {
         LaneProgress progress = subscription.lane(lane);
         if (progress == null) {
-            throw new IllegalStateException("lane " + lane + " was there a moment ago");
+            throw new IllegalStateException("lane " + lane + " no longer exists");
         }
         long sequence = next[lane];
         boolean filters = selector != null || origins != null;

@@ -25,7 +25,8 @@ final class OldestMessageSearch implements Dispatcher.ReadWaiter {
     private int next;
     private long oldestMs = NONE;
 
-    OldestMessageSearch(List<Subscription> subscriptions, DeliveryPort port, Dispatcher dispatcher, LongConsumer whenFound) {
+    OldestMessageSearch(
+            List<Subscription> subscriptions, DeliveryPort port, Dispatcher dispatcher, LongConsumer whenFound) {
         this.subscriptions = subscriptions;
         this.port = port;
         this.dispatcher = dispatcher;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.destination.DeletedDestinations;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.destination.DeletedDestinations;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.Destination;

@@ -1,11 +1,11 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.access.PolicyEdits;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.access.AccessPolicy;
-import io.corduroy.broker.access.PolicyEdits;
+import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.AdminRequest;
@@ -99,8 +99,7 @@ public final class PolicyReplication {
         if (policy.version() != offeredVersion || retryMs <= journal.nowMs()) {
             offeredVersion = policy.version();
             List<Integer> behind = behind(policy);
-            behind.forEach(other ->
-                    shell.sendPolicy(other, policy.version(), policy.text()));
+            behind.forEach(other -> shell.sendPolicy(other, policy.version(), policy.text()));
             retryMs = behind.isEmpty() ? Long.MAX_VALUE : journal.nowMs() + RETRY_MS;
         }
         if (!changes.isEmpty()) {

@@ -1,16 +1,15 @@
 package io.corduroy.broker.attachment;
 
-import io.corduroy.broker.port.ClientIdentity;
-import io.corduroy.broker.port.Effects;
-import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.PieceReader;
+import io.corduroy.broker.port.ClientIdentity;
+import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.DuplicateDetection;
 import java.util.ArrayDeque;
@@ -32,13 +31,11 @@ public final class AttachedClient {
     public final ArrayDeque<ClientFrame.Command> heldBack = new ArrayDeque<>();
 
     /** Who reads pieces of large messages for the present link, or for the one before it. */
-    public @Nullable
-    PieceReader pieces;
+    public @Nullable PieceReader pieces;
 
     public LinkSide link;
     /** Null until the attachment is applied. */
-    public @Nullable
-    Client client;
+    public @Nullable Client client;
     /** Consumers of the link before, until the client has resumed. */
     public NumberMap<Consumer> stale = new NumberMap<>();
 
@@ -151,8 +148,7 @@ public final class AttachedClient {
     public static final class SessionSide {
         public final int id;
 
-        public @Nullable
-        TransactionDraft draft;
+        public @Nullable TransactionDraft draft;
         /** Its work in branches of global transactions that it is not in at the moment, by number, not prepared. */
         public final NumberMap<TransactionDraft> ofBranches = new NumberMap<>();
         /** Transactions up to this one were decided. */

@@ -29,8 +29,7 @@ public final class TransactionDraft {
     /** The other partition that decides about it, 0 if there is none. */
     public int decider;
     /** The branch that it is prepared under, for a transaction manager to decide about. */
-    public @Nullable
-    BranchId branch;
+    public @Nullable BranchId branch;
     /** If so: the other partitions with a part of it. */
     public List<Integer> others = List.of();
 

@@ -1,7 +1,7 @@
 package io.corduroy.broker.command;
 
-import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.frame.ClientFrame.Command;

@@ -1,17 +1,17 @@
 package io.corduroy.broker.command;
 
-import io.corduroy.broker.port.PartitionSettings;
-import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.destination.Placement;
-import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.Right;
+import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.delivery.Browser;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;

@@ -1,10 +1,10 @@
 package io.corduroy.broker.command;
 
-import io.corduroy.broker.connection.AttachedClients;
-import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.MemoryLimits;
+import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Footprint;
 import io.corduroy.broker.state.Footprint.Usage;
@@ -32,7 +32,8 @@ public final class RequestLimits {
     private int subscriptionsThisTurn;
     private int unappliedSubscriptions;
 
-    public RequestLimits(int partition, PartitionSettings config, PartitionState state, Journal journal, AttachedClients clients) {
+    public RequestLimits(
+            int partition, PartitionSettings config, PartitionState state, Journal journal, AttachedClients clients) {
         this.autoCreate = config.autoCreate();
         this.state = state;
         this.journal = journal;

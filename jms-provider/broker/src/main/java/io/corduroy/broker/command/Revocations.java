@@ -1,10 +1,10 @@
 package io.corduroy.broker.command;
 
-import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.consume.Deliveries;
 import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.protocol.ErrorCode;
@@ -12,7 +12,8 @@ import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 
 /** Closes the consumers and browsers that a new policy no longer permits, and takes back their messages. */
-public record Revocations(int partition, Journal journal, AttachedClients clients, Deliveries deliveries, FrameRules rules) {
+public record Revocations(
+        int partition, Journal journal, AttachedClients clients, Deliveries deliveries, FrameRules rules) {
     public void onPolicyApplied() {
         checkAll();
         journal.whenApplied(this::checkAll); // consumers whose subscriptions are still being created

@@ -1,14 +1,14 @@
 package io.corduroy.broker.command;
 
-import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.transaction.InDoubtTransactions;
-import io.corduroy.broker.transaction.Transactions;
+import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.consume.Deliveries;
 import io.corduroy.broker.consume.Subscriptions;
-import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.state.Client;
+import io.corduroy.broker.transaction.InDoubtTransactions;
+import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.protocol.ClientInstanceId;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.corduroy.broker.connection;
 
-import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.port.ClientIdentity;
-import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.ClientIdentity;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
@@ -84,13 +84,12 @@ public final class AttachedClients {
     private Sessions sessions() {
         Sessions used = sessions;
         if (used == null) {
-            throw new IllegalStateException("sessions are not there yet");
+            throw new IllegalStateException("session cleanup is not initialized");
         }
         return used;
     }
 
-    public @Nullable
-    AttachedClient find(ClientInstanceId instance) {
+    public @Nullable AttachedClient find(ClientInstanceId instance) {
         return byInstance.get(instance);
     }
 

@@ -1,8 +1,8 @@
 package io.corduroy.broker.connection;
 
-import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Client;

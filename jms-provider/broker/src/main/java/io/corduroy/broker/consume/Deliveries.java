@@ -1,11 +1,8 @@
 package io.corduroy.broker.consume;
 
-import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.timer.Redelivery;
-import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.broker.attachment.TransactionDraft;
+import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.delivery.Browser;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.Dispatcher;
@@ -15,10 +12,13 @@ import io.corduroy.broker.delivery.RangeBuilder;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.timer.Redelivery;
+import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
@@ -106,7 +106,8 @@ public final class Deliveries {
             journal.doneWhenApplied(client.link, command.requestId());
         } else {
             AttachedClient.LinkSide link = client.link;
-            String text = withOthers + " of the messages were given to others while this client was lost, and may be"
+            String text = withOthers
+                    + " of the messages were dispatched to other consumers while this client was disconnected, and may be"
                     + " delivered twice; the rest is acknowledged";
             journal.whenApplied(() -> link.failed(command.requestId(), ErrorCode.DELIVERY_UNKNOWN, text));
         }
@@ -455,7 +456,7 @@ public final class Deliveries {
             client.link.failed(
                     command.requestId(),
                     ErrorCode.DELIVERY_UNKNOWN,
-                    "consumer " + command.consumerId() + " is not open, and holds no message in pieces");
+                    "consumer " + command.consumerId() + " is not open, and holds no large message");
             return;
         }
         PieceReader reader = client.pieces;

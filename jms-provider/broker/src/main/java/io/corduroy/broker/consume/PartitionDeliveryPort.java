@@ -1,19 +1,19 @@
 package io.corduroy.broker.consume;
 
-import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.Logs;
-import io.corduroy.broker.timer.Expiry;
-import io.corduroy.broker.delivery.DeliveryPort;
-import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessages;
 import io.corduroy.broker.state.Origins;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.timer.Expiry;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
@@ -35,12 +35,7 @@ public final class PartitionDeliveryPort implements DeliveryPort {
     private @Nullable Expiry expiry;
 
     public PartitionDeliveryPort(
-            int partition,
-            PartitionSettings config,
-            Logs logs,
-            PartitionState state,
-            Journal journal,
-            Effects shell) {
+            int partition, PartitionSettings config, Logs logs, PartitionState state, Journal journal, Effects shell) {
         this.partition = partition;
         this.config = config;
         this.logs = logs;

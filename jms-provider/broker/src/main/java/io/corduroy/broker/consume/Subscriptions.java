@@ -1,18 +1,18 @@
 package io.corduroy.broker.consume;
 
-import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.destination.DurableSelectors;
-import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.broker.access.Right;
+import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.destination.DurableSelectors;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
@@ -80,7 +80,7 @@ public final class Subscriptions {
         if (command.mode().isBrowser() || command.credit() < 0) {
             throw new Refused(
                     ErrorCode.INVALID_ARGUMENT,
-                    "mode " + command.mode() + " with credit " + command.credit() + " is not offered");
+                    "mode " + command.mode() + " with credit " + command.credit() + " is not supported");
         }
         Selector selector = parse(command.selector());
         if (spec.kind().isDurable() && !DurableSelectors.fitsLevel(selector, journal.level())) {

@@ -148,7 +148,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         int number = lane();
         Lane lane = destination.laneIfPresent(number);
         if (lane == null) {
-            throw new IllegalStateException("lane " + number + " was there a moment ago");
+            throw new IllegalStateException("lane " + number + " no longer exists");
         }
         if (subscription != null && dispatcher.isExpired(lane.expirationOf(sequence))) {
             next = sequence + 1;

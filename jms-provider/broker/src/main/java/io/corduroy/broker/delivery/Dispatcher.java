@@ -88,7 +88,7 @@ public final class Dispatcher {
         LargeMessage large = port.largeMessages(lane).of(message.producer(), message.sequence());
         if (large == null) {
             throw new IllegalStateException("send " + message.sequence() + " of producer " + message.producer()
-                    + " is needed and its " + message.pieces() + " pieces are not");
+                    + " is needed and its " + message.pieces() + " chunks are not");
         }
         return large.bodyBytes();
     }

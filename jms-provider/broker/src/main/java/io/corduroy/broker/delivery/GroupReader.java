@@ -63,7 +63,7 @@ final class GroupReader implements Dispatcher.ReadWaiter {
         LaneProgress progress = subscription.lane(lane);
         if (progress == null || !progress.isPending(sequence)) {
             throw new IllegalStateException(
-                    "lane " + lane + ", sequence " + sequence + " is handed out, and not there any more");
+                    "lane " + lane + ", sequence " + sequence + " is dispatched but no longer exists");
         }
         long position = progress.lane().positionOf(sequence);
         RecordBatch batch = dispatcher.port.cached(lane, position);

@@ -54,7 +54,7 @@ final class HandedOut {
     void remove(long key) {
         int slot = slotOf(key);
         if (holders[slot] == null) {
-            throw new IllegalStateException("message " + key + " is not handed out");
+            throw new IllegalStateException("message " + key + " is not dispatched");
         }
         unknownGroups -= groups[slot] == Groups.UNKNOWN ? 1 : 0;
         size--;

@@ -217,7 +217,7 @@ final class Holdings implements GroupReader.Learner {
     public void onGroup(long key, long group) {
         Holder holder = handedOut.holder(key);
         if (holder == null) {
-            throw new IllegalStateException("message " + key + " is not handed out");
+            throw new IllegalStateException("message " + key + " is not dispatched");
         }
         handedOut.put(key, holder, group);
         groups.add(group, holder);

@@ -50,7 +50,7 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
             fail(
                     command,
                     ErrorCode.RESOURCE_EXHAUSTED,
-                    "more than " + MAX_ASKED + " pieces were asked for at once; wait for some");
+                    "more than " + MAX_ASKED + " chunks were requested at once; wait for responses");
             return;
         }
         asked.add(new Asked(command, consumer));
@@ -96,9 +96,9 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
                     command,
                     message == null ? ErrorCode.DELIVERY_UNKNOWN : ErrorCode.INVALID_ARGUMENT,
                     message == null
-                            ? "consumer " + command.consumerId() + " does not hold a message in pieces of lane "
+                            ? "consumer " + command.consumerId() + " does not hold a large message at lane "
                                     + command.lane() + ", sequence " + command.sequence()
-                            : "piece " + command.piece() + " of a message with " + message.pieces());
+                            : "chunk " + command.piece() + " of a message with " + message.pieces());
             return true;
         }
         long position = message.positionOf(command.piece());

@@ -1,10 +1,10 @@
 package io.corduroy.broker.destination;
 
+import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.Logs;
-import io.corduroy.broker.delivery.Dispatcher;
-import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.record.PieceRecord;
 import io.corduroy.broker.record.RelocatedRecord;
@@ -49,7 +49,8 @@ public final class DeadLetterCopies {
     /** A record that is kept in the log until it is copied; {@code piece} is -1 for the message, which follows its chunks. */
     private record Pinned(Move move, int lane, int piece, long position, int index) {}
 
-    public DeadLetterCopies(Logs logs, PartitionState state, Journal journal, Dispatcher dispatcher, Outboxes outboxes) {
+    public DeadLetterCopies(
+            Logs logs, PartitionState state, Journal journal, Dispatcher dispatcher, Outboxes outboxes) {
         this.logs = logs;
         this.state = state;
         this.journal = journal;

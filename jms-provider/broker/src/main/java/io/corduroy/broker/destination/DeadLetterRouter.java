@@ -25,7 +25,8 @@ public final class DeadLetterRouter {
     private final Outboxes outboxes;
     private final DeadLetterCopies copies;
 
-    public DeadLetterRouter(PartitionState state, Journal journal, Placement placement, Outboxes outboxes, DeadLetterCopies copies) {
+    public DeadLetterRouter(
+            PartitionState state, Journal journal, Placement placement, Outboxes outboxes, DeadLetterCopies copies) {
         this.copies = copies;
         this.outboxes = outboxes;
         this.state = state;

@@ -1,8 +1,8 @@
 package io.corduroy.broker.destination;
 
-import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;

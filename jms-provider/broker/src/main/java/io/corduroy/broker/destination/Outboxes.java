@@ -1,9 +1,9 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.Destination;

@@ -48,8 +48,7 @@ public final class Quotas {
      *
      * @return why it does not, null if it does
      */
-    public @Nullable
-    String refusal(Destination destination, int bytes) {
+    public @Nullable String refusal(Destination destination, int bytes) {
         DestinationSettings settings = destination.settings();
         if (!isLimited(settings)) {
             return null;

@@ -1,9 +1,9 @@
 package io.corduroy.broker.journal;
 
-import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordWriter;
@@ -160,7 +160,8 @@ public final class Journal {
      *
      * @throws LogFullException if there is no room for it
      */
-    public void appendMessage(Send send, long transaction, boolean repeated, boolean hasDuplicateId, Destination destination) {
+    public void appendMessage(
+            Send send, long transaction, boolean repeated, boolean hasDuplicateId, Destination destination) {
         appendMessage(log, send, transaction, repeated, hasDuplicateId, durabilityOf(destination));
         appendedRecords++;
         if (transaction == 0) {

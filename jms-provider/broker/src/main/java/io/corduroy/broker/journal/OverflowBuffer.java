@@ -42,7 +42,7 @@ final class OverflowBuffer {
             return true;
         } catch (LogFullException e) {
             if (waiting.isEmpty()) {
-                LOG.error("the reserve is used up, the partition waits for space on the disk: {}", e.getMessage());
+                LOG.error("disk reserve exhausted; the partition waits for free space: {}", e.getMessage());
             }
             return false;
         }
@@ -61,7 +61,7 @@ final class OverflowBuffer {
             waiting.remove();
             bytes -= next.record.limit();
         }
-        LOG.info("there is space again, the partition goes on: recordsThatWaited={}", before);
+        LOG.info("disk space is available; the partition resumes: recordsThatWaited={}", before);
     }
 
     boolean isEmpty() {

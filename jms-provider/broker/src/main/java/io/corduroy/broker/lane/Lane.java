@@ -138,7 +138,7 @@ public final class Lane {
     long release(long sequence) {
         Chunk chunk = chunkWith(sequence);
         if (chunk == null) {
-            throw new IllegalStateException("entry " + sequence + " is released but gone");
+            throw new IllegalStateException("entry " + sequence + " is released but missing");
         }
         int i = (int) (sequence - chunk.firstSequence);
         if (!chunk.release(i)) {
@@ -182,7 +182,7 @@ public final class Lane {
         long sequence = retainedFrom;
         Chunk chunk = chunkWith(sequence);
         if (chunk == null) {
-            throw new IllegalStateException("entry " + sequence + " is let go and was not retained");
+            throw new IllegalStateException("entry " + sequence + " is discarded but was not retained");
         }
         int i = (int) (sequence - chunk.firstSequence);
         totals.onLetGo(chunk.lengthBytes(i), chunk.references(i));
@@ -431,7 +431,7 @@ public final class Lane {
     public void relocate(long sequence, long position, int recordIndex) {
         Chunk chunk = chunkWith(sequence);
         if (chunk == null) {
-            throw new IllegalStateException("entry " + sequence + " is relocated but gone");
+            throw new IllegalStateException("entry " + sequence + " is relocated but missing");
         }
         chunk.setAddress((int) (sequence - chunk.firstSequence), position, recordIndex);
     }

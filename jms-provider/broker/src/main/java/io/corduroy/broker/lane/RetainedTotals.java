@@ -62,7 +62,7 @@ final class RetainedTotals {
         long unmeasured = 0;
         for (long s = Math.max(lane.retainedFrom(), lane.firstSequence()); s < lane.nextSequence(); s++) {
             if (lane.referencesOf(s) == 0) {
-                throw new IllegalStateException("entry " + s + " is gone, but retained from " + lane.retainedFrom());
+                throw new IllegalStateException("entry " + s + " is missing, but retained from " + lane.retainedFrom());
             }
             unmeasured += lane.lengthOf(s) == 0 ? 1 : 0;
             if (lane.referencesOf(s) == 1) {

@@ -1,57 +1,57 @@
 package io.corduroy.broker.port;
 
-import io.corduroy.log.MaintenanceTask;
 import io.corduroy.broker.state.TransactionName;
-import io.corduroy.log.ReadTask;
-import io.corduroy.protocol.DestinationName;
+import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
-import java.util.Optional;
+import io.corduroy.log.MaintenanceTask;
+import io.corduroy.log.ReadTask;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
-import io.corduroy.log.CheckpointTask;
-import io.corduroy.protocol.ClientInstanceId;
+import java.util.Optional;
 
 /** The effects that the parts of a partition request. {@code PartitionShell} documents the methods of the same names. */
 public interface Effects {
 
-void submitFlush(LogKind log, FlushTask task);
+    void submitFlush(LogKind log, FlushTask task);
 
-void submitRead(LogKind log, ReadTask task);
+    void submitRead(LogKind log, ReadTask task);
 
-void submitCheckpoint(CheckpointTask task);
+    void submitCheckpoint(CheckpointTask task);
 
-void submitMaintenance(LogKind log, MaintenanceTask task);
+    void submitMaintenance(LogKind log, MaintenanceTask task);
 
-void send(ClientInstanceId client, ServerFrame frame);
+    void send(ClientInstanceId client, ServerFrame frame);
 
-int partitionOf(DestinationName destination);
+    int partitionOf(DestinationName destination);
 
-int partitionCount();
+    int partitionCount();
 
-Optional<Forwarder> forwarder();
+    Optional<Forwarder> forwarder();
 
-boolean isWritable(ClientInstanceId client);
+    boolean isWritable(ClientInstanceId client);
 
-void continueSoon();
+    void continueSoon();
 
-/** Asks the coordinator for the outcome of a transaction. */
-void askOutcome(int to, TransactionName transaction);
+    /** Asks the coordinator for the outcome of a transaction. */
+    void askOutcome(int to, TransactionName transaction);
 
-/** Sends the outcome of a transaction to a participant. */
-void tellOutcome(int to, TransactionName transaction, boolean committed);
+    /** Sends the outcome of a transaction to a participant. */
+    void tellOutcome(int to, TransactionName transaction, boolean committed);
 
-/** Acknowledges an outcome to the coordinator. */
-void confirmOutcome(int to, TransactionName transaction);
+    /** Acknowledges an outcome to the coordinator. */
+    void confirmOutcome(int to, TransactionName transaction);
 
-/** Sends or acknowledges a version of the access policy. */
-void sendPolicy(int to, long version, String text);
+    /** Sends or acknowledges a version of the access policy. */
+    void sendPolicy(int to, long version, String text);
 
-void backUp(String label, BackupOutcome outcome);
+    void backUp(String label, BackupOutcome outcome);
 
-/** Receives the result of a backup. */
-interface BackupOutcome {
-void done(String location, List<Long> endPositions);
+    /** Receives the result of a backup. */
+    interface BackupOutcome {
+        void done(String location, List<Long> endPositions);
 
-void failed(String why);
-}
+        void failed(String why);
+    }
 }

@@ -1,4 +1,7 @@
 package io.corduroy.broker.port;
 
 /** One of a partition's two logs; the shell sees it as a {@code LogName}. */
-public enum LogKind { DURABLE, TRANSIENT }
+public enum LogKind {
+    DURABLE,
+    TRANSIENT
+}

@@ -1,32 +1,32 @@
 package io.corduroy.broker.port;
 
-import io.corduroy.protocol.DestinationName;
-import java.util.function.Function;
 import io.corduroy.log.Durability;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
+import java.util.function.Function;
 
 /** The settings that the parts of a partition read. {@code BrokerConfig} implements and documents them. */
 public interface PartitionSettings {
 
-Durability durability();
+    Durability durability();
 
-boolean autoCreate();
+    boolean autoCreate();
 
-int maxMessageBytes();
+    int maxMessageBytes();
 
-long maxBodyBytes();
+    long maxBodyBytes();
 
-long graceMs();
+    long graceMs();
 
-int readAheadBytes();
+    int readAheadBytes();
 
-long checkpointBytes();
+    long checkpointBytes();
 
-long relocationBytesPerSecond();
+    long relocationBytesPerSecond();
 
-long laneMemoryBytes();
+    long laneMemoryBytes();
 
-Function<DestinationName, DestinationSettings> newDestinations();
+    Function<DestinationName, DestinationSettings> newDestinations();
 
-long memoryBytes();
+    long memoryBytes();
 }

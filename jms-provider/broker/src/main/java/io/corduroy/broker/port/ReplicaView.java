@@ -1,14 +1,14 @@
 package io.corduroy.broker.port;
 
-import java.util.Optional;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /** What the parts of a partition read from its replica. {@code Replication} documents the methods. */
 public interface ReplicaView {
 
-long commitPosition();
+    long commitPosition();
 
-Optional<ByteBuffer> history(long appliedPosition, long firstPosition);
+    Optional<ByteBuffer> history(long appliedPosition, long firstPosition);
 
-int level();
+    int level();
 }

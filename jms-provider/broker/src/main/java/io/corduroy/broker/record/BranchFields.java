@@ -57,7 +57,7 @@ public final class BranchFields {
     public static BranchState state(ByteBuffer in) {
         int ordinal = Varints.getInt(in);
         if (ordinal < BranchState.COMMITTED.ordinal() || ordinal >= STATES.length) {
-            throw new MalformedRecordException("a branch is decided as " + ordinal + ", which is no decision");
+            throw new MalformedRecordException("a branch is decided as " + ordinal + ", which is not a valid outcome");
         }
         return STATES[ordinal];
     }

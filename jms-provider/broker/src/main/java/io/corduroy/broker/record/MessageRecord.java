@@ -139,7 +139,7 @@ public final class MessageRecord {
         long baseMs = baseTimestampMs + RelocatedRecord.skipHead(record);
         recordBytes = record.remaining();
         if (record.remaining() < 2 || record.get() != RecordType.MESSAGE) {
-            throw new MalformedRecordException("a record that is no message");
+            throw new MalformedRecordException("not a message record");
         }
         flags = record.get();
         destination = Varints.getInt(record);

@@ -26,7 +26,7 @@ public final class PieceRecord {
     public void read(ByteBuffer record) {
         RelocatedRecord.skipHead(record);
         if (!record.hasRemaining() || record.get() != RecordType.PIECE) {
-            throw new MalformedRecordException("a record that is no piece");
+            throw new MalformedRecordException("not a chunk record");
         }
         producer = Varints.get(record);
         sequence = Varints.get(record);

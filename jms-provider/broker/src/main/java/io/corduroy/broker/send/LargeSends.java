@@ -1,11 +1,11 @@
 package io.corduroy.broker.send;
 
-import io.corduroy.broker.connection.AttachedClients;
-import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.limit.MemoryLimits;
+import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame.Send;
@@ -43,7 +43,7 @@ public final class LargeSends {
 
     void onPiece(AttachedClient client, ProducerProgress side, SendPiece command) {
         if (side.refusalOf(command.sequence()) != null) {
-            reject(client, command, new Refusal(ErrorCode.INVALID_ARGUMENT, "an earlier piece was refused"));
+            reject(client, command, new Refusal(ErrorCode.INVALID_ARGUMENT, "an earlier chunk was refused"));
             return;
         }
         if (command.sequence() <= side.highestDecided) {
@@ -73,7 +73,7 @@ public final class LargeSends {
             reject(
                     client,
                     command,
-                    new Refusal(ErrorCode.RESOURCE_EXHAUSTED, "a restart of the broker took the pieces before it"));
+                    new Refusal(ErrorCode.RESOURCE_EXHAUSTED, "the preceding chunks were lost in a broker restart"));
         } else {
             journal.whenApplied(() -> confirm(side, command.sequence(), command.piece()));
         }
@@ -89,13 +89,13 @@ public final class LargeSends {
         if (body != null && (body.sequence != command.sequence() || body.persistent != command.persistent())) {
             return new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
-                    "piece " + command.piece() + " of send " + command.sequence() + " came while send " + body.sequence
-                            + " is under way" + (body.persistent ? ", which is persistent" : ""));
+                    "chunk " + command.piece() + " of send " + command.sequence() + " arrived while send "
+                            + body.sequence + " is in progress" + (body.persistent ? ", which is persistent" : ""));
         }
         if (command.piece() > next || command.piece() < 0) {
             return new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
-                    "piece " + command.piece() + " of send " + command.sequence() + " came, expected piece " + next);
+                    "chunk " + command.piece() + " of send " + command.sequence() + " arrived, expected chunk " + next);
         }
         if (command.piece() < next) {
             return null; // a repetition
@@ -103,12 +103,12 @@ public final class LargeSends {
         if (length == 0 || length > config.maxMessageBytes()) {
             return new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
-                    "a piece has " + length + " bytes, allowed are 1 to " + config.maxMessageBytes());
+                    "a chunk has " + length + " bytes, allowed are 1 to " + config.maxMessageBytes());
         }
         if (body != null && body.lastPieceBytes < MIN_PIECE_BYTES) {
             return new Refusal(
                     ErrorCode.INVALID_ARGUMENT,
-                    "piece " + (next - 1) + " has " + body.lastPieceBytes + " bytes; only the last may have fewer than "
+                    "chunk " + (next - 1) + " has " + body.lastPieceBytes + " bytes; only the last may have fewer than "
                             + MIN_PIECE_BYTES);
         }
         // A forwarded body was accepted once; rejecting it under a lower limit would block its outbox.
@@ -147,15 +147,15 @@ public final class LargeSends {
     String missing(ProducerProgress side, Send send) {
         PartialBody body = side.openBody;
         if (side.refusalOf(send.sequence()) != null) {
-            return "a piece of it was refused";
+            return "a chunk of it was refused";
         }
         int there = body == null || body.sequence != send.sequence() ? 0 : body.pieces;
         if (there != send.pieces()) {
-            return "the message has " + send.pieces() + " pieces, " + there + " of them are here; send it anew";
+            return "the message has " + send.pieces() + " chunks, " + there + " of them arrived; send it again";
         }
         return body == null || body.persistent == send.persistent()
                 ? null
-                : "the message and its pieces differ in their delivery mode";
+                : "the message and its chunks differ in their delivery mode";
     }
 
     /** How long a message is, with what came of its body before. */

@@ -29,7 +29,7 @@ public final class SenderCheck {
         }
         if (!present) {
             return client.userIdRequired()
-                    ? "this server wants the sender in each message (login.populate-user-id): use a client that writes "
+                    ? "this server requires the sender in each message (login.populate-user-id): use a client that writes "
                             + SenderProperties.USER_ID
                     : null;
         }
@@ -37,6 +37,6 @@ public final class SenderCheck {
         return isSender
                 ? null
                 : SenderProperties.USER_ID + " is \"" + said + "\", but the sender is "
-                        + (client.user().isEmpty() ? "nobody whom this server knows" : "\"" + client.user() + "\"");
+                        + (client.user().isEmpty() ? "not authenticated" : "\"" + client.user() + "\"");
     }
 }

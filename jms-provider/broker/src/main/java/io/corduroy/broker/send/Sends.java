@@ -1,15 +1,14 @@
 package io.corduroy.broker.send;
 
-import io.corduroy.broker.connection.AttachedClients;
-import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.transaction.Transactions;
-import io.corduroy.broker.destination.Deletions;
-import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.attachment.TransactionDraft;
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Quotas;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.MemoryLimits;
+import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Client;
@@ -18,6 +17,7 @@ import io.corduroy.broker.state.DuplicateId;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
+import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Producers and what they send: checks, finds repetitions, appends, confirms. */
 public final class Sends {
-    private static final String REFUSED_BEFORE = "this send was refused when it first came";
+    private static final String REFUSED_BEFORE = "the first attempt of this send was rejected";
     static final String DISK_FULL =
-            "the disk of the broker is full: consume messages, free space, or add a disk; consuming goes on";
+            "the disk of the broker is full: consume messages, free space, or add a disk; consumers are not affected";
 
     private final int partition;
     private final PartitionSettings config;
@@ -199,7 +199,7 @@ public final class Sends {
         if (send.transaction() != 0) {
             draft = transactions.draft(client, side.producer.session(), send.transaction());
             if (draft == null) {
-                refuse(client, side, send, ErrorCode.TRANSACTION_ROLLED_BACK, "the transaction was decided before");
+                refuse(client, side, send, ErrorCode.TRANSACTION_ROLLED_BACK, "the transaction is already completed");
                 return;
             }
             transaction = draft.id;

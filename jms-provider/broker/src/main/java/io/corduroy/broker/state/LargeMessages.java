@@ -142,7 +142,7 @@ public final class LargeMessages {
         }
         if (open == null || open.sequence() != sequence || open.pieces() != pieces) {
             throw new IllegalStateException("send " + sequence + " of producer " + producer + " has " + pieces
-                    + " pieces, found " + (open == null || open.sequence() != sequence ? 0 : open.pieces()));
+                    + " chunks, found " + (open == null || open.sequence() != sequence ? 0 : open.pieces()));
         }
         openByProducer.remove(producer);
         open.open = false;
@@ -354,7 +354,7 @@ public final class LargeMessages {
             if (message.open != (openByProducer.get(message.producer()) == message)
                     || message.open != message.references.isEmpty()) {
                 throw new IllegalStateException("send " + message.sequence() + " of producer " + message.producer()
-                        + " with " + message.pieces() + " pieces has " + message.references.size()
+                        + " with " + message.pieces() + " chunks has " + message.references.size()
                         + " references and is "
                         + (message.open ? "open" : "finished"));
             }

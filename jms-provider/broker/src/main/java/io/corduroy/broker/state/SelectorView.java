@@ -42,7 +42,7 @@ public final class SelectorView implements MessageView {
     public @Nullable Object value(String identifier) {
         MessageRecord record = message;
         if (record == null) {
-            throw new IllegalStateException("no message to look at");
+            throw new IllegalStateException("no message is selected");
         }
         try {
             return switch (identifier) {

@@ -336,7 +336,7 @@ public final class StateReader {
         Transaction transaction = state.transactions.open.get(Varints.get(in));
         int send = Varints.getInt(in);
         if (transaction == null || send >= transaction.durableSends().count) {
-            throw new MalformedRecordException("a delay of a send that is not there");
+            throw new MalformedRecordException("a delay of a send that does not exist");
         }
         transaction.durableSends().dueTimes[send] = Varints.getZigzag(in);
     }
@@ -345,7 +345,7 @@ public final class StateReader {
         Transaction transaction = state.transactions.open.get(Varints.get(in));
         int send = Varints.getInt(in);
         if (transaction == null || send >= transaction.durableSends().count) {
-            throw new MalformedRecordException("a duplicate id of a send that is not there");
+            throw new MalformedRecordException("a duplicate id of a send that does not exist");
         }
         transaction.durableSends().setDuplicateId(send, new DuplicateId(in.getLong(), in.getLong()));
     }
@@ -416,7 +416,7 @@ public final class StateReader {
     private void pieces(ByteBuffer in) {
         LargeMessage of = large;
         if (of == null) {
-            throw new MalformedRecordException("pieces without their message");
+            throw new MalformedRecordException("chunks without their message");
         }
         int count = bounded(in, Varints.getInt(in));
         long position = 0;
@@ -447,7 +447,7 @@ public final class StateReader {
         Client client = state.attachments.clients.get(number);
         client = client == null ? state.preparations.departed.get(number) : client;
         if (client == null) {
-            throw new MalformedRecordException("a reference to client " + number + ", which is not there");
+            throw new MalformedRecordException("a reference to client " + number + ", which does not exist");
         }
         return client;
     }
@@ -455,7 +455,7 @@ public final class StateReader {
     private Transaction transactionOf(long id) {
         Transaction found = state.transactions.open.get(id);
         if (found == null) {
-            throw new MalformedRecordException("a reference to transaction " + id + ", which is not there");
+            throw new MalformedRecordException("a reference to transaction " + id + ", which does not exist");
         }
         return found;
     }
@@ -463,7 +463,7 @@ public final class StateReader {
     private Subscription subscriptionOf(long id) {
         Subscription found = state.subscription(id);
         if (found == null) {
-            throw new MalformedRecordException("a reference to subscription " + id + ", which is not there");
+            throw new MalformedRecordException("a reference to subscription " + id + ", which does not exist");
         }
         return found;
     }
@@ -471,7 +471,7 @@ public final class StateReader {
     private Destination destinationOf(long id) {
         Destination found = state.destinations.get(id);
         if (found == null) {
-            throw new MalformedRecordException("a reference to destination " + id + ", which is not there");
+            throw new MalformedRecordException("a reference to destination " + id + ", which does not exist");
         }
         return found;
     }

@@ -1,8 +1,8 @@
 package io.corduroy.broker.storage;
 
-import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.state.Footprint;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateSnapshot;
@@ -46,11 +46,7 @@ final class CheckpointScheduler {
     private long notBeforeMs = Long.MIN_VALUE;
 
     CheckpointScheduler(
-            PartitionSettings config,
-            PartitionLog log,
-            PartitionState state,
-            Effects shell,
-            ReplicaView replication) {
+            PartitionSettings config, PartitionLog log, PartitionState state, Effects shell, ReplicaView replication) {
         this.config = config;
         this.log = log;
         this.state = state;

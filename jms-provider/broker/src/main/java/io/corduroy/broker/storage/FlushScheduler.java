@@ -2,8 +2,8 @@ package io.corduroy.broker.storage;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.port.Logs;
 import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.Logs;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.PartitionLog;
 

@@ -1,7 +1,7 @@
 package io.corduroy.broker.storage;
 
-import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.log.PartitionLog;

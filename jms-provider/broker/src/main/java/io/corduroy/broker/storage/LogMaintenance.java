@@ -1,11 +1,11 @@
 package io.corduroy.broker.storage;
 
-import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.port.Logs;
 import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.Logs;
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.port.ReplicaView;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.MaintenanceTask;

@@ -1,9 +1,9 @@
 package io.corduroy.broker.storage;
 
-import io.corduroy.broker.port.LogKind;
-import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
@@ -96,12 +96,7 @@ final class Relocation {
     private long refilledMs = Long.MIN_VALUE;
 
     Relocation(
-            LogKind name,
-            PartitionLog log,
-            PartitionState state,
-            Journal journal,
-            Effects shell,
-            long bytesPerSecond) {
+            LogKind name, PartitionLog log, PartitionState state, Journal journal, Effects shell, long bytesPerSecond) {
         this.name = name;
         this.log = log;
         this.state = state;

@@ -1,9 +1,9 @@
 package io.corduroy.broker.timer;
 
-import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.destination.DeadLetterRouter;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.RangeBuilder;
+import io.corduroy.broker.destination.DeadLetterRouter;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MoveReason;

@@ -1,9 +1,9 @@
 package io.corduroy.broker.timer;
 
-import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.destination.DeadLetterRouter;
 import io.corduroy.broker.delivery.RangeBuilder;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
+import io.corduroy.broker.destination.DeadLetterRouter;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.PartitionState;

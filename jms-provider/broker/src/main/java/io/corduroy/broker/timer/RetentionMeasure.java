@@ -1,8 +1,8 @@
 package io.corduroy.broker.timer;
 
-import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.record.RetainedLength;

@@ -113,7 +113,7 @@ public final class RetentionSweep {
             return bound;
         }
         LOG.warn(
-                "the disk is full and half of the reserve is used up, an eighth of what is retained goes: partition={} destination={} bytes={}",
+                "the disk is full and half of the reserve is used; discarding an eighth of the retained messages: partition={} destination={} bytes={}",
                 partition,
                 destination.name(),
                 retained);

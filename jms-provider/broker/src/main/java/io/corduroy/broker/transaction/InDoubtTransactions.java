@@ -1,14 +1,14 @@
 package io.corduroy.broker.transaction;
 
-import io.corduroy.broker.timer.PartitionTimers;
+import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Prepared;
 import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.timer.PartitionTimers;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ public final class InDoubtTransactions {
         }
     }
 
-    public InDoubtTransactions( PartitionState state, Journal journal, Effects shell) {
+    public InDoubtTransactions(PartitionState state, Journal journal, Effects shell) {
         this.state = state;
         this.journal = journal;
         this.shell = shell;
@@ -141,8 +141,7 @@ public final class InDoubtTransactions {
     }
 
     /** The undecided part of a transaction. */
-    public @Nullable
-    Part find(TransactionName name) {
+    public @Nullable Part find(TransactionName name) {
         return undecided.get(name);
     }
 

@@ -1,6 +1,5 @@
 package io.corduroy.broker.transaction;
 
-import io.corduroy.broker.timer.PartitionTimers;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.state.Decision;
@@ -9,6 +8,7 @@ import io.corduroy.broker.state.Preparations;
 import io.corduroy.broker.state.Prepared;
 import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.timer.PartitionTimers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class TransactionCoordinator {
         }
     }
 
-    public TransactionCoordinator( Preparations preparations, Journal journal, Effects shell) {
+    public TransactionCoordinator(Preparations preparations, Journal journal, Effects shell) {
         this.preparations = preparations;
         this.journal = journal;
         this.shell = shell;

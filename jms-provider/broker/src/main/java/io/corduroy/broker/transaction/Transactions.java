@@ -1,17 +1,17 @@
 package io.corduroy.broker.transaction;
 
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.state.TransactionName;
+import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
@@ -93,8 +93,7 @@ public final class Transactions {
      *
      * @return null if it was prepared or decided already
      */
-    public @Nullable
-    TransactionDraft draft(AttachedClient client, int sessionId, long number) {
+    public @Nullable TransactionDraft draft(AttachedClient client, int sessionId, long number) {
         AttachedClient.SessionSide session = client.session(sessionId);
         TransactionDraft draft = find(client, session, number);
         if (draft != null) {
@@ -128,8 +127,7 @@ public final class Transactions {
         }
     }
 
-    public @Nullable
-    TransactionDraft find(AttachedClient client, AttachedClient.SessionSide session, long number) {
+    public @Nullable TransactionDraft find(AttachedClient client, AttachedClient.SessionSide session, long number) {
         if (session.draft == null) {
             session.draft = ofEarlierEpoch(client, session);
         }
@@ -346,7 +344,7 @@ public final class Transactions {
                     command.requestId(),
                     ErrorCode.INVALID_ARGUMENT,
                     "transaction " + command.transaction() + ": the participants " + command.participants()
-                            + " have to be this partition, " + partition + ", and others, with the decider, "
+                            + " have to be this partition, " + partition + ", and others, with the coordinator, "
                             + command.decider() + ", and each once");
             return;
         }

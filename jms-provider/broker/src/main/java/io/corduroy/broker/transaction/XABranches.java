@@ -1,9 +1,9 @@
 package io.corduroy.broker.transaction;
 
-import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.attachment.AttachedClient;
-import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.attachment.TransactionDraft;
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.Branches;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Prepared;
@@ -117,7 +117,7 @@ public final class XABranches {
             answerAgain(client, command, draft);
         } else if (isDecided(command.branch())) {
             transactions.abort(client, session, draft);
-            refuse(client, command, ErrorCode.TRANSACTION_ROLLED_BACK, command.branch() + " was decided before this");
+            refuse(client, command, ErrorCode.TRANSACTION_ROLLED_BACK, command.branch() + " is already completed");
         } else if (!Transactions.isWhole(draft, command.sends(), command.acknowledgments())) {
             transactions.refuseIncomplete(
                     client, session, draft, command.sends(), command.acknowledgments(), command.requestId());
@@ -140,14 +140,15 @@ public final class XABranches {
                     + partition + ", and others, each once; in one phase no others";
         }
         if (!TransactionNumber.isOfBranch(command.transaction())) {
-            return "transaction " + command.transaction() + " is its session's own; work in branches has even numbers";
+            return "transaction " + command.transaction()
+                    + " is a local transaction; XA transactions have even numbers";
         }
         return null;
     }
 
     private String tooMany() {
         return "partition " + partition + " has " + Transactions.PREPARED_AT_MOST + " prepared transactions; let their"
-                + " transaction managers recover, or decide about them with the \"transaction\" commands";
+                + " transaction managers recover, or resolve them with the \"transaction\" commands";
     }
 
     private static void refuse(AttachedClient client, PrepareBranch command, ErrorCode code, String text) {
@@ -220,7 +221,7 @@ public final class XABranches {
         if (!parts.isEmpty()) {
             BranchState outcome = BranchState.decided(commit, byOperator);
             if (byOperator) {
-                LOG.warn("an operator decides about a branch: partition={} branch={} {}", partition, branch, outcome);
+                LOG.warn("heuristic decision by an operator: partition={} branch={} {}", partition, branch, outcome);
             }
             journal.append(journal.write.branchDecided(outcome, 0, branch));
             onDeciding(branch, outcome);

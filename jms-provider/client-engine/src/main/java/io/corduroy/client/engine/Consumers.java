@@ -70,7 +70,7 @@ final class Consumers {
             completion.onFailed(
                     Failure.refused(
                             ErrorCode.INVALID_ARGUMENT,
-                            spec.destination() + " is spread over " + shares
+                            spec.destination() + " is partitioned across " + shares
                                     + " partitions and cannot have an exclusive consumer; message groups (JMSXGroupID) keep their order"));
         } else {
             openShares(spec, home, window, shares, completion);
@@ -210,7 +210,7 @@ final class Consumers {
         Optional<ConsumerState> found = registry.share(consumerId, ShareSequence.shareOf(sequence));
         if (found.isEmpty()) {
             completion.onFailed(Failure.refused(
-                    ErrorCode.DELIVERY_UNKNOWN, "the consumer is gone, and with it the rest of the message's body"));
+                    ErrorCode.DELIVERY_UNKNOWN, "the consumer is closed; the rest of the message body is unavailable"));
             return;
         }
         int partition = found.get().partition();

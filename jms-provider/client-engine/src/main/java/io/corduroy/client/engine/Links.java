@@ -1,6 +1,5 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
@@ -10,6 +9,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Hello;
+import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Failed;
 import io.corduroy.protocol.frame.ServerFrame.Image;

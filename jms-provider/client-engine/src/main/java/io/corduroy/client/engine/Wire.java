@@ -1,11 +1,10 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ClientFrame.Command;
+import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Failed;
 import java.util.ArrayList;

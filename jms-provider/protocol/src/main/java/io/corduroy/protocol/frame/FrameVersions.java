@@ -5,7 +5,7 @@ import io.corduroy.protocol.ProtocolVersion;
 /** Adapts frames to the protocol version of a peer. */
 public final class FrameVersions {
 
-private FrameVersions() {}
+    private FrameVersions() {}
 
     /** Whether a peer that speaks the version can be sent the frame, if need be without its optional fields. */
     public static boolean canSend(Frame frame, int version) {

@@ -1,15 +1,14 @@
 package io.corduroy.protocol.codec;
 
-import io.corduroy.protocol.frame.FrameVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.protocol.Golden;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.corduroy.server.partition;
 
-import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.PartitionMessage;
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.access.NodeAccess;

@@ -1,12 +1,12 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.ClientInfo;
-import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
 import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.LogCopy;

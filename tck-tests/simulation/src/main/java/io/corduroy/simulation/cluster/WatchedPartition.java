@@ -1,11 +1,11 @@
 package io.corduroy.simulation.cluster;
 
-import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
 import io.corduroy.broker.Replication;
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.CorruptLogException;
 import io.corduroy.log.FlushTask;
