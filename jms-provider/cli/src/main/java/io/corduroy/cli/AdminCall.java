@@ -5,6 +5,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.server.config.ValueType;
 import jakarta.jms.JMSException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,6 +86,11 @@ final class AdminCall implements Callable<Integer> {
             boolean typed = spec.commandLine().getParseResult().hasMatchedOption(option);
             if (typed && isArgument(key)) {
                 arguments.put(key, value(option));
+            }
+        }
+        if (verb.takesSettings()) {
+            for (DestinationSetting setting : DestinationSetting.values()) {
+                arguments.computeIfPresent(setting.key(), (key, text) -> ValueType.canonical(setting, text));
             }
         }
         return arguments;

@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import io.corduroy.client.message.CorduroyObjectMessage;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.JMSException;
 import jakarta.jms.MapMessage;
@@ -31,14 +32,9 @@ final class MessageBody {
 
     private MessageBody() {}
 
-    /** False for an object, because deserializing it would run code chosen by the sender. */
-    static boolean isPrintable(Message message) {
-        return !(message instanceof ObjectMessage);
-    }
-
     /** For browsing: the body, or a placeholder for an object or a large byte array. */
     static String preview(Message message) throws JMSException {
-        if (!isPrintable(message)) {
+        if (message instanceof ObjectMessage) {
             return "(an object)";
         }
         if (message instanceof BytesMessage bytes && bytes.getBodyLength() > MAX_PREVIEW_BYTES) {
@@ -49,7 +45,7 @@ final class MessageBody {
         return text.toString();
     }
 
-    /** Writes the complete body of a printable message, in one or more parts. */
+    /** Writes the complete body, in one or more parts. */
     static void write(Message message, Consumer<String> out) throws JMSException {
         if (message instanceof TextMessage text) {
             out.accept(Objects.toString(text.getText(), ""));
@@ -67,6 +63,8 @@ final class MessageBody {
             }
         } else if (message instanceof StreamMessage stream) {
             writeStream(stream, out);
+        } else if (message instanceof CorduroyObjectMessage object) {
+            out.accept(value(object.serializedObject())); // deserializing would run code chosen by the sender
         }
     }
 

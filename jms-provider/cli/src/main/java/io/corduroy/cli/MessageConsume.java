@@ -129,12 +129,6 @@ final class MessageConsume implements Callable<Integer> {
 
     /** Prints a line of JSON, or a header line and the body. Returns only if all of it was written. */
     private void print(Message message, PrintWriter out) throws JMSException {
-        if (!MessageBody.isPrintable(message)) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "cannot print ObjectMessage " + message.getJMSMessageID()
-                            + "; it was not acknowledged. Skip it with --selector, or use \"corduroy message move\" or \"purge\"");
-        }
         if (output.isJson() && !bodyOnly) {
             String headers = Json.object(MessageRow.headers(message));
             out.append(headers, 0, headers.length() - 1).print(", \"body\": \"");

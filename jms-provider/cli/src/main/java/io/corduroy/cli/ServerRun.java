@@ -4,6 +4,7 @@ import io.corduroy.log.CorruptLogException;
 import io.corduroy.log.LaterFormatException;
 import io.corduroy.log.storage.DirectoryLockedException;
 import io.corduroy.server.Node;
+import io.corduroy.server.cluster.NodeExcludedException;
 import io.corduroy.server.config.NodeConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -95,6 +96,13 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
         out.flush();
         Throwable failure = node.whenAllPartitionsFailed().join(); // after a signal the hook ends the process
         status.set(ExitCode.FAILED);
+        if (failure instanceof NodeExcludedException) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "this node has stopped: " + failure.getMessage()
+                            + "\nSee docs/troubleshooting.md before restarting it.",
+                    failure);
+        }
         throw new CommandFailure(
                 ExitCode.FAILED,
                 "all partitions are offline, see the log above: " + failure

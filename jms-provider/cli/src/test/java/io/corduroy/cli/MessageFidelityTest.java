@@ -9,7 +9,9 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.StreamMessage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.ObjectInputStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +84,7 @@ class MessageFidelityTest {
     }
 
     @Test
-    void mapsAndStreamsArePrintedAndObjectsStayQueued() throws Exception {
+    void mapsStreamsAndObjectsArePrintedWhole() throws Exception {
         StreamMessage stream = jms.createStreamMessage();
         stream.writeInt(7);
         stream.writeBytes(new byte[] {1});
@@ -92,13 +94,29 @@ class MessageFidelityTest {
                 .send(jms.createQueue("kinds"), jms.createObjectMessage(1));
         Path existing = Files.writeString(directory.resolve("existing"), "keep");
 
-        CommandRun printed = run("message", "consume", "kinds", "--body-only", "--wait", "10s");
+        CommandRun printed = run("message", "consume", "kinds", "--count", "2", "--body-only", "--wait", "10s");
         CommandRun saved = run("message", "consume", "kinds", "--output-file", existing.toString(), "--wait", "10s");
 
         assertThat(printed.out().lines()).containsExactly("k=base64:Ag==", "7, base64:AQ==");
-        assertThat(List.of(printed.status(), saved.status())).containsOnly(ExitCode.FAILED);
+        assertThat(List.of(printed.status(), saved.status())).containsExactly(ExitCode.OK, ExitCode.FAILED);
         assertThat(existing).hasContent("keep");
         assertThat(stat("kinds")).contains("\"messages\": 1,");
+
+        String object = run("message", "consume", "kinds", "--count", "1", "--body-only", "--wait", "10s")
+                .out();
+        byte[] serialized = Base64.getDecoder().decode(object.strip().substring("base64:".length()));
+        assertThat(new ObjectInputStream(new ByteArrayInputStream(serialized)).readObject())
+                .isEqualTo(1);
+        assertThat(stat("kinds")).contains("\"messages\": 0,");
+    }
+
+    @Test
+    void sizesAreSpelledAsInTheConfigurationFile() {
+        assertThat(run("queue", "create", "sized", "--max-bytes", "32Mi", "--retention-size", "2G")
+                        .status())
+                .isZero();
+
+        assertThat(stat("sized")).contains("32MiB", "2GiB");
     }
 
     @Test

@@ -134,10 +134,8 @@ class ForeignUrlsTest {
                 "tcp://a:1?password=x;sslEnable=true",
                 "tcp://a:1?ha=true?sslEnabled=true",
                 "tcp://a:1?ha=true,sslEnabled=true",
-                "tcp://a:1?trustStorePath=t",
                 "ssl://a:1?sslEnabled=false",
                 "(tcp://a:1?sslEnabled=false,tcp://b:2)?sslEnabled=true",
-                "corduroy://a?tls.trustStore=t",
                 "corduroy://a?user=u;sslEnabled=true",
                 "corduroy+ssl://a?tls.verifyHostName=yes",
                 "tcp://a:1?jms.useCompression=1",
@@ -147,5 +145,11 @@ class ForeignUrlsTest {
             })
     void whatCannotBeReadIsRefused(String url) {
         assertThatThrownBy(() -> new CorduroyConnectionFactory(url)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tcp://a:1?trustStorePath=t", "corduroy://a?tls.trustStore=t"})
+    void aStoreAloneDoesNotAskForTls(String url) {
+        assertThat(BrokerUrl.parse(url).scheme()).isEqualTo(BrokerUrl.Scheme.TCP);
     }
 }

@@ -41,8 +41,11 @@ public record DestinationName(Kind kind, String name) implements Comparable<Dest
     /** Longest name accepted anywhere, in characters. */
     public static final int MAX_NAME_LENGTH = 1_024;
 
-    /** Prefix of the queues that hold messages on their way to a queue on another partition. */
-    public static final String OUTBOX_PREFIX = "corduroy.outbox.";
+    /**
+     * Prefix of the queues that hold messages on their way to a queue on another partition. Existing data may use any
+     * name, so an arbitrary tag keeps these apart from an application's queues.
+     */
+    public static final String OUTBOX_PREFIX = "corduroy.outbox.7c1e94d3.";
 
     @Override
     public int compareTo(DestinationName other) {

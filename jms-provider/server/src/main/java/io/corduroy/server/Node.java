@@ -350,7 +350,9 @@ public final class Node implements AutoCloseable {
         neighbours.forwardWith(internalClients);
         inVm.listen(IN_VM_NAME, loops, door::acceptInVm);
         startMetrics();
-        metrics().publishBean("Administration", new AdministrationBean(administration));
+        if (config.get(Settings.METRICS_JMX_ADMINISTRATION)) {
+            metrics().publishBean("Administration", new AdministrationBean(administration));
+        }
         startHttp();
         return this;
     }

@@ -17,6 +17,7 @@ import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
 import io.corduroy.transport.Loops;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -83,6 +84,20 @@ class AdminServiceTest {
         assertThat(jmx.execute("queue.list", "")).isEmpty();
         assertThat(asked)
                 .containsExactly("CLIENT queue.create", "CLIENT queue.create", "JMX cluster.status", "JMX queue.list");
+    }
+
+    @Test
+    void theBeanIsRegisteredOnlyOnRequest() throws Exception {
+        MBeanServer server = ManagementFactory.getPlatformMBeanServer();
+        ObjectName beans = new ObjectName("io.corduroy:type=Administration,*");
+
+        node.metrics().sample();
+        assertThat(server.queryNames(beans, null)).isEmpty();
+
+        try (Node enabled = Node.start(NodeConfig.defaults().with(Settings.METRICS_JMX_ADMINISTRATION, true))) {
+            enabled.metrics().sample();
+            assertThat(server.queryNames(beans, null)).hasSize(1);
+        }
     }
 
     @Test

@@ -150,6 +150,15 @@ class DeadLettersAcrossPartitionsTest {
     }
 
     @Test
+    void aQueueThatOnlyResemblesAnOutboxIsOrdinary() throws JMSException {
+        Queue queue = session.createQueue("corduroy.outbox.orders.1");
+
+        Broker.send(session, queue, "m");
+
+        assertThat(Broker.browse(session, queue)).hasSize(1);
+    }
+
+    @Test
     void outboxNamesAreReserved() {
         String name = DestinationName.OUTBOX_PREFIX + "mine";
 

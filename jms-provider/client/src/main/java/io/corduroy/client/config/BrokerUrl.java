@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where the broker is and how to talk to it:
@@ -37,6 +39,9 @@ public record BrokerUrl(
     private static final String NODE_PREFIX = "node.";
     private static final List<String> TLS_FILES =
             List.of("tls.trustStore", "tls.trustedCertificates", "tls.keyStore", "tls.certificates");
+
+    /** A pool parses the same URL for every connection. */
+    private static final AtomicReference<String> LAST_WARNED = new AtomicReference<>("");
 
     /** How the broker is reached. */
     public enum Scheme {
@@ -86,16 +91,26 @@ public record BrokerUrl(
                         + "host:port, " + TLS_PREFIX + "host:port and " + EMBEDDED_PREFIX + "directory");
     }
 
-    /** A URL with TLS settings never connects in plaintext. */
+    /** A URL that asks for TLS never connects in plaintext. Naming a store does not ask for it, as in Artemis. */
     private static void requireNoTls(String written, Map<String, String> options) {
         boolean hasTlsOption = options.entrySet().stream()
                 .anyMatch(option -> TLS_FILES.contains(option.getKey())
                         && !option.getValue().isEmpty());
         // After a wrong separator, sslEnabled is part of the value of another option.
-        if (hasTlsOption || written.matches("(?is).*sslEnabled=true.*")) {
+        if (written.matches("(?is).*sslEnabled=true.*")) {
             throw new IllegalArgumentException("the broker URL \"" + UrlText.withoutPasswords(written)
                     + "\" has TLS options but would connect in plaintext; use " + TLS_PREFIX
                     + " or remove the options");
+        }
+        if (hasTlsOption) {
+            String shown = UrlText.withoutPasswords(written);
+            if (!shown.equals(LAST_WARNED.getAndSet(shown))) {
+                LoggerFactory.getLogger(BrokerUrl.class)
+                        .warn(
+                                "the broker URL \"{}\" connects in plaintext and ignores its TLS options; use {} for TLS",
+                                shown,
+                                TLS_PREFIX);
+            }
         }
     }
 

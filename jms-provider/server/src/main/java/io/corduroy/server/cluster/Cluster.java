@@ -236,12 +236,18 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /** Whether the metadata records the start of this process. */
+    public boolean hasCaughtUp() {
+        ClusterImage.Node own = image.nodes().get(node);
+        return own != null && own.incarnation() == incarnation;
+    }
+
     /** Stops all partitions for good: this node would otherwise serve clients beside the real cluster or node. */
     private void standDown(String reason) {
         if (!stoodDown.compareAndSet(false, true)) {
             return;
         }
-        IOException why = new IOException(reason);
+        IOException why = new NodeExcludedException(reason);
         LOG.error("THIS NODE STOPS: {}", reason);
         zero.standDown(why);
         runners.forEach(runner -> runner.loop().execute(() -> runner.failed(why)));

@@ -2,6 +2,7 @@ package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.NearestName;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,6 +29,8 @@ final class ConfigFile {
     private static final String MATCH = "match";
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[A-Za-z_][^}]*}|^\\$[A-Z_][A-Z0-9_]*(/|$)");
+
+    private static final Pattern WHOLE_PLACEHOLDER = Pattern.compile("\\$\\{[A-Za-z_][^}]*}");
 
     private final String name;
     private final String source;
@@ -114,20 +117,32 @@ final class ConfigFile {
         boolean isList = setting.equals(Settings.CLUSTER_NODES);
         for (Node item : isList && node instanceof SequenceNode list ? list.getValue() : List.of(node)) {
             parts.add(scalar(setting.key(), item));
-            rejectPlaceholder(
-                    setting.key(), item, "remove it and set the environment variable " + setting.environmentVariable());
+            boolean isPath = setting.type().parse(scalar(setting.key(), item)).orElse(null) instanceof Optional<?> value
+                    && value.orElse(null) instanceof Path;
+            checkPlaceholder(
+                    setting.key(),
+                    item,
+                    isPath,
+                    "remove it and set the environment variable " + setting.environmentVariable());
         }
         return String.join(", ", parts);
     }
 
-    /** Also checks the source text, so that a YAML escape can express a literal dollar sign. */
-    private void rejectPlaceholder(String key, Node node, String remedy) {
+    /**
+     * Rejects a placeholder in a path or as the whole value. Anything else may be a password or a name, and draws only a
+     * warning. The source text is checked too, so that a YAML escape can express a literal dollar sign.
+     */
+    private void checkPlaceholder(String key, Node node, boolean isPath, String remedy) {
         int start =
                 source.offsetByCodePoints(0, node.getStartMark().orElseThrow().getIndex());
         int end = source.offsetByCodePoints(0, node.getEndMark().orElseThrow().getIndex());
         if (hasPlaceholder(scalar(key, node)) && source.substring(start, end).contains("$")) {
-            throw new ConfigException(at(node) + ": " + key + " contains a placeholder, which is not expanded; "
-                    + remedy + " (for a literal $, write \\x24 inside double quotes)");
+            String advice = remedy + " (for a literal $, write \\x24 inside double quotes)";
+            if (isPath || WHOLE_PLACEHOLDER.matcher(scalar(key, node)).matches()) {
+                throw new ConfigException(
+                        at(node) + ": " + key + " contains a placeholder, which is not expanded; " + advice);
+            }
+            warnings.add(at(node) + ": " + key + " is taken literally; if it contains a placeholder, " + advice);
         }
     }
 
@@ -148,8 +163,12 @@ final class ConfigFile {
         for (NodeTuple entry : entriesOf(Settings.DESTINATION_RULES, node)) {
             String key = keyOf(entry);
             String text = scalar(key, entry.getValueNode());
-            rejectSecond(Settings.DESTINATION_RULES + "[" + rules.size() + "]." + key, entry.getKeyNode());
-            rejectPlaceholder(key, entry.getValueNode(), "write the value itself");
+            Integer before = linesOfKeys.put(
+                    Settings.DESTINATION_RULES + "[" + rules.size() + "]." + key, lineOf(entry.getKeyNode()));
+            if (before != null) {
+                warnings.add(at(entry.getKeyNode()) + ": " + key + " overrides the value in line " + before);
+            }
+            checkPlaceholder(key, entry.getValueNode(), false, "write the value itself");
             if (key.equals(MATCH)) {
                 pattern = DestinationPattern.parse(text);
                 if (pattern.isEmpty()) {

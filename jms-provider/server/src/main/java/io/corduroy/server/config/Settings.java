@@ -398,6 +398,14 @@ public final class Settings {
     public static final Setting<Boolean> METRICS_JMX =
             Setting.of("metrics.jmx", ValueType.flag(), true, "Publish metrics as JMX MBeans (io.corduroy:*).");
 
+    /** Administration over JMX. */
+    public static final Setting<Boolean> METRICS_JMX_ADMINISTRATION = Setting.of(
+            "metrics.jmx-administration",
+            ValueType.flag(),
+            false,
+            "With metrics.jmx, also register the Administration MBean. Any JMX client with write access",
+            "can then run every command, regardless of ACLs.");
+
     /** HTTP. */
     public static final Setting<Integer> METRICS_HTTP_PORT = Setting.of(
             "metrics.http-port",
@@ -492,6 +500,7 @@ public final class Settings {
             HttpSettings.TLS,
             HttpSettings.ALLOWED_HOSTS,
             METRICS_JMX,
+            METRICS_JMX_ADMINISTRATION,
             METRICS_HTTP_PORT,
             METRICS_MAX_DESTINATIONS);
 

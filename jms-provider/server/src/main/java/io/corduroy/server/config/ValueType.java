@@ -159,8 +159,8 @@ public final class ValueType<T> {
                 Function.identity());
     }
 
-    /** Gives the flags and sizes of destinations the same spellings as those in the rest of the file. */
-    private static String canonical(DestinationSetting setting, String text) {
+    /** Rewrites a destination's flag or size from any spelling of the configuration file to one that every server reads. */
+    public static String canonical(DestinationSetting setting, String text) {
         return switch (setting) {
             case EXCLUSIVE -> flag().parse(text).map(String::valueOf).orElse(text);
             case MAX_BYTES, RETENTION_SIZE ->

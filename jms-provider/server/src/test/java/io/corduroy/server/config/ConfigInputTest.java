@@ -49,9 +49,26 @@ class ConfigInputTest {
     }
 
     @Test
-    void aRepeatedKeyInARuleIsRejected() {
-        assertThatThrownBy(() -> parse("destinations.rules:\n- match: a\n  match: b"))
-                .hasMessageContainingAll("c.yaml:3:", "line 2");
+    void aRepeatedKeyInARuleDrawsAWarning() {
+        assertThat(ConfigFile.parse("c.yaml", "destinations.rules:\n- match: a\n  match: b")
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("c.yaml:3:", "line 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"$ecret,0", "$ECRET,1", "$K9/x,1", "a${b}c,1", "~/x,0"})
+    void secretsThatResemblePlaceholdersAreLiteral(String secret, int warnings) {
+        ConfigFile file = ConfigFile.parse("c.yaml", "cluster.secret: " + secret);
+
+        assertThat(file.values()).containsEntry(Settings.CLUSTER_SECRET, secret);
+        assertThat(file.warnings()).hasSize(warnings).noneMatch(warning -> warning.contains(secret));
+    }
+
+    @Test
+    void aSecretThatIsOnlyAPlaceholderIsRejected() {
+        assertThatThrownBy(() -> parse("cluster.secret: ${SECRET}")).hasMessageContaining("CORDUROY_CLUSTER_SECRET");
     }
 
     @ParameterizedTest
