@@ -143,7 +143,9 @@ public final class FrameRules {
             return user(client).deny("only queues can be partitioned");
         }
         DestinationSettings configured = config.newDestinations().apply(name);
-        if (configured.partitions() > 1 && configured.toMap().equals(settings)) {
+        Map<String, String> effective = DestinationSettings.DEFAULTS.toMap();
+        effective.putAll(settings); // defaults may be omitted
+        if (configured.partitions() > 1 && configured.toMap().equals(effective)) {
             return user(client).denialToSee(name);
         }
         return user(client).denial(Right.CREATE, name).or(() -> targets(client, settings, configured));
