@@ -53,7 +53,7 @@
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>XATransaction (default), LocalTransaction or NoTransaction</description>
+                    <description>NoTransaction keeps sessions out of XA transactions; by default the pool decides</description>
                     <config-property-name>TransactionSupportLevel</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
@@ -90,7 +90,7 @@
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>XATransaction (default), LocalTransaction or NoTransaction</description>
+                    <description>NoTransaction keeps sessions out of XA transactions; by default the pool decides</description>
                     <config-property-name>TransactionSupportLevel</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
@@ -127,7 +127,7 @@
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>
                 <config-property>
-                    <description>XATransaction (default), LocalTransaction or NoTransaction</description>
+                    <description>NoTransaction keeps sessions out of XA transactions; by default the pool decides</description>
                     <config-property-name>TransactionSupportLevel</config-property-name>
                     <config-property-type>java.lang.String</config-property-type>
                 </config-property>

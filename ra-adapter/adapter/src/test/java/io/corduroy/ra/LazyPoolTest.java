@@ -218,4 +218,19 @@ class LazyPoolTest {
                 .isNotInstanceOfAny(LazyEnlistableManagedConnection.class, DissociatableManagedConnection.class);
         session.destroy();
     }
+
+    @Test
+    void aFactoryWithoutTransactionSupportIsNeverEnlisted() throws Exception {
+        configuration.setTransactionSupportLevel("NoTransaction");
+        Queue queue = outside.createQueue("immediate");
+
+        pool.begin();
+        try (JMSContext context = factory.createContext()) {
+            context.createProducer().send(queue, "kept");
+        }
+        pool.end(false);
+
+        assertThat(outside.createConsumer(queue).receiveBody(String.class, 5_000))
+                .isEqualTo("kept");
+    }
 }

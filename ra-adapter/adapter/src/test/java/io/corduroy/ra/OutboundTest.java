@@ -19,6 +19,7 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.resource.spi.LocalTransaction;
 import jakarta.resource.spi.ManagedConnection;
+import jakarta.resource.spi.TransactionSupport;
 import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
 import jakarta.resource.spi.security.PasswordCredential;
 import java.lang.reflect.Proxy;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import javax.security.auth.Subject;
 import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -209,6 +211,32 @@ class OutboundTest {
         resource.rollback(xid);
 
         assertThat(resource.getTransactionTimeout()).isZero();
+        managed.destroy();
+    }
+
+    @Test
+    void theFactoryDoesNotOverrideTheTransactionSupportOfItsPool() {
+        assertThat(configuration).isNotInstanceOf(TransactionSupport.class);
+    }
+
+    @Test
+    void aFactoryWithoutTransactionSupportStaysOutOfAnXaPoolsTransaction() throws Exception {
+        configuration.setTransactionSupportLevel("NoTransaction");
+        ManagedConnection managed = configuration.createManagedConnection(null, null);
+        factory = (ConnectionFactory)
+                configuration.createConnectionFactory((ignored, request) -> managed.getConnection(null, null));
+        Queue queue = outside.createQueue("detached");
+        Xid xid = TestServer.TestXid.next();
+
+        managed.getXAResource().start(xid, XAResource.TMNOFLAGS);
+        try (JMSContext context = factory.createContext()) {
+            context.createProducer().send(queue, "kept");
+        }
+        managed.getXAResource().end(xid, XAResource.TMSUCCESS);
+        managed.getXAResource().rollback(xid);
+
+        assertThat(outside.createConsumer(queue).receiveBody(String.class, 5_000))
+                .isEqualTo("kept");
         managed.destroy();
     }
 

@@ -17,14 +17,14 @@ import jakarta.resource.spi.ManagedConnection;
 import jakarta.resource.spi.ManagedConnectionFactory;
 import jakarta.resource.spi.ResourceAdapter;
 import jakarta.resource.spi.ResourceAdapterAssociation;
-import jakarta.resource.spi.TransactionSupport;
+import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
 import jakarta.resource.spi.ValidatingManagedConnectionFactory;
 import jakarta.resource.spi.security.PasswordCredential;
 import java.io.PrintWriter;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +38,7 @@ import org.jspecify.annotations.Nullable;
         connection = Connection.class,
         connectionImpl = PooledConnection.class)
 public class CorduroyManagedConnectionFactory extends BrokerProperties
-        implements ManagedConnectionFactory,
-                ValidatingManagedConnectionFactory,
-                ResourceAdapterAssociation,
-                TransactionSupport {
+        implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
     private static final long serialVersionUID = 1L;
 
     private @Nullable String clientId;
@@ -80,7 +77,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         }
     }
 
-    /** {@code XATransaction}, {@code LocalTransaction} or {@code NoTransaction}; null means the first. */
+    /** {@code NoTransaction} keeps sessions out of XA transactions; {@code XATransaction} or null leaves it to the pool. */
     public @Nullable String getTransactionSupportLevel() {
         return transactionSupportLevel;
     }
@@ -92,22 +89,21 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
     }
 
     /**
-     * The level that servers use instead of their pool's. Without it, GlassFish never enlists the sessions of a
-     * {@code JMSConnectionFactoryDefinition}.
+     * The parsed {@link #getTransactionSupportLevel}. This class must not implement {@code
+     * TransactionSupport}: servers would use the result instead of every pool's configured level.
      *
      * @throws IllegalArgumentException if the configured level is unknown
      */
-    @Override
     public TransactionSupportLevel getTransactionSupport() {
         String name = transactionSupportLevel;
         if (name == null || name.isBlank()) {
             return TransactionSupportLevel.XATransaction;
         }
-        return Arrays.stream(TransactionSupportLevel.values())
+        return Stream.of(TransactionSupportLevel.XATransaction, TransactionSupportLevel.NoTransaction)
                 .filter(level -> level.name().equalsIgnoreCase(name.strip()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("transactionSupportLevel is \"" + name
-                        + "\", expected XATransaction, LocalTransaction or NoTransaction"));
+                        + "\", expected XATransaction or NoTransaction; set LocalTransaction on the pool"));
     }
 
     @Override
@@ -181,7 +177,12 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
             throws ResourceException {
         try {
             BrokerAccess access = access(subject, request);
-            return lazy ? new LazySession(access, figures()) : new ManagedSession(access, figures());
+            boolean detached = getTransactionSupport() == TransactionSupportLevel.NoTransaction;
+            ManagedSession session = lazy ? new LazySession(access, figures()) : new ManagedSession(access, figures());
+            if (detached) {
+                session.detach();
+            }
+            return session;
         } catch (JMSException e) {
             figures().onFailed(e);
             throw Failures.of(e);

@@ -44,6 +44,7 @@ class ManagedSession implements ManagedConnection {
     private final SessionResource resource;
     private final List<ConnectionEventListener> listeners = new CopyOnWriteArrayList<>();
     private final Set<SessionUse> uses = ConcurrentHashMap.newKeySet();
+    private volatile @Nullable XAResource detached;
     private volatile boolean lost;
     private boolean started; // guarded by this
     private @Nullable PrintWriter logWriter;
@@ -179,7 +180,13 @@ class ManagedSession implements ManagedConnection {
 
     @Override
     public XAResource getXAResource() {
-        return resource;
+        XAResource substitute = detached;
+        return substitute == null ? resource : substitute;
+    }
+
+    /** Keeps this session out of XA transactions, even if the server enlists it. */
+    void detach() {
+        detached = new DetachedResource();
     }
 
     @Override

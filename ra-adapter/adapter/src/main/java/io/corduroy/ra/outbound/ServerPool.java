@@ -5,6 +5,7 @@ import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionManager;
 import jakarta.resource.spi.LazyAssociatableConnectionManager;
 import jakarta.resource.spi.LazyEnlistableConnectionManager;
+import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
 import java.util.List;
 
 /** The server's pool as sessions of one user come from it, and what some servers do only when a session is used. */
@@ -54,6 +55,7 @@ record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory co
     void enlist(ManagedSession session) throws JMSException {
         if (session instanceof LazySession
                 && !session.isInTransaction()
+                && configuration.getTransactionSupport() != TransactionSupportLevel.NoTransaction
                 && manager instanceof LazyEnlistableConnectionManager lazy) {
             try {
                 lazy.lazyEnlist(session);
