@@ -8,6 +8,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Transaction;
+import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.io.IOException;
@@ -43,7 +44,7 @@ class StreamedCheckpointTest {
         assertLoaded(golden("state-v2-paged.gz"), 4_100);
     }
 
-    /** The same layout and load, with every item of version 2: a second queue has one delayed message, and the epoch is ending. */
+    /** The same layout and load, with every item of version 2: a second client adds a delayed message, a subscription and an XA branch. */
     @Test
     void readsAGoldenStateWithEveryItemOfVersionTwo() throws IOException {
         PartitionState state = golden("state-v2-whole.gz");
@@ -56,7 +57,12 @@ class StreamedCheckpointTest {
                 .containsExactly(1);
         assertThat(state.dispatchHistory()
                         .subscriptionsOf(Objects.requireNonNull(state.clients().get(2))))
-                .isEmpty();
+                .containsExactly(3);
+        assertThat(state.access().policy().version()).isEqualTo(300);
+        assertThat(Objects.requireNonNull(state.clients().get(2)).user()).isEqualTo("ada");
+        assertThat(Objects.requireNonNull(state.subscription(3)).user()).isEqualTo("bob");
+        assertThat(state.preparations().branches().owner(new BranchId(1, new byte[] {1}, new byte[] {2})))
+                .isEqualTo("ada");
         assertThat(transaction.sendCount()).isEqualTo(4_100);
         assertThat(transaction.acknowledgmentCount()).isOne();
         assertThat(orders.depth()).isEqualTo(RELEASED + 1);

@@ -374,4 +374,9 @@ public final class Journal {
     public void drop() {
         completions.drop();
     }
+
+    /** The longest record that both logs accept. */
+    public int maxRecordBytes() {
+        return Math.min(log.config().maxRecordBytes(), transientLog.config().maxRecordBytes());
+    }
 }

@@ -35,6 +35,8 @@ public final class Sends {
     static final String DISK_FULL =
             "the disk of the broker is full: consume messages, free space, or add a disk; consumers are not affected";
 
+    private static final int RECORD_HEAD_BYTES = 512;
+
     private final int partition;
     private final PartitionSettings config;
     private final PartitionState state;
@@ -296,8 +298,9 @@ public final class Sends {
             return new Refusal(ErrorCode.UNSUPPORTED_VERSION, ClusterLevel.required("forwarding", ClusterLevel.L2));
         }
         int bytes = send.message().remaining() + 3 * send.groupId().length() + MessageRecord.originBound(send);
+        // A forwarded message has grown by its origin; rejecting it would block its outbox for good.
         long longest = send.isForwarded()
-                ? config.maxMessageBytes()
+                ? Math.max(config.maxMessageBytes(), journal.maxRecordBytes() - RECORD_HEAD_BYTES)
                 : Math.min(config.maxMessageBytes(), config.maxBodyBytes());
         if (bytes > longest) {
             String text = "the message has " + bytes + " bytes, the limit is " + longest;
