@@ -224,7 +224,7 @@ public final class AdminOperation {
         settings.putAll(arguments);
         long retained = queue.count(AdminColumn.RETAINED);
         if ("true".equals(settings.get(DestinationSetting.EXCLUSIVE.key())) && !"1".equals(settings.get(PARTITIONS))) {
-            refuse(ErrorCode.INVALID_ARGUMENT, queue, "has an exclusive consumer and cannot be spread");
+            refuse(ErrorCode.INVALID_ARGUMENT, queue, "has an exclusive consumer and cannot be partitioned");
         } else if (retained > 0) {
             refuse(ErrorCode.IN_USE, queue, "has " + retained + " retained messages, which would be lost");
         } else if (onServer) {
