@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -32,6 +33,7 @@ public final class InternalClients implements Forwarder {
     private final LongSupplier ids;
     private final Optional<Tunnels> tunnels;
     private final IntSupplier level;
+    private BooleanSupplier caughtUp = () -> true;
     private @Nullable Shared shared;
 
     /** Ends when its time is over and its last operation is done. */
@@ -63,6 +65,7 @@ public final class InternalClients implements Forwarder {
     /** For a node of a cluster. */
     public InternalClients(int node, Loop loop, FrontDoor door, LongSupplier ids, Cluster cluster) {
         this(node, loop, door, ids, Optional.of(tunnels(loop, door, cluster)), cluster::level);
+        caughtUp = cluster::hasCaughtUp;
     }
 
     private InternalClients(
@@ -89,9 +92,14 @@ public final class InternalClients implements Forwarder {
         return tunnels;
     }
 
-    /** False also while a starting node does not know the level. */
-    boolean isAtLevelOne() {
-        return level.getAsInt() == ClusterLevel.L1;
+    /** False while a starting node may have an outdated cluster level and outdated leaders. */
+    boolean hasCaughtUp() {
+        return caughtUp.getAsBoolean();
+    }
+
+    /** Runs a task after a delay, or fails the completion if the node is closed. */
+    void schedule(long delayMs, Runnable task, Completion<?> completion) {
+        onLoop(completion, () -> loop.schedule(delayMs, task));
     }
 
     /** Whether every node accepts internal clients. */

@@ -28,6 +28,9 @@ public record PolicySource(
         Supplier<MetadataImage> image,
         InternalClients clients,
         boolean authenticates) {
+    private static final int RETRY_MS = 50;
+    private static final int START_TIMEOUT_MS = 15_000;
+
     Subject subjectOf(AdminAuthorizer.Caller caller) {
         return caller.source() == AdminAuthorizer.Source.JMX
                 ? new Subject(caller.user(), Set.of(), true)
@@ -37,6 +40,7 @@ public record PolicySource(
     /** A cluster without users has no superuser either, and must stay repairable while all its partitions are offline. */
     boolean isOfflineWithoutUsers() {
         return !authenticates
+                && clients.hasCaughtUp()
                 && !node.policy().enforced()
                 && partitionWithLeader().isEmpty();
     }
@@ -51,10 +55,24 @@ public record PolicySource(
                     .get(index)
                     .currentPolicy(policy ->
                             policy.ifPresentOrElse(completion::onDone, () -> askLocal(index + 1, completion)));
-        } else if (clients.isAtLevelOne()) {
-            completion.onDone(node.policy()); // that level cannot store a policy
         } else {
+            askCluster(0, completion);
+        }
+    }
+
+    private void askCluster(int waitedMs, Completion<AccessPolicy> completion) {
+        boolean caughtUp = clients.hasCaughtUp(); // before the level is read
+        if (clients.isAvailable()) {
             askLeader(completion);
+        } else if (caughtUp) {
+            completion.onDone(node.policy()); // cluster level 1 cannot store a policy
+        } else if (waitedMs < START_TIMEOUT_MS) {
+            clients.schedule(RETRY_MS, () -> askCluster(waitedMs + RETRY_MS, completion), completion);
+        } else {
+            completion.onFailed(new Failure(
+                    Failure.Kind.REFUSED,
+                    ErrorCode.RESOURCE_EXHAUSTED,
+                    "this node has not joined its cluster yet; try again later"));
         }
     }
 
