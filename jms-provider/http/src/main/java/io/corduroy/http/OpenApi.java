@@ -49,6 +49,8 @@ final class OpenApi {
                         STRING,
                         "node",
                         Map.of("type", "integer"),
+                        "authentication",
+                        Map.of("type", "boolean"),
                         "clustered",
                         Map.of("type", "boolean")));
         add(paths, "session.close", "Invalidate the bearer token.", objectOf(), List.of(), objectOf());

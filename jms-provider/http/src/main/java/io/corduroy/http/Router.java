@@ -118,6 +118,8 @@ final class Router implements AutoCloseable {
                         identity.user(),
                         "node",
                         context.config().get(Settings.NODE_ID),
+                        "authentication",
+                        context.authenticator().vouches(),
                         "clustered",
                         context.node().clusterHealth().isPresent()));
     }

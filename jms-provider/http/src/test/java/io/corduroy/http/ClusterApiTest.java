@@ -22,14 +22,14 @@ class ClusterApiTest {
                 try (TestNode third = TestNode.member(3, nodes, directory)) {
                     List.of(first, second, third).forEach(each -> each.awaitReadiness(200));
                     first.ok("queue/create", "name", "spread", "partitions", 3);
-                    IntStream.range(0, 12).forEach(i -> second.ok("message/send", "name", "spread", "group", i));
+                    IntStream.range(0, 24).forEach(i -> second.ok("message/send", "name", "spread", "group", i));
 
                     assertThat(third.ok("message/browse", "name", "spread").column("partition"))
-                            .hasSize(12)
+                            .hasSize(24)
                             .contains("1", "2", "3");
                 }
-                assertThat(first.stat("spread", "messages")).isEqualTo("12");
-                assertThat(first.ok("message/browse", "name", "spread").rows()).hasSize(12);
+                assertThat(first.stat("spread", "messages")).isEqualTo("24");
+                assertThat(first.ok("message/browse", "name", "spread").rows()).hasSize(24);
                 first.awaitReadiness(200);
             }
             first.awaitReadiness(503);

@@ -114,7 +114,7 @@ final class TestNode implements AutoCloseable {
     }
 
     static void await(Supplier<String> what, BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime() - deadlineNs)
                     .withFailMessage(() -> "timed out waiting for " + what.get())

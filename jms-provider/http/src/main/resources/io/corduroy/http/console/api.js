@@ -1,0 +1,41 @@
+// Calls the management API. The session token belongs to this tab; there are no cookies.
+
+const TOKEN = 'corduroy-token';
+let description;
+
+/** The user, the node ID and whether the node is part of a cluster. */
+export const session = {};
+
+async function request(path, options) {
+  const response = await fetch(`api/v1/${path}`, options).catch(() => {
+    throw new Error('The server is unreachable.');
+  });
+  const result = await response.json().catch(() => ({message: `${response.status} ${response.statusText}`}));
+  if (response.ok) return result;
+  if (response.status === 401 && !path.startsWith('session/')) dispatchEvent(new Event('session-ended'));
+  throw Object.assign(new Error(result.message), {status: response.status});
+}
+
+export function call(operation, body = {}, query = {}, authorization = sessionStorage.getItem(TOKEN)) {
+  const headers = {'Content-Type': 'application/json', 'X-Requested-With': 'console'};
+  if (authorization) headers.Authorization = authorization;
+  return request(`${operation}?${new URLSearchParams(query)}`, {method: 'POST', headers, body: JSON.stringify(body)});
+}
+
+export const rowsOf = async (operation, body) => (await call(operation, body)).rows;
+
+/** Without credentials, tries the stored token, a client certificate or anonymous access. */
+export async function signIn(credentials) {
+  const bytes = credentials && new TextEncoder().encode(`${credentials.user}:${credentials.password}`);
+  Object.assign(session, await call('session/open', {}, {}, bytes && `Basic ${btoa(String.fromCharCode(...bytes))}`));
+  if (session.token) sessionStorage.setItem(TOKEN, `Bearer ${session.token}`);
+  description ??= await request('openapi.json');
+}
+
+export const forgetSession = () => sessionStorage.removeItem(TOKEN);
+
+/** The summary and the arguments of an operation, from the OpenAPI description. */
+export function describe(operation) {
+  const {summary, requestBody} = description.paths[`/api/v1/${operation}`].post;
+  return {summary, required: [], ...requestBody.content['application/json'].schema};
+}

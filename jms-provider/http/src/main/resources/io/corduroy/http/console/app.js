@@ -1,0 +1,88 @@
+// Signs in, shows the page that the URL fragment names, and keeps it up to date.
+
+import {call, forgetSession, session, signIn} from './api.js';
+import {connections, consumers, transactions} from './clients.js';
+import {queue, queues, topic, topics} from './destinations.js';
+import {closeDialogs, field, form} from './dialogs.js';
+import {fill, h, visible} from './dom.js';
+import {nodes} from './nodes.js';
+import {overview} from './overview.js';
+
+const PAGES = new Map(Object.entries({overview, queues, queue, topics, topic, connections, consumers, transactions, nodes}));
+const [MIN_POLL_MS, MAX_POLL_MS] = [2000, 15_000];
+const find = selector => document.querySelector(selector);
+const heading = title => h('h1', {tabindex: -1}, title);
+let parts = [];
+let signedIn = false;
+
+/** Expensive requests are repeated less often, so that an open console puts little load on the broker. */
+async function poll(part, first) {
+  if (!parts.includes(part)) return;
+  const start = performance.now();
+  if (first || (find('#live').checked && !document.hidden && !part.loading && !part.denied)) await part.refresh?.();
+  const pause = Math.min(MAX_POLL_MS, Math.max(MIN_POLL_MS, 10 * (performance.now() - start)));
+  if (part.live) setTimeout(() => poll(part, false), pause);
+}
+
+function show(title, ...content) {
+  closeDialogs();
+  document.title = `${visible(title)} · Corduroy`;
+  find('nav').hidden = find('#session').hidden = !signedIn;
+  find('main').replaceChildren(...content);
+  find('h1').focus();
+}
+
+function showPage() {
+  if (!signedIn) return;
+  const [name, query] = (location.hash.slice(1) || 'overview').split('?');
+  const page = PAGES.get(name)?.(Object.fromEntries(new URLSearchParams(query))) ?? {title: 'Page not found', parts: []};
+  parts = page.parts.filter(Boolean);
+  document.querySelectorAll('nav a').forEach(item => {
+    item.ariaCurrent = item.hash === `#${page.section ?? name}` ? 'page' : null;
+  });
+  show(page.title, h('div', {class: 'bar'}, heading(page.title), page.buttons), ...parts.map(part => part.element));
+  parts.forEach(part => poll(part, true));
+}
+
+async function enter(credentials) {
+  await signIn(credentials);
+  signedIn = true;
+  fill(find('#identity'), `${session.user || 'Anonymous'} on node\u00a0${session.node}`);
+  fill(find('#sign-out'), session.token ? 'Sign out' : 'Switch user');
+  find('#sign-out').hidden = !session.authentication;
+  showPage();
+}
+
+function showSignIn(reason) {
+  forgetSession();
+  signedIn = false;
+  parts = [];
+  const fields = [
+    field('user', {}, {required: true, autocomplete: 'username'}),
+    field('password', {}, {type: 'password', autocomplete: 'current-password'}),
+  ];
+  show('Sign in', h('div', {class: 'card sign-in'}, heading('Sign in'), reason && h('p', {class: 'muted'}, reason),
+    form(fields, h('button', {class: 'primary'}, 'Sign in'), enter)));
+  find('#field-user').focus();
+}
+
+async function signOut() {
+  if (!session.token) return showSignIn();
+  try {
+    await call('session/close');
+  } finally {
+    forgetSession();
+    location.reload(); // also discards the collected data
+  }
+}
+
+addEventListener('hashchange', showPage);
+addEventListener('data-changed', () => parts.forEach(part => part.refresh?.()));
+addEventListener('session-ended', () => signedIn && showSignIn('Your session has ended.'));
+find('#skip').addEventListener('click', () => find('h1').focus());
+find('#sign-out').addEventListener('click', signOut);
+
+enter().catch(failure => {
+  if (failure.status === 401) showSignIn();
+  else show('Unavailable', heading('The console is unavailable'), h('p', {class: 'error'}, failure.message));
+});

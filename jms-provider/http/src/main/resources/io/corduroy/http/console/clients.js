@@ -1,0 +1,73 @@
+// Connections, consumers and transactions.
+
+import {action} from './dialogs.js';
+import {badge, link} from './dom.js';
+import {duration, label} from './format.js';
+import {actions, amount, table, text} from './table.js';
+
+const STATUS = {
+  ...text('status'),
+  cell: row => badge(label(row.status), ['connected', 'active', 'browsing'].includes(row.status) ? 'good' : 'warn'),
+};
+const CLIENT = {
+  ...text('client-id', 'Client'),
+  cell: row => link('consumers', {connection: row.connection}, row['client-id'] || row.connection),
+};
+
+const disconnect = (connection, subject) => action('Disconnect', 'connection/close', {
+  subject, fixed: {connection},
+  confirm: 'I understand that its unacknowledged messages will be redelivered.', done: () => 'Closed the connection.',
+});
+
+export const connections = () => ({
+  title: 'Connections',
+  parts: [table({
+    title: 'All connections', operation: 'connection/list', keys: ['connection'], empty: 'No client is connected.',
+    columns: [CLIENT, text('user'), text('peer', 'Address'), text('node'), STATUS, amount('connected-ms', 'Age', duration),
+      amount('consumers'), amount('in-flight'), actions(row => disconnect(row.connection, row['client-id'] || row.connection))],
+  })],
+});
+
+export const consumerTable = options => table({
+  operation: 'consumer/list', keys: ['connection', 'consumer', 'partition'], empty: 'There are no consumers.',
+  columns: [
+    {...text('name', 'Destination'), cell: row => link(row.kind.endsWith('queue') ? 'queue' : 'topic', {name: row.name}, row.name)},
+    text('subscription'), CLIENT, text('user'), text('selector'), text('partition'), STATUS, amount('in-flight'),
+    amount('held-ms', 'Held for', duration),
+  ],
+  ...options,
+});
+
+export const consumers = ({connection}) => ({
+  title: 'Consumers',
+  buttons: connection && disconnect(connection, connection),
+  parts: [consumerTable({title: connection ? `Consumers of connection ${connection}` : 'All consumers', body: {connection}})],
+});
+
+function decisions({branch, state}) {
+  const decide = (verb, operation, confirm) => action(verb, `transaction/${operation}`, {
+    subject: branch, fixed: {branch}, confirm,
+    done({rows}) {
+      if (rows.length === 0) return 'The branch no longer exists.';
+      return operation === 'forget' ? 'Forgot the branch.' : `The branch is ${rows[0].state}.`;
+    },
+  });
+  const risk = 'I understand that the outcome may differ from that of the other resources in this transaction.';
+  return ['prepared', 'in doubt'].includes(state)
+    ? [decide('Commit', 'commit', risk), decide('Roll back', 'rollback', risk)]
+    : decide('Forget', 'forget', 'I understand that the transaction manager will not learn the outcome.');
+}
+
+export const transactions = () => ({
+  title: 'Transactions',
+  parts: [table({
+    title: 'Open and in-doubt transactions', operation: 'transaction/list', query: {sort: '-age-ms'},
+    keys: ['transaction', 'branch', 'partition'], empty: 'No transaction is open or in doubt.',
+    columns: [
+      {title: 'XA branch or transaction', cell: row => row.branch || row.transaction}, text('client-id'),
+      {...text('state'), cell: row => badge(label(row.state), row.state === 'open' ? 'muted' : 'warn')},
+      amount('partition'), amount('sends'), amount('acknowledgments', 'Acks'), amount('age-ms', 'Age', duration),
+      actions(row => row.branch && decisions(row)),
+    ],
+  })],
+});

@@ -1,0 +1,47 @@
+// Nodes, replicas and the storage of each partition.
+
+import {session} from './api.js';
+import {action} from './dialogs.js';
+import {badge} from './dom.js';
+import {bytes, label} from './format.js';
+import {actions, amount, table, text} from './table.js';
+
+function presence(row) {
+  const status = row.presence.replace('here', 'Online').replace('gone', 'Offline');
+  return badge(status, status.startsWith('Offline') ? 'bad' : status === 'Online' ? 'good' : 'warn');
+}
+
+function health(row) {
+  return row.health === 'ok' ? badge('In sync', 'good') : badge(label(row.health), row.health === 'offline' ? 'bad' : 'warn');
+}
+
+function drain({node, presence: status}) {
+  const undo = status.includes('draining');
+  return action(undo ? 'Stop draining' : 'Drain', 'cluster/drain', {
+    subject: `node ${node}`, fixed: {node, undo},
+    done: () => undo ? `Node ${node} can lead partitions again.` : `Draining node ${node}.`,
+  });
+}
+
+export const nodes = () => ({
+  title: 'Nodes and partitions',
+  buttons: session.clustered && action('Rebalance', 'cluster/rebalance', {done: () => 'Rebalancing has started.'}),
+  parts: [
+    session.clustered && table({
+      title: 'Nodes', operation: 'cluster/status', keys: ['node'], empty: 'The cluster has not formed yet.',
+      columns: [text('node'), {title: 'Status', cell: presence}, text('address'), text('leads', 'Leader of'),
+        text('under-replicated', 'Out of sync on'), text('release'), text('level'), actions(drain)],
+    }),
+    session.clustered && table({
+      title: 'Replication', operation: 'cluster/partitions', keys: ['partition'], empty: 'No partition is assigned yet.',
+      columns: [text('partition'), {title: 'Health', cell: health}, text('leader'), text('replicas'), text('out-of-sync'),
+        text('move', 'Reassignment'), text('progress'), amount('lag-bytes', 'Lag', bytes)],
+    }),
+    table({
+      title: session.clustered ? 'Partitions' : `Partitions of standalone node ${session.node}`,
+      operation: 'node/stat', keys: ['partition'],
+      columns: [text('partition'), amount('epoch'), amount('destinations'), amount('messages'), amount('clients'),
+        amount('consumers'), amount('segments'), amount('live-bytes', 'Live data', bytes)],
+    }),
+  ],
+});

@@ -1,0 +1,102 @@
+// Tables that update in place. The server searches, sorts and pages.
+
+import {call} from './api.js';
+import {button, fill, h, panel} from './dom.js';
+import {label, number} from './format.js';
+
+const PAGE_ROWS = 25;
+
+export const text = (key, title = label(key)) => ({title, sort: key, cell: row => row[key] || '–'});
+export const amount = (key, title = label(key), format = number) =>
+  ({title, sort: `-${key}`, align: 'right', cell: row => format(row[key])});
+export const unsorted = column => ({...column, sort: undefined});
+export const actions = cell => ({title: 'Actions', align: 'right', cell});
+
+/** `keys` names the columns that identify a row. */
+export function grid(title, columns, keys, onSort) {
+  const headers = columns.map((column, i) => h('th', {scope: 'col', class: column.align},
+    onSort && column.sort ? button(column.title, () => sortBy(i)) : column.title));
+  const body = h('tbody', {});
+  const table = h('table', {'aria-label': title, hidden: true}, h('thead', {}, h('tr', {}, headers)), body);
+  let shown = new Map();
+  let sort;
+
+  function sortBy(index) {
+    sort = sort === columns[index].sort ? `-${sort}`.replace('--', '') : columns[index].sort;
+    headers.forEach(header => header.removeAttribute('aria-sort'));
+    headers[index].setAttribute('aria-sort', sort.startsWith('-') ? 'descending' : 'ascending');
+    onSort(sort);
+  }
+
+  function show(rows) {
+    const focused = document.activeElement;
+    const next = new Map();
+    rows.forEach((row, index) => {
+      let key = JSON.stringify(keys.map(name => row[name]));
+      if (next.has(key)) key += index;
+      const line = shown.get(key) ?? h('tr', {}, columns.map(column => h('td', {class: column.align})));
+      columns.forEach((column, i) => fill(line.cells[i], column.cell(row)));
+      if (body.rows[index] !== line) body.insertBefore(line, body.rows[index] ?? null);
+      next.set(key, line);
+    });
+    while (body.rows.length > rows.length) body.lastChild.remove();
+    shown = next;
+    table.hidden = rows.length === 0;
+    if (focused !== document.activeElement) {
+      (focused.isConnected ? focused : document.querySelector('h1')).focus({preventScroll: true});
+    }
+  }
+
+  return {element: h('div', {class: 'scroll'}, table), show};
+}
+
+/** Uses aria-disabled, because a disabled button would lose the focus on the last page. */
+export function pager(turn) {
+  const status = h('span', {class: 'muted'}, h('span', {class: 'loading'}, 'Loading…'));
+  const step = (title, by) => button(title, event => event.target.ariaDisabled === 'false' && turn(by));
+  const [previous, next] = [step('Previous', -1), step('Next', 1)];
+  previous.hidden = next.hidden = true;
+  return {
+    element: h('div', {class: 'bar'}, status, previous, next),
+    show(summary, hasPrevious, hasNext) {
+      fill(status, summary);
+      previous.ariaDisabled = !hasPrevious;
+      next.ariaDisabled = !hasNext;
+      previous.hidden = next.hidden = !hasPrevious && !hasNext;
+    },
+  };
+}
+
+/** A live table of an operation's rows. */
+export function table({title, operation, body, columns, keys, empty, query = {}, prepare = rows => rows,
+  paged = operation.endsWith('/list')}) {
+  const state = paged ? {search: '', offset: 0, count: PAGE_ROWS, ...query} : query;
+  const change = values => {
+    Object.assign(state, {offset: 0}, values);
+    part.refresh();
+  };
+  const rows = grid(title, columns, keys, paged && (sort => change({sort})));
+  const pages = pager(by => change({offset: Math.max(0, state.offset + by * state.count)}));
+  let typing;
+  const search = paged && h('input', {
+    type: 'search', name: 'search', placeholder: 'Search', 'aria-label': `Search ${title.toLowerCase()}`,
+    input() {
+      clearTimeout(typing);
+      typing = setTimeout(() => change({search: search.value}), 150);
+    },
+  });
+  const element = h('section', {class: 'card'},
+    h('div', {class: 'bar'}, h('h2', {}, title), search), rows.element, pages.element);
+  const part = panel(element, () => call(operation, body, state), result => {
+    if (state.offset > 0 && result.rows.length === 0) return change({});
+    const prepared = prepare(result.rows);
+    const offset = state.offset ?? 0;
+    const end = offset + prepared.length;
+    const range = `${number(offset + 1)}–${number(end)} of ${number(result.total)}`;
+    const nothing = state.search ? 'Nothing matches the search.' : empty;
+    rows.show(prepared);
+    pages.show(prepared.length > 0 ? range : nothing, offset > 0, paged && end < result.total);
+    pages.element.hidden = !paged && prepared.length > 0 && result.rows.length === result.total;
+  });
+  return part;
+}
