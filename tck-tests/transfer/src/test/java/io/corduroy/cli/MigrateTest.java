@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 @NullMarked
 class MigrateTest extends TransferFixture {
     private static final int COUNT = Integer.getInteger("migrate.messages", 3000);
+private static final int CLASSIC_COUNT = Integer.getInteger("migrate.classic.messages", 3000);
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     private AutoCloseable broker = () -> {};
@@ -41,13 +42,13 @@ class MigrateTest extends TransferFixture {
 
     @Test
     void survivesAKillWithArtemis() throws Exception {
-        String from = startArtemis(new AddressSettings().setMaxDeliveryAttempts(1)); // a failed delivery is dropped
+        String from = startArtemis(new AddressSettings());
         try (var factory = new ActiveMQConnectionFactory(from);
                 Connection source = factory.createConnection()) {
             Samples.send(source, "artemis", COUNT);
         }
 
-        killAndResume("artemis", from);
+        killAndResume("artemis", from, COUNT);
     }
 
     @Test
@@ -62,16 +63,16 @@ class MigrateTest extends TransferFixture {
         classic.start();
         try (Connection source = new org.apache.activemq.ActiveMQConnectionFactory(from + "?jms.useCompression=true")
                 .createConnection()) {
-            Samples.send(source, "classic", COUNT);
+            Samples.send(source, "classic", CLASSIC_COUNT);
         }
 
-        killAndResume("classic", from);
+        killAndResume("classic", from, CLASSIC_COUNT);
     }
 
     @Test
     void failedRunsLoseNothingAndScheduledMessagesAreReported() throws Exception {
         String from =
-                startArtemis(new AddressSettings().setMaxDeliveryAttempts(1).setRedeliveryDelay(600_000));
+                startArtemis(new AddressSettings().setMaxDeliveryAttempts(2).setRedeliveryDelay(600_000));
         List<String> command = command("limited", "artemis", from);
         assertThat(run(3, command.toArray())).contains("no queue limited");
         try (var factory = new ActiveMQConnectionFactory(from + "?compressLargeMessage=true");
@@ -90,6 +91,13 @@ class MigrateTest extends TransferFixture {
         assertThat(run(4, command.toArray())).contains("still has messages");
         assertHasSamples("limited", 600);
     }
+
+@Test void refusesASourceThatAKillWouldMakeDropMessages() throws Exception {
+String from = startArtemis(new AddressSettings().setMaxDeliveryAttempts(1));
+try (var factory = new ActiveMQConnectionFactory(from); Connection source = factory.createConnection()) { Samples.send(source, "strict", 1); }
+
+assertThat(run(4, command("strict", "artemis", from).toArray())).contains("max-delivery-attempts");
+}
 
     private String startArtemis(AddressSettings settings) throws Exception {
         String address = freeAddress();
@@ -121,7 +129,7 @@ class MigrateTest extends TransferFixture {
         return command;
     }
 
-    private void killAndResume(String kind, String from) throws Exception {
+    private void killAndResume(String kind, String from, int count) throws Exception {
         run(0, "queue", "create", kind);
         List<String> first = command(kind, kind, from);
         first.addAll(1, List.of("--client-jar=target/javax-clients", "--wait=5m", "--url", url));
@@ -139,7 +147,7 @@ class MigrateTest extends TransferFixture {
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            while (depth(kind) < COUNT / 3) {
+            while (depth(kind) < count / 3) {
                 assertThat(process.waitFor(10, TimeUnit.MILLISECONDS))
                         .as(Files.readString(log))
                         .isFalse();
@@ -147,10 +155,10 @@ class MigrateTest extends TransferFixture {
         } finally {
             process.destroyForcibly().waitFor();
         }
-        System.out.println(kind + ": killed after " + depth(kind) + " of " + COUNT + " messages");
+        System.out.println(kind + ": killed after " + depth(kind) + " of " + count + " messages");
 
         run(0, command(kind, kind, from).toArray());
 
-        assertHasSamples(kind, COUNT);
+        assertHasSamples(kind, count);
     }
 }
