@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 @NullMarked
 class MigrateTest extends TransferFixture {
     private static final int COUNT = Integer.getInteger("migrate.messages", 3000);
-private static final int CLASSIC_COUNT = Integer.getInteger("migrate.classic.messages", 3000);
+    private static final int CLASSIC_COUNT = Integer.getInteger("migrate.classic.messages", 3000);
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     private AutoCloseable broker = () -> {};
@@ -92,12 +92,16 @@ private static final int CLASSIC_COUNT = Integer.getInteger("migrate.classic.mes
         assertHasSamples("limited", 600);
     }
 
-@Test void refusesASourceThatAKillWouldMakeDropMessages() throws Exception {
-String from = startArtemis(new AddressSettings().setMaxDeliveryAttempts(1));
-try (var factory = new ActiveMQConnectionFactory(from); Connection source = factory.createConnection()) { Samples.send(source, "strict", 1); }
+    @Test
+    void refusesASourceThatAKillWouldMakeDropMessages() throws Exception {
+        String from = startArtemis(new AddressSettings().setMaxDeliveryAttempts(1));
+        try (var factory = new ActiveMQConnectionFactory(from);
+                Connection source = factory.createConnection()) {
+            Samples.send(source, "strict", 1);
+        }
 
-assertThat(run(4, command("strict", "artemis", from).toArray())).contains("max-delivery-attempts");
-}
+        assertThat(run(4, command("strict", "artemis", from).toArray())).contains("max-delivery-attempts");
+    }
 
     private String startArtemis(AddressSettings settings) throws Exception {
         String address = freeAddress();

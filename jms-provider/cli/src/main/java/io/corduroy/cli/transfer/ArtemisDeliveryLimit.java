@@ -1,6 +1,5 @@
 package io.corduroy.cli.transfer;
 
-
 import io.corduroy.protocol.ErrorCode;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -19,41 +18,53 @@ import org.slf4j.LoggerFactory;
  * make it drop or dead-letter them, so a migration must not start then.
  */
 final class ArtemisDeliveryLimit {
-private static final Logger LOG = LoggerFactory.getLogger(ArtemisDeliveryLimit.class);
-private static final Pattern LIMIT = Pattern.compile("maxDeliveryAttempts\\W*?(-?\\d+)");
-private static final int DEFAULT_LIMIT = 10;
+    private static final Logger LOG = LoggerFactory.getLogger(ArtemisDeliveryLimit.class);
+    private static final Pattern LIMIT = Pattern.compile("maxDeliveryAttempts\\W*?(-?\\d+)");
+    private static final int DEFAULT_LIMIT = 10;
 
-private ArtemisDeliveryLimit() {}
+    private ArtemisDeliveryLimit() {}
 
-/** Checks the first message: redeliveries return to the head of the queue. */
-static void requireSpareAttempt(Connection connection, Queue queue, String address) throws JMSException {
-int limit = query(connection, address);
-try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
-Enumeration<?> messages = session.createBrowser(queue).getEnumeration();
-int used = messages.hasMoreElements() ? ((Message) JmsBridge.wrap(messages.nextElement())).getIntProperty("JMSXDeliveryCount") : 0;
-if (limit > 0 && used + 1 >= limit) {
-throw new JMSException("an interruption would use up the source's " + limit + " delivery attempts; set max-delivery-attempts to -1 for address " + address, ErrorCode.IN_USE.name());
-}
-}
-}
+    /** Checks the first message: redeliveries return to the head of the queue. */
+    static void requireSpareAttempt(Connection connection, Queue queue, String address) throws JMSException {
+        int limit = query(connection, address);
+        try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
+            Enumeration<?> messages = session.createBrowser(queue).getEnumeration();
+            int used = messages.hasMoreElements()
+                    ? ((Message) JmsBridge.wrap(messages.nextElement())).getIntProperty("JMSXDeliveryCount")
+                    : 0;
+            if (limit > 0 && used + 1 >= limit) {
+                throw new JMSException(
+                        "an interruption would use up the source's " + limit
+                                + " delivery attempts; set max-delivery-attempts to -1 for address " + address,
+                        ErrorCode.IN_USE.name());
+            }
+        }
+    }
 
-private static int query(Connection connection, String address) {
-try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
-Queue replies = session.createTemporaryQueue();
-Message request = session.createTextMessage("[\"" + address.replace("\\", "\\\\").replace("\"", "\\\"") + "\"]");
-request.setStringProperty("_AMQ_ResourceName", "broker");
-request.setStringProperty("_AMQ_OperationName", "getAddressSettingsAsJSON");
-request.setJMSReplyTo(replies);
-JmsBridge.call(JmsBridge.get(session, "createProducer", session.createQueue("activemq.management")), "send", request);
-if (session.createConsumer(replies).receive(30_000) instanceof TextMessage reply && reply.getBooleanProperty("_AMQ_OperationSucceeded")) {
-Matcher limit = LIMIT.matcher(reply.getText());
-return limit.find() ? Integer.parseInt(limit.group(1)) : DEFAULT_LIMIT;
+    private static int query(Connection connection, String address) {
+        try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
+            Queue replies = session.createTemporaryQueue();
+            Message request = session.createTextMessage(
+                    "[\"" + address.replace("\\", "\\\\").replace("\"", "\\\"") + "\"]");
+            request.setStringProperty("_AMQ_ResourceName", "broker");
+            request.setStringProperty("_AMQ_OperationName", "getAddressSettingsAsJSON");
+            request.setJMSReplyTo(replies);
+            JmsBridge.call(
+                    JmsBridge.get(session, "createProducer", session.createQueue("activemq.management")),
+                    "send",
+                    request);
+            if (session.createConsumer(replies).receive(30_000) instanceof TextMessage reply
+                    && reply.getBooleanProperty("_AMQ_OperationSucceeded")) {
+                Matcher limit = LIMIT.matcher(reply.getText());
+                return limit.find() ? Integer.parseInt(limit.group(1)) : DEFAULT_LIMIT;
+            }
+            throw new JMSException("the management request failed");
+        } catch (JMSException e) {
+            LOG.warn(
+                    "cannot read the source's max-delivery-attempts, assuming {}; each kill uses one attempt: {}",
+                    DEFAULT_LIMIT,
+                    e.getMessage());
+            return DEFAULT_LIMIT;
+        }
+    }
 }
-throw new JMSException("the management request failed");
-} catch (JMSException e) {
-LOG.warn("cannot read the source's max-delivery-attempts, assuming {}; each kill uses one attempt: {}", DEFAULT_LIMIT, e.getMessage());
-return DEFAULT_LIMIT;
-}
-}
-}
-

@@ -43,7 +43,8 @@ final class ArtemisQueue implements SourceQueue {
                     "source queue " + name + " has consumers; stop them, or wait until their connections time out",
                     ErrorCode.IN_USE.name());
         }
-ArtemisDeliveryLimit.requireSpareAttempt(connection, queue, query("getAddress").toString());
+        ArtemisDeliveryLimit.requireSpareAttempt(
+                connection, queue, query("getAddress").toString());
     }
 
     private Object query(String getter) throws JMSException {
