@@ -71,6 +71,7 @@
         <artemis-javax.version>2.42.0</artemis-javax.version>
         <activemq.version>6.3.1</activemq.version>
         <activemq-javax.version>5.16.7</activemq-javax.version>
+        <selenium.version>4.51.0</selenium.version>
         <h2.version>2.3.232</h2.version>
         <tck-common.version>11.1.0</tck-common.version>
 
@@ -159,6 +160,11 @@
             <dependency>
                 <groupId>io.corduroy</groupId>
                 <artifactId>corduroy-client</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-http</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -27,7 +27,6 @@
         <dependency>
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-http</artifactId>
-            <version>${project.version}</version>
         </dependency>
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>

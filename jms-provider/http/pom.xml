@@ -10,7 +10,6 @@
     <artifactId>corduroy-http</artifactId>
     <name>Corduroy: HTTP API and console</name>
     <properties>
-        <selenium.version>4.51.0</selenium.version>
         <module.name>io.corduroy.http</module.name>
     </properties>
     <dependencies>
