@@ -6,15 +6,22 @@ import static io.corduroy.cli.transfer.JmsBridge.get;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
+import jakarta.jms.MapMessage;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.ObjectMessage;
 import jakarta.jms.QueueBrowser;
 import jakarta.jms.Session;
 import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UTFDataFormatException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +59,12 @@ final class ClassicQueue implements SourceQueue {
             throw new JMSException(
                     "source message " + message.getJMSMessageID() + " is a BlobMessage; move it to another queue");
         }
+        Map<String, String> properties = undecodedStrings(get(message, "getProperties"));
+        Map<String, String> entries =
+                message instanceof MapMessage ? undecodedStrings(get(message, "getContentMap")) : Map.of();
         PortableMessage copy = MessageCapture.withoutBinaryBody(message);
+        copy.properties.putAll(properties);
+        copy.map.putAll(entries);
         if (call(message, "getGroupID") instanceof String group) {
             copy.properties.put("JMSXGroupID", group);
         }
@@ -68,6 +80,28 @@ final class ClassicQueue implements SourceQueue {
         }
         return Optional.of(
                 new Received(get(get(message, "getMessageId"), "toProducerKey").toString(), copy));
+    }
+
+    /** The client writes these strings in modified UTF-8 but reads them as UTF-8, which corrupts emoji and NUL. */
+    private static Map<String, String> undecodedStrings(Object values) throws JMSException, IOException {
+        Map<String, String> strings = new LinkedHashMap<>();
+        for (var entry : ((Map<?, ?>) values).entrySet()) {
+            Object value = entry.getValue();
+            if (value != null && value.getClass().getSimpleName().equals("UTF8Buffer")) {
+                strings.put(entry.getKey().toString(), decode((byte[]) get(value, "toByteArray")));
+            }
+        }
+        return strings;
+    }
+
+    private static String decode(byte[] bytes) throws IOException {
+        byte[] prefixed = new byte[bytes.length + 2];
+        ByteBuffer.wrap(prefixed).putShort((short) bytes.length).put(bytes);
+        try {
+            return new DataInputStream(new ByteArrayInputStream(prefixed)).readUTF();
+        } catch (UTFDataFormatException e) {
+            return new String(bytes, StandardCharsets.UTF_8); // written by a client in another language
+        }
     }
 
     private static void copySerializedObject(Message message, OutputStream out) throws JMSException, IOException {
