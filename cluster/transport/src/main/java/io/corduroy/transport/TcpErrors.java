@@ -27,7 +27,7 @@ final class TcpErrors {
             return new CloseReason(Kind.STRANGER, messageOf(cause));
         }
         if (cause instanceof NotSslRecordException) {
-            return new CloseReason(Kind.TLS_FAILED, "the peer does not speak TLS, which this port requires");
+            return new CloseReason(Kind.TLS_FAILED, "expected TLS, but the peer sent plaintext");
         }
         if (cause instanceof SSLException && isAboutCertificate(cause)) {
             return new CloseReason(Kind.TLS_FAILED, "the peer's certificate is not trusted: " + messageOf(cause));

@@ -156,7 +156,8 @@ final class ConnectionLife {
         endWith(
                 opening.isPresent() && refused.isPresent()
                         ? Failure.refused(refused.get().code(), refused.get().text())
-                        : Failure.connectionLost("the connection to the broker is lost: " + why));
+                        : Failure.connectionLost(
+                                opening.isPresent() ? why : "the connection to the broker is lost: " + why));
     }
 
     private void endWith(Failure failure) {

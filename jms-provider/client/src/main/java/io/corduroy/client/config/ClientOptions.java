@@ -2,6 +2,7 @@ package io.corduroy.client.config;
 
 import io.corduroy.client.compression.Algorithm;
 import io.corduroy.client.compression.BodyCompression;
+import io.corduroy.client.url.ForeignOptions;
 import io.corduroy.client.url.UrlOption;
 import io.corduroy.protocol.BooleanText;
 import io.corduroy.protocol.NearestName;
@@ -100,8 +101,13 @@ public record ClientOptions(
 
     public static void requireKnown(String name) {
         if (!isKnown(name)) {
+            boolean isForeign =
+                    ForeignOptions.isKnown(name) && DEFAULTS.keySet().stream().noneMatch(name::equalsIgnoreCase);
+            String origin = isForeign
+                    ? " (Artemis and Classic options need a URL in their syntax, such as tcp://; see docs/migration.md)"
+                    : "";
             throw new IllegalArgumentException(
-                    "unknown option \"" + name + "\"" + NearestName.hint(name, DEFAULTS.keySet()));
+                    "unknown option \"" + name + "\"" + origin + NearestName.hint(name, DEFAULTS.keySet()));
         }
     }
 

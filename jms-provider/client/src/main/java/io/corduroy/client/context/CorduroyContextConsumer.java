@@ -1,11 +1,13 @@
 package io.corduroy.client.context;
 
+import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.error.RuntimeExceptions;
 import io.corduroy.client.session.CorduroyConsumer;
 import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageFormatException;
 import jakarta.jms.MessageFormatRuntimeException;
 import jakarta.jms.MessageListener;
 import org.jspecify.annotations.Nullable;
@@ -76,16 +78,23 @@ final class CorduroyContextConsumer implements JMSConsumer {
             if (message == null) {
                 return null;
             }
-            if (!hasBodyOf(message, type)) {
+            T body = message.getBody(type);
+            if (body == null) {
                 throw new MessageFormatRuntimeException("the message has no body of " + type.getName());
             }
-            return message.getBody(type);
+            return body;
         } catch (JMSException e) {
             throw RuntimeExceptions.of(e);
         }
     }
 
+    /** Avoids {@code isBodyAssignableTo}, which hides the reason, such as a class that is not on the allow-list. */
     private static boolean hasBodyOf(Message message, Class<?> type) throws JMSException {
-        return message.isBodyAssignableTo(type) && message.getBody(type) != null;
+        try {
+            return message.getBody(type) != null;
+        } catch (MessageFormatException e) {
+            throw JmsExceptions.withCause(
+                    new MessageFormatException("the message was not consumed: " + e.getMessage()), e);
+        }
     }
 }

@@ -334,7 +334,8 @@ public final class ConnectionCore implements EngineOutbox {
                 return;
             }
             if (!closing) {
-                String why = closed.peer() + ": " + reason.text();
+                String why =
+                        reason.text().contains(closed.peer()) ? reason.text() : closed.peer() + ": " + reason.text();
                 status.onLinkClosed(why);
                 engine.onLinkClosed(number, why, nowMs());
             } else if (links.isEmpty()) {

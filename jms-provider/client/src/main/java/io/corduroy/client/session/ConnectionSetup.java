@@ -83,12 +83,15 @@ public record ConnectionSetup(
         if (!"CONNECTION_LOST".equals(e.getErrorCode())) {
             return e;
         }
-        // A port that expects TLS hangs up on who speaks in the clear: there is no language to say why in.
+        // A port that expects TLS closes a plaintext connection without giving a reason.
         String advice = url.scheme() == BrokerUrl.Scheme.TCP
-                ? "; is the broker running there, and without TLS? With it the URL begins with corduroy+ssl://"
-                : "; is the broker running there?";
-        String where = String.join(", ", url.addresses());
-        return JmsExceptions.withCause(
-                new JMSException("cannot connect to " + where + ": " + e.getMessage() + advice, "CONNECT_FAILED"), e);
+                ? "; is the broker running there? If the port requires TLS, use corduroy+ssl://"
+                : url.scheme() == BrokerUrl.Scheme.TLS
+                        ? "; is the broker running there, with TLS on that port?"
+                        : "; is the broker running there?";
+        String prefix = "cannot connect to " + String.join(", ", url.addresses()) + ": ";
+        String reason = String.valueOf(e.getMessage());
+        String problem = reason.startsWith(prefix) ? reason : prefix + reason;
+        return JmsExceptions.withCause(new JMSException(problem + advice, "CONNECT_FAILED"), e);
     }
 }

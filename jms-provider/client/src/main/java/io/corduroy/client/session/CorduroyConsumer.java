@@ -258,7 +258,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private boolean holds(Condition condition, Message message, Delivery delivery) throws JMSException {
         try {
             return condition.holdsFor(message);
-        } catch (JMSException | RuntimeException e) {
+        } catch (JMSException | RuntimeException | Error e) {
             deliveries.putBack(this, delivery);
             throw e;
         }

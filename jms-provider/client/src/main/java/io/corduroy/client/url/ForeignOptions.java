@@ -50,7 +50,8 @@ public final class ForeignOptions {
         return options.toOurs(false);
     }
 
-    static boolean isKnown(String name) {
+    /** Whether a Classic or Artemis URL can have this option. */
+    public static boolean isKnown(String name) {
         String key = keyOf(name);
         return SSL_ENABLED.matcher(key).matches()
                 || OptionMappings.find(key).isPresent()

@@ -46,6 +46,10 @@ public final class ForeignUrls {
         if (text.startsWith(VM)) {
             return Optional.of(new ForeignUrls(text).embedded());
         }
+        if (text.startsWith("vm:")) {
+            throw new ForeignUrls(text)
+                    .invalid("is not supported, expected vm://name or vm://name?broker.persistent=false");
+        }
         boolean isForeign = text.startsWith("(") || (isAddress(text) && !text.startsWith("corduroy"));
         return isForeign ? Optional.of(new ForeignUrls(text).remote(text, false)) : Optional.empty();
     }

@@ -41,6 +41,7 @@ final class IgnoredOptions {
             initialMessagePacketSize compressionLevel ignoreJTA tcpNoDelay tcpSendBufferSize tcpReceiveBufferSize useNio
             useEpoll useKQueue useGlobalWorkerPool useNioGlobalWorkerPool remotingThreads nioRemotingThreads batchDelay
             writeBufferHighWaterMark writeBufferLowWaterMark handshake-timeout sslProvider forceSSLParameters
+            failoverOnServerShutdown
             """;
 
     private static final Set<String> KEYS = Set.of((CLASSIC_TRANSPORT + CLASSIC_FACTORY + ARTEMIS)
