@@ -216,10 +216,11 @@ class ConsoleTest {
             assertThat(jms.createConsumer(jms.createQueue("jobs")).receive(30_000))
                     .isNotNull();
             node.ok("message/send", "name", "jobs", "delay-ms", 600_000);
-            TestNode.await(
-                    browser::text,
-                    () -> browser.script("return document.querySelector('section').innerText")
-                            .matches("(?s)(?=.*Delayed).*Held.*<i>worker</i>.*"));
+            String holder = node.ok("connection/list").column("connection").get(0);
+            browser.sees("Held by consumer", "Delayed 1 message")
+                    .press(holder)
+                    .sees("Consumers of connection " + holder)
+                    .press("jobs");
             browser.press("Browse")
                     .sees("No messages to show.")
                     .press("retained")

@@ -71,6 +71,9 @@ function destinationPage(kind, name, {buttons, parts, onStat}) {
   };
 }
 
+const linkConnections = sentence => sentence.split(/(?<=connection )([0-9a-f-]{36})/)
+  .map((part, i) => i % 2 ? link('consumers', {connection: part}, part) : part);
+
 function diagnosis(name) {
   const findings = h('div', {class: 'stack'});
   const element = h('section', {class: 'card'}, h('h2', {}, 'Delivery status'), findings);
@@ -78,7 +81,7 @@ function diagnosis(name) {
     const partitioned = new Set(rows.map(row => row.partition)).size > 1;
     fill(findings, rows.map(row => h('p', {},
       badge(label(row.reason), ['empty', 'flowing'].includes(row.reason) ? 'good' : 'warn'), ' ',
-      row.messages > 0 && h('strong', {}, `${counted(row.messages, 'message')}. `), row.detail,
+      row.messages > 0 && h('strong', {}, `${counted(row.messages, 'message')}. `), linkConnections(row.detail),
       partitioned && h('span', {class: 'muted'}, ` (partition ${row.partition})`))));
   });
 }
