@@ -107,6 +107,6 @@ class OtherSessionTest extends EngineFixture {
 
         engine.acknowledgeThrough(2, 9, false, List.of(FIRST), acknowledged);
 
-        assertThat(acknowledged.failure().text()).contains("gone");
+        assertThat(acknowledged.failure().text()).contains("the consumer is closed");
     }
 }
