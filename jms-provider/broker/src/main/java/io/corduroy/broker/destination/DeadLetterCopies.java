@@ -1,5 +1,9 @@
 package io.corduroy.broker.destination;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import java.util.LinkedHashMap;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
@@ -27,7 +31,9 @@ import java.util.function.Supplier;
  * have deleted the bytes, so no record can refer to them. The leader copies them to its transient log instead.
  */
 public final class DeadLetterCopies {
-    /** Further messages wait in their subscription. */
+    private static final Logger LOG = LoggerFactory.getLogger(DeadLetterCopies.class);
+
+    /** Further messages wait in their subscription, and are lost if it ends first. */
     private static final int MAX_PINNED = 4_096;
 
     private static final int BYTES_PER_TURN = 1 << 20;
@@ -65,10 +71,12 @@ public final class DeadLetterCopies {
     }
 
     private void pinWaiting() {
+ Map<Subscription, Long> lost = new LinkedHashMap<>();
         while (!waiting.isEmpty() && pinned.size() < MAX_PINNED) {
             Waiting next = waiting.remove();
             LaneRange range = next.range();
             if (next.move().from().isDeleted()) {
+ lost.merge(next.move().from(), range.count(), Long::sum);
                 continue;
             }
             pin(next.move(), range.lane(), range.firstSequence());
@@ -77,6 +85,9 @@ public final class DeadLetterCopies {
                         next.move(), new LaneRange(range.lane(), range.firstSequence() + 1, range.lastSequence())));
             }
         }
+        lost.forEach((from, count) -> LOG.warn(
+                "dead letters lost, their non-durable subscription ended before they were copied: destination={} messages={}",
+                from.destination().name(), count));
     }
 
     private void pin(Move move, int number, long sequence) {
