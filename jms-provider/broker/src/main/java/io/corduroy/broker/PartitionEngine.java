@@ -22,6 +22,7 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.destination.DeadLetterCopies;
 import io.corduroy.broker.destination.DeadLetterRouter;
 import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
@@ -101,6 +102,7 @@ public final class PartitionEngine {
     private final AdminTables tables;
     private final PartitionTimers clockwork;
     private final Outboxes outboxes;
+    private final LayoutFence fence;
     private final DeadLetterCopies copies;
     private final PolicyReplication policies;
     private final Redelivery redelivery;
@@ -154,7 +156,8 @@ public final class PartitionEngine {
         awaited = new AwaitedClients(state, journal, dispatcher);
         oldest = new OldestMessages(state, port, dispatcher);
         Placement placement = new Placement(partition, effects);
-        Deletions deletions = new Deletions(state, journal, dispatcher);
+        fence = new LayoutFence(state, journal, placement, effects);
+        Deletions deletions = new Deletions(state, journal, dispatcher, fence);
         outboxes = new Outboxes(partition, state, journal, placement, deletions, effects);
         copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
         DeadLetterRouter removals = new DeadLetterRouter(state, journal, placement, outboxes, copies);
@@ -166,7 +169,8 @@ public final class PartitionEngine {
         XABranches branches = new XABranches(partition, state, journal, clients, transactions, inDoubt, decider);
         agreement = new Agreement(partition, state, journal, clients, transactions, inDoubt, decider);
         limits = new RequestLimits(partition, config, state, journal, clients);
-        sends = new Sends(partition, config, state, journal, deletions, transactions, clients, limits.memory);
+        sends = new Sends(
+                partition, config, state, journal, deletions, placement, transactions, clients, limits.memory);
         Expiry expiry = new Expiry(state, journal, dispatcher, removals);
         port.use(expiry);
         deliveries = new Deliveries(state, journal, dispatcher, transactions, redelivery, clients);
@@ -192,6 +196,7 @@ public final class PartitionEngine {
                 branches,
                 placement,
                 deletions,
+                fence,
                 outboxes,
                 policies,
                 effects);
@@ -209,6 +214,7 @@ public final class PartitionEngine {
                 subscriptions,
                 administration,
                 placement,
+                fence,
                 rules);
         clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries, subscriptions));
         boolean replicated = !(replication instanceof Alone);
@@ -427,6 +433,7 @@ public final class PartitionEngine {
             agreement.run();
             policies.run();
             outboxes.run();
+            fence.run();
             boolean more = clockwork.run();
             more |= chores.run();
             more |= copies.run();

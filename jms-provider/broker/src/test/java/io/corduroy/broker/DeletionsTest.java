@@ -70,4 +70,27 @@ class DeletionsTest {
                     .containsEntry("partitions", flushed ? "3" : "1");
         }
     }
+
+    @Test
+    void confirmingTheOldCountOrRestartingCancelsAnAnnouncedChange() {
+        for (String event : List.of("none", "confirmation", "restart")) {
+            TestPartition partition = new TestPartition();
+            TestClient service = service(partition);
+            service.done(service.admin("queue.create", REPARTITION));
+            service.done(service.admin("queue.alter", REPARTITION));
+            if (event.equals("confirmation")) {
+                service.done(service.admin("queue.alter", ORDERS));
+            } else if (event.equals("restart")) {
+                partition.crash();
+                service = service(partition);
+            }
+
+            partition.command(service, service.admin("queue.alter", Map.of("name", "orders", "partitions", "2")));
+            partition.settle();
+
+            assertThat(TestClient.attached(partition).rows("queue.stat", ORDERS).get(0))
+                    .as(event)
+                    .containsEntry("partitions", event.equals("none") ? "2" : "3");
+        }
+    }
 }

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class AdminServiceTest {
@@ -125,7 +127,7 @@ class AdminServiceTest {
     @Test
     void aMessageSentToAFormerPartitionOfAQueueReachesTheQueue() throws Exception {
         jmx.execute("queue.create", "name=orders&partitions=3");
-        jmx.execute("queue.alter", "name=orders&partitions=1");
+        jmx.execute("queue.delete", "name=orders");
         int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
         int former = home % PARTITIONS + 1;
         RawClient stale = attachedTo(former);
@@ -136,6 +138,7 @@ class AdminServiceTest {
                 former, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, share, "late"));
         stale.expect(ServerFrame.SendConfirmed.class);
 
+        jmx.execute("queue.create", "name=orders");
         clockOffsetMs = 10_000;
         do {
             node.onClockAdvanced();
@@ -143,5 +146,36 @@ class AdminServiceTest {
                 .equals(jmx.execute("queue.list", "pattern=orders").get(0).get("partition")));
 
         assertThat(jmx.execute("queue.stat", "name=orders").get(0)).containsEntry("messages", "1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aSendByTheFormerPartitionCountIsRejected(int newCount) throws Exception {
+        jmx.execute("queue.create", "name=orders&partitions=3");
+        jmx.execute("queue.alter", "name=orders&partitions=" + newCount);
+        int second = MetadataImage.partitionOf(ORDERS, PARTITIONS) % PARTITIONS + 1;
+        RawClient stale = attachedTo(second);
+        stale.say(new ClientFrame.OpenDestination(second, 2, ORDERS, true, Map.of("partitions", "3")));
+        int share = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
+        stale.say(new ClientFrame.OpenProducer(second, 3, 1));
+
+        stale.say(RawClient.send(
+                second, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, share, "late"));
+
+        assertThat(stale.expect(ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
+        assertThat(jmx.execute("queue.list", "pattern=orders").get(0)).containsEntry("messages", "0");
+    }
+
+    @Test
+    void aShareOfADeletedQueueTakesTheCountOfItsSuccessor() throws Exception {
+        int second = MetadataImage.partitionOf(ORDERS, PARTITIONS) % PARTITIONS + 1;
+        RawClient stale = attachedTo(second);
+        stale.say(new ClientFrame.OpenDestination(second, 2, ORDERS, true, Map.of("partitions", "3")));
+        stale.expect(ServerFrame.DestinationOpened.class);
+
+        jmx.execute("queue.create", "name=orders&partitions=2");
+
+        stale.say(new ClientFrame.Admin(second, 3, "queue.stat", Map.of("name", "orders")));
+        assertThat(stale.expect(ServerFrame.Rows.class).rows().get(0)).containsEntry("partitions", "2");
     }
 }

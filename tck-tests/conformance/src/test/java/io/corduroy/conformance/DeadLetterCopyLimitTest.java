@@ -44,7 +44,8 @@ class DeadLetterCopyLimitTest {
         warnings.start();
         log.addAppender(warnings);
         Connection connection = broker.connect();
-        ((AdminConnection) connection).administer(AdminVerb.TOPIC_CREATE, Map.of("name", "news", "max-deliveries", "1"));
+        ((AdminConnection) connection)
+                .administer(AdminVerb.TOPIC_CREATE, Map.of("name", "news", "max-deliveries", "1"));
         try (Session session = connection.createSession(Session.SESSION_TRANSACTED)) {
             MessageConsumer subscriber = session.createConsumer(session.createTopic("news"));
             MessageProducer producer = session.createProducer(session.createTopic("news"));

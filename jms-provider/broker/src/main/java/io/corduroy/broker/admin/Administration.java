@@ -8,6 +8,7 @@ import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.DurableSelectors;
+import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
@@ -61,6 +62,7 @@ public final class Administration {
     private final XABranches branches;
     private final Placement placement;
     private final Deletions deletions;
+    private final LayoutFence fence;
     private final Outboxes outboxes;
     private final PolicyReplication policies;
     private final Effects shell;
@@ -78,6 +80,7 @@ public final class Administration {
             XABranches branches,
             Placement placement,
             Deletions deletions,
+            LayoutFence fence,
             Outboxes outboxes,
             PolicyReplication policies,
             Effects shell) {
@@ -94,6 +97,7 @@ public final class Administration {
         this.branches = branches;
         this.placement = placement;
         this.deletions = deletions;
+        this.fence = fence;
         this.outboxes = outboxes;
         this.policies = policies;
         this.shell = shell;
@@ -317,7 +321,15 @@ public final class Administration {
         String partitions = String.valueOf(destination.settings().partitions());
         settings.putAll(changes);
         requireValid(destination.name(), settings);
-        if (partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()))) {
+        boolean sameCount = partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()));
+        if (asked.link().isInternal()
+                && destination.isQueue()
+                && changes.containsKey(DestinationSetting.PARTITIONS.key())
+                && changes.size() == 1
+                && (sameCount || !placement.isHere(destination.name()))) {
+            announceRepartitioning(asked, destination);
+        } else if (sameCount) {
+            fence.cancelChanges(destination);
             journal.append(journal.write.destinationAltered(destination.id(), forLevel(changes)));
             if ("false".equals(changes.get(DestinationSetting.PAUSED.key()))) {
                 journal.whenApplied(() -> destination
@@ -335,7 +347,21 @@ public final class Administration {
         }
     }
 
+    private void announceRepartitioning(Asked asked, Destination queue) throws Refused {
+        Optional<String> ids = fence.immovableIds(queue);
+        if (ids.isPresent()) {
+            throw new Refused(ErrorCode.IN_USE, queue.name() + " has " + ids.get());
+        }
+        fence.announce(asked.link().instance(), queue);
+        asked.link().done(asked.requestId());
+    }
+
     private void delete(Asked asked) throws Refused {
+        DestinationName queue =
+                new DestinationName(DestinationName.Kind.QUEUE, asked.request().required(AdminArgument.NAME));
+        if (isOfQueues(asked.verb()) && !asked.request().flag(AdminArgument.FORCE) && fence.isOpening(queue)) {
+            throw new Refused(ErrorCode.IN_USE, queue + " is being opened by a client; try again");
+        }
         Destination destination = destination(asked, AdminArgument.NAME);
         if (asked.request().flag(AdminArgument.FORCE)) {
             journal.append(journal.write.destinationDeleted(destination.id()));

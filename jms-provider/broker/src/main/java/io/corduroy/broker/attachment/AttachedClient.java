@@ -130,6 +130,10 @@ public final class AttachedClient {
                     : frame;
         }
 
+        public ClientInstanceId instance() {
+            return instance;
+        }
+
         /** Whether the client is run by a server. */
         public boolean isInternal() {
             return instance.isInternal();

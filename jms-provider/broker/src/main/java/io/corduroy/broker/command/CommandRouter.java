@@ -6,6 +6,7 @@ import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.consume.Deliveries;
 import io.corduroy.broker.consume.Subscriptions;
 import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
@@ -41,6 +42,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private final Subscriptions subscriptions;
     private final Administration administration;
     private final Placement placement;
+    private final LayoutFence fence;
     private final FrameRules rules;
     private @Nullable AttachedClient current;
 
@@ -58,6 +60,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             Subscriptions subscriptions,
             Administration administration,
             Placement placement,
+            LayoutFence fence,
             FrameRules rules) {
         this.partition = partition;
         this.config = config;
@@ -72,6 +75,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         this.subscriptions = subscriptions;
         this.administration = administration;
         this.placement = placement;
+        this.fence = fence;
         this.rules = rules;
     }
 
@@ -150,6 +154,11 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
                             + name.name().length());
             return;
         }
+        fence.ifCurrent(client.link, command, () -> open(client, command));
+    }
+
+    private void open(AttachedClient client, ClientFrame.OpenDestination command) {
+        DestinationName name = command.destination();
         if (state.destination(name) == null) {
             try {
                 create(client, command);

@@ -1,9 +1,5 @@
 package io.corduroy.broker.destination;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.Lane;
@@ -23,8 +19,12 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Moves messages of the partition's log out of non-durable subscriptions. Replicas do not know those subscriptions and may
@@ -71,12 +71,12 @@ public final class DeadLetterCopies {
     }
 
     private void pinWaiting() {
- Map<Subscription, Long> lost = new LinkedHashMap<>();
+        Map<Subscription, Long> lost = new LinkedHashMap<>();
         while (!waiting.isEmpty() && pinned.size() < MAX_PINNED) {
             Waiting next = waiting.remove();
             LaneRange range = next.range();
             if (next.move().from().isDeleted()) {
- lost.merge(next.move().from(), range.count(), Long::sum);
+                lost.merge(next.move().from(), range.count(), Long::sum);
                 continue;
             }
             pin(next.move(), range.lane(), range.firstSequence());
@@ -87,7 +87,8 @@ public final class DeadLetterCopies {
         }
         lost.forEach((from, count) -> LOG.warn(
                 "dead letters lost, their non-durable subscription ended before they were copied: destination={} messages={}",
-                from.destination().name(), count));
+                from.destination().name(),
+                count));
     }
 
     private void pin(Move move, int number, long sequence) {

@@ -21,6 +21,7 @@ public final class Deletions {
     private final PartitionState state;
     private final Journal journal;
     private final Dispatcher dispatcher;
+    private final LayoutFence fence;
     private final NumberMap<Phase> phases = new NumberMap<>();
 
     private enum Phase {
@@ -29,14 +30,21 @@ public final class Deletions {
         DELETING
     }
 
-    public Deletions(PartitionState state, Journal journal, Dispatcher dispatcher) {
+    public Deletions(PartitionState state, Journal journal, Dispatcher dispatcher, LayoutFence fence) {
+        this.fence = fence;
         this.state = state;
         this.journal = journal;
         this.dispatcher = dispatcher;
     }
 
     public void delete(Destination destination, Runnable whenDeleted, AttachedClient.LinkSide link, long requestId) {
-        ifUnused(destination, whenDeleted, link, requestId, () -> journal.write.destinationDeleted(destination.id()));
+        ifUnused(
+                destination,
+                whenDeleted,
+                link,
+                requestId,
+                false,
+                () -> journal.write.destinationDeleted(destination.id()));
     }
 
     /** The new destination has another ID, so clients that cached the old one resolve it again. */
@@ -51,6 +59,7 @@ public final class Deletions {
                 whenDeleted,
                 link,
                 requestId,
+                true,
                 () -> journal.write.destinationReplaced(destination.id(), destination.name(), settings));
     }
 
@@ -68,6 +77,7 @@ public final class Deletions {
             Runnable whenDeleted,
             AttachedClient.LinkSide link,
             long requestId,
+            boolean replacing,
             Supplier<ByteBuffer> record) {
         int id = destination.id();
         if (phases.get(id) != null) {
@@ -80,7 +90,7 @@ public final class Deletions {
         phases.put(id, Phase.CHECKING);
         journal.whenApplied(() -> {
             journal.applyTransient();
-            Optional<String> use = useOf(destination);
+            Optional<String> use = useOf(destination).or(() -> fence.obstacle(link.instance(), destination, replacing));
             if (use.isPresent()) {
                 phases.remove(id);
                 link.failed(requestId, ErrorCode.IN_USE, destination.name() + " has " + use.get());

@@ -2,6 +2,7 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.port.Effects;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Spread;
 
 /** Which partition a destination is placed on. */
 public final class Placement {
@@ -21,6 +22,16 @@ public final class Placement {
 
     public int partitionOf(DestinationName name) {
         return shell.partitionOf(name);
+    }
+
+    /** Whether a message was routed by another partition count than the queue has. */
+    public boolean isGroupElsewhere(DestinationName queue, int partitions, String groupId) {
+        return partitions > 1
+                && !groupId.isEmpty()
+                && shell.partitionCount() > 1
+                && Spread.of(partitionOf(queue), partitions, shell.partitionCount())
+                                .partitionOfGroup(groupId)
+                        != partition;
     }
 
     /** The queue of a name if it lives here, else the first of NAME.1, NAME.2 … that does: "DLQ", or perhaps "DLQ.4". */

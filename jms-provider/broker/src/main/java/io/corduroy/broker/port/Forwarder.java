@@ -14,4 +14,15 @@ public interface Forwarder {
 
     /** If a queue no longer extends to the partition, moves its messages from there to its current partitions. */
     void checkShare(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded);
+
+    /** Asks a queue's home whether a client's partition count holds, and cancels any change of it that is under way. */
+    void confirmLayout(DestinationName queue, String partitions, Consumer<Layout> whenEnded);
+
+    /** What a queue's home says about a partition count. */
+    enum Layout {
+        CURRENT,
+        OUTDATED,
+        /** The home did not answer. */
+        UNKNOWN
+    }
 }

@@ -4,6 +4,7 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.MemoryLimits;
@@ -42,6 +43,7 @@ public final class Sends {
     private final PartitionState state;
     private final Journal journal;
     private final Deletions deletions;
+    private final Placement placement;
     private final Transactions transactions;
     private final Quotas quotas;
     private final MemoryLimits limits;
@@ -55,6 +57,7 @@ public final class Sends {
             PartitionState state,
             Journal journal,
             Deletions deletions,
+            Placement placement,
             Transactions transactions,
             AttachedClients clients,
             MemoryLimits limits) {
@@ -64,6 +67,7 @@ public final class Sends {
         this.state = state;
         this.journal = journal;
         this.deletions = deletions;
+        this.placement = placement;
         this.transactions = transactions;
         this.quotas = new Quotas(state, journal);
         this.large = new LargeSends(partition, config, journal, clients, limits);
@@ -286,6 +290,12 @@ public final class Sends {
             AttachedClient client, ProducerProgress side, Send send, @Nullable Destination destination) {
         if (destination == null || !deletions.admit(destination)) {
             return unknown(send);
+        }
+        if (journal.level() >= ClusterLevel.L2
+                && placement.isGroupElsewhere(
+                        destination.name(), destination.settings().partitions(), send.groupId())) {
+            return new Refusal(
+                    ErrorCode.DESTINATION_UNKNOWN, destination.name() + " has a new partition count; send again");
         }
         if (destination.name().isOutbox() || (send.isForwarded() && !client.instance.isInternal())) {
             return new Refusal(ErrorCode.NOT_AUTHORIZED, "only the server can forward messages or fill an outbox");

@@ -108,6 +108,17 @@ final class Destinations {
         destination.traffic().contributeTo(traffic);
     }
 
+    /** The new destination inherits the duplicate IDs, unless they were turned off. */
+    void applyReplaced(ByteBuffer record) {
+        long id = Varints.get(record);
+        Destination old = all.get(id);
+        if (old != null && duplicates.hasAny(old, false)) {
+            duplicates.durable.transfer(old.id(), (int) nextDestination);
+        }
+        applyDeleted(id);
+        applyCreated(record);
+    }
+
     void applyAltered(ByteBuffer record) {
         Destination destination = all.get(Varints.get(record));
         if (destination != null) {

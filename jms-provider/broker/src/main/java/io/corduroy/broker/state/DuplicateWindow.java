@@ -75,6 +75,18 @@ final class DuplicateWindow {
         count--;
     }
 
+    boolean hasAny(int destination) {
+        return byDestination.containsKey(destination);
+    }
+
+    /** Gives a destination's IDs to one that has none. */
+    void transfer(int from, int to) {
+        IdRing ids = byDestination.remove(from);
+        if (ids != null) {
+            byDestination.put(to, ids);
+        }
+    }
+
     /** A destination remembers nothing any more. */
     void forget(int destination) {
         IdRing ids = byDestination.remove(destination);

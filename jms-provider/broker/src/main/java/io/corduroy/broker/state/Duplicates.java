@@ -32,6 +32,11 @@ final class Duplicates {
         return !durable.contains(destination.id(), id) && transientToo.add(destination.id(), id, most);
     }
 
+    boolean hasAny(Destination destination, boolean transientLog) {
+        return destination.settings().duplicateIds() > 0
+                && (transientLog ? transientToo : durable).hasAny(destination.id());
+    }
+
     void onDeleted(Destination destination) {
         durable.forget(destination.id());
         transientToo.forget(destination.id());

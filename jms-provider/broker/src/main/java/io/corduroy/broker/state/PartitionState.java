@@ -148,10 +148,7 @@ public final class PartitionState {
             case RecordType.DESTINATION_CREATED -> destinations.applyCreated(record);
             case RecordType.DESTINATION_ALTERED -> destinations.applyAltered(record);
             case RecordType.DESTINATION_DELETED -> destinations.applyDeleted(Varints.get(record));
-            case RecordType.DESTINATION_REPLACED -> {
-                destinations.applyDeleted(Varints.get(record));
-                destinations.applyCreated(record);
-            }
+            case RecordType.DESTINATION_REPLACED -> destinations.applyReplaced(record);
             case RecordType.SUBSCRIPTION_CREATED -> destinations.applySubscriptionCreated(record);
             case RecordType.SUBSCRIPTION_DELETED -> destinations.applySubscriptionDeleted(Varints.get(record));
             case RecordType.DISPATCH_MARK -> consumption.applyDispatchMark(record);
@@ -326,6 +323,11 @@ public final class PartitionState {
     /** Whether a message of this identifier is known to have come to a destination. */
     public boolean isDuplicate(Destination destination, DuplicateId id) {
         return duplicates.isKnown(destination, id);
+    }
+
+    /** Whether a destination remembers duplicate IDs from the transient log, or from the durable one. */
+    public boolean hasDuplicateIds(Destination destination, boolean transientLog) {
+        return duplicates.hasAny(destination, transientLog);
     }
 
     /** Transactions that are not decided. */

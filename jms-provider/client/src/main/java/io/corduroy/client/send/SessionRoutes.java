@@ -19,6 +19,9 @@ public final class SessionRoutes {
     /** Destinations that rejected the latest send; a subset of those with a route. */
     private final Set<DestinationName> rejecting = new HashSet<>();
 
+    /** The session's partition in routes to queues that were removed. */
+    private final Map<DestinationName, Integer> formerPartitions = new LinkedHashMap<>();
+
     private Map<DestinationName, Route> tableOf(DestinationName name) {
         return name.kind().isTemporary() ? temporary : named;
     }
@@ -40,8 +43,22 @@ public final class SessionRoutes {
         }
     }
 
+    /** Keeps the session on its former partition if the queue still has it: messages may have been accepted there already. */
+    public synchronized Route continuing(DestinationName name, Route resolved) {
+        Integer former = formerPartitions.remove(name);
+        return former != null && resolved.spread().partitions().contains(former)
+                ? new Route(resolved.spread(), former)
+                : resolved;
+    }
+
     public synchronized void remove(DestinationName name) {
-        tableOf(name).remove(name);
+        Route removed = tableOf(name).remove(name);
+        if (removed != null && name.kind() == DestinationName.Kind.QUEUE) {
+            formerPartitions.put(name, removed.own());
+            if (formerPartitions.size() > MAX_NAMED) {
+                formerPartitions.remove(formerPartitions.keySet().iterator().next());
+            }
+        }
         rejecting.remove(name);
     }
 

@@ -311,6 +311,7 @@ public final class SessionSends {
         if (known == null) {
             known = core.<Route>askInterruptibly(
                     (engine, completion) -> engine.route(sessionId, name, session.creates(name), completion));
+            known = routes.continuing(name, known);
             routes.put(name, known);
         }
         boolean mayBeDuplicate = known.isSpread() && groupId.isEmpty() && DuplicateDetection.idOf(encoded) != null;

@@ -40,4 +40,18 @@ class SessionRoutesTest {
         assertThat(routes.get(new DestinationName(DestinationName.Kind.QUEUE, "q1")))
                 .isNull();
     }
+
+    @Test
+    void aSessionKeepsItsPartitionWhileTheQueueHasIt() {
+        SessionRoutes known = new SessionRoutes();
+        DestinationName orders = new DestinationName(DestinationName.Kind.QUEUE, "orders");
+        for (int former = 2; former <= 3; former++) {
+            known.put(orders, new Route(Spread.of(1, 3, 3), former));
+            known.remove(orders);
+
+            assertThat(known.continuing(orders, new Route(Spread.of(1, 2, 3), 1))
+                            .own())
+                    .isEqualTo(former == 2 ? 2 : 1);
+        }
+    }
 }

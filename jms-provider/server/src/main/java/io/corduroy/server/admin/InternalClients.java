@@ -8,6 +8,8 @@ import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.client.engine.admin.Transfer;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.transport.Loop;
@@ -120,6 +122,29 @@ public final class InternalClients implements Forwarder {
     @Override
     public void checkShare(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded) {
         run(operation -> operation.removeStrayShare(queue.name(), partition), ending(whenEnded));
+    }
+
+    @Override
+    public void confirmLayout(DestinationName queue, String partitions, Consumer<Layout> whenEnded) {
+        String key = DestinationSetting.PARTITIONS.key();
+        run(
+                operation -> operation.confirmHome(queue.name()),
+                Completion.of(
+                        rows -> whenEnded.accept(
+                                partitions.equals(rows.get(0).get(key)) ? Layout.CURRENT : Layout.OUTDATED),
+                        // A reconnecting client may be creating the home at the same time.
+                        failure -> whenEnded.accept(
+                                failure.code() == ErrorCode.DESTINATION_UNKNOWN ? Layout.CURRENT : Layout.UNKNOWN)));
+    }
+
+    /** Executes a request on its own client, so that partitions can tell its steps from those of other requests. */
+    void runAlone(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        onLoop(completion, () -> {
+            InternalClient client = newClient();
+            Completion<List<Map<String, String>>> closing = after(client::end, completion);
+            client.whenOpen(Completion.of(
+                    open -> new AdminOperation(client.engine, true, closing).execute(request), closing::onFailed));
+        });
     }
 
     /** A new client, which the caller closes. */

@@ -19,4 +19,10 @@ record PartitionForwarder(CompletionStage<Forwarder> node, Consumer<Runnable> on
         node.thenAccept(started ->
                 started.checkShare(queue, partition, failure -> onPartition.accept(() -> whenEnded.accept(failure))));
     }
+
+    @Override
+    public void confirmLayout(DestinationName queue, String partitions, Consumer<Layout> whenEnded) {
+        node.thenAccept(started ->
+                started.confirmLayout(queue, partitions, layout -> onPartition.accept(() -> whenEnded.accept(layout))));
+    }
 }

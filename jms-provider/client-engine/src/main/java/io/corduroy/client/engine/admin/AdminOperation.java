@@ -163,6 +163,15 @@ public final class AdminOperation {
         });
     }
 
+    /** Returns the row of a queue's home. The empty alteration proves its leadership and cancels an announced repartitioning. */
+    public void confirmHome(String name) {
+        ask(
+                engine.partitionOfName(name),
+                AdminVerb.QUEUE_ALTER,
+                Map.of(NAME, name),
+                altered -> statHome(name, queue -> completion.onDone(queue.shares())));
+    }
+
     private void statHome(String name, Consumer<QueueInfo> then) {
         int home = engine.partitionOfName(name);
         ask(home, AdminVerb.QUEUE_STAT, Map.of(NAME, name), rows -> {
@@ -228,7 +237,9 @@ public final class AdminOperation {
         } else if (retained > 0) {
             refuse(ErrorCode.IN_USE, queue, "has " + retained + " retained messages, which would be lost");
         } else if (onServer) {
-            deleteOthers(queue, false, () -> writeHome(AdminVerb.QUEUE_ALTER, queue.name(), arguments));
+            announce(
+                    queue,
+                    () -> deleteOthers(queue, false, () -> writeHome(AdminVerb.QUEUE_ALTER, queue.name(), arguments)));
         } else {
             deleteOthers(
                     queue,
@@ -239,6 +250,20 @@ public final class AdminOperation {
                             Map.of(NAME, queue.name()),
                             deleted -> writeHome(AdminVerb.QUEUE_CREATE, queue.name(), settings)));
         }
+    }
+
+    /** A server announces a repartitioning by altering the count to its present value. */
+    private void announce(QueueInfo queue, Runnable then) {
+        String count = queue.shares().get(0).getOrDefault(PARTITIONS, "1");
+        if (count.equals("1")) {
+            then.run();
+            return;
+        }
+        Map<String, String> unchanged = Map.of(NAME, queue.name(), PARTITIONS, count);
+        openShares(
+                queue.name(),
+                () -> askEach(
+                        queue.partitions(), AdminVerb.QUEUE_ALTER, unchanged, new ArrayList<>(), rows -> then.run()));
     }
 
     private void deleteOthers(QueueInfo queue, boolean force, Runnable then) {
