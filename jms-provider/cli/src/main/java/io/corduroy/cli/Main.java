@@ -38,7 +38,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "2:Invalid usage or configuration; nothing was changed.",
             "3:The destination, subscription, user or directory was not found.",
             "4:Conflict: already exists, in use, or locked by another process.",
-            "5:The server is unreachable, or authentication failed.",
+            "5:The server is unreachable, authentication failed, or a right is missing.",
             "6:A log is corrupted."
         },
         footerHeading = "%nExamples:%n",

@@ -94,11 +94,20 @@ final class Migrate implements Callable<Integer> {
     @Option(names = "--ignore-delayed", description = "Resume even though the Artemis queue has delayed messages.")
     private boolean ignoreDelayed;
 
+    @Option(names = "--from-max-delivery-attempts", paramLabel = "N", description = "The max-delivery-attempts of the Artemis address; -1 is unlimited. Required, and used, only if the source does not report it.")
+    private Optional<Integer> statedAttempts = Optional.empty();
+
     @Override
     public Integer call() throws IOException {
         if (!queue.isQueue()) {
             throw new CommandFailure(ExitCode.USAGE, "only a queue can be migrated");
         }
+if (statedAttempts.isPresent() && broker != SourceBroker.ARTEMIS) {
+throw new CommandFailure(ExitCode.USAGE, "--from-max-delivery-attempts applies only to Artemis");
+}
+if (statedAttempts.filter(attempts -> attempts < 1 && attempts != -1).isPresent()) {
+throw new CommandFailure(ExitCode.USAGE, "--from-max-delivery-attempts must be -1 or at least 1");
+}
         for (Path jar : jars) {
             if (!Files.isReadable(jar)) {
                 throw new CommandFailure(ExitCode.NOT_FOUND, "cannot read --client-jar " + jar);
@@ -123,7 +132,7 @@ final class Migrate implements Callable<Integer> {
         boolean empty;
         try (Connection from = broker.connect(library, url, user.orElse(""), secret)) {
             Migration migration = new Migration(
-                    broker.open(from, queue.name().name()),
+                    broker.open(from, queue.name().name(), statedAttempts),
                     transfer.open(connection, "migrate " + queue, target),
                     url.replaceAll("\\?[^,)]*", "") + " " + target,
                     warning -> err.println(Printable.line(warning)));

@@ -8,25 +8,25 @@ import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.TextMessage;
 import java.util.Enumeration;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Artemis counts a lost connection as a failed delivery of all prefetched messages. On their last attempt, a kill would
  * make it drop or dead-letter them, so a migration must not start then.
  */
 final class ArtemisDeliveryLimit {
-    private static final Logger LOG = LoggerFactory.getLogger(ArtemisDeliveryLimit.class);
     private static final Pattern LIMIT = Pattern.compile("maxDeliveryAttempts\\W*?(-?\\d+)");
+
+    /** Artemis omits a setting that has its default value from its response. */
     private static final int DEFAULT_LIMIT = 10;
 
     private ArtemisDeliveryLimit() {}
 
     /** Checks the first message: redeliveries return to the head of the queue. */
-    static void requireSpareAttempt(Connection connection, Queue queue, String address) throws JMSException {
-        int limit = query(connection, address);
+    static void requireSpareAttempt(Connection connection, Queue queue, String address, Optional<Integer> stated) throws JMSException {
+        int limit = query(connection, address, stated);
         try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
             Enumeration<?> messages = session.createBrowser(queue).getEnumeration();
             int used = messages.hasMoreElements()
@@ -41,7 +41,7 @@ final class ArtemisDeliveryLimit {
         }
     }
 
-    private static int query(Connection connection, String address) {
+    private static int query(Connection connection, String address, Optional<Integer> stated) throws JMSException {
         try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
             Queue replies = session.createTemporaryQueue();
             Message request = session.createTextMessage(
@@ -60,11 +60,9 @@ final class ArtemisDeliveryLimit {
             }
             throw new JMSException("the management request failed");
         } catch (JMSException e) {
-            LOG.warn(
-                    "cannot read the source's max-delivery-attempts, assuming {}; each kill uses one attempt: {}",
-                    DEFAULT_LIMIT,
-                    e.getMessage());
-            return DEFAULT_LIMIT;
+return stated.orElseThrow(() -> new JMSException("cannot read the source's max-delivery-attempts for address " + address
+ + ", so an interruption could lose messages; give the source user the manage permission,"
+ + " or state the value with --from-max-delivery-attempts. Cause: " + e.getMessage(), ErrorCode.INVALID_ARGUMENT.name(), e));
         }
     }
 }

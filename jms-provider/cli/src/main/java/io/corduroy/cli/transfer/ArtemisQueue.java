@@ -31,7 +31,7 @@ final class ArtemisQueue implements SourceQueue {
     private final List<Object> unacknowledged = new ArrayList<>();
     private @Nullable MessageConsumer consumer;
 
-    ArtemisQueue(Connection connection, String name) throws JMSException {
+    ArtemisQueue(Connection connection, String name, Optional<Integer> statedAttempts) throws JMSException {
         session = connection.createSession(false, INDIVIDUAL_ACKNOWLEDGE);
         coreSession = get(session, "getCoreSession");
         queue = session.createQueue(name);
@@ -44,7 +44,7 @@ final class ArtemisQueue implements SourceQueue {
                     ErrorCode.IN_USE.name());
         }
         ArtemisDeliveryLimit.requireSpareAttempt(
-                connection, queue, query("getAddress").toString());
+                connection, queue, query("getAddress").toString(), statedAttempts);
     }
 
     private Object query(String getter) throws JMSException {

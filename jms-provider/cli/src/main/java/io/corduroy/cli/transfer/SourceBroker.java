@@ -3,6 +3,7 @@ package io.corduroy.cli.transfer;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import java.util.Optional;
 
 /** The brokers that messages can be migrated from. */
 public enum SourceBroker {
@@ -21,9 +22,13 @@ public enum SourceBroker {
         return user.isEmpty() ? factory.createConnection() : factory.createConnection(user, password);
     }
 
-    /** Opens a queue for as long as the connection lasts. */
-    public SourceQueue open(Connection connection, String queue) throws JMSException {
+    /**
+     * Opens a queue for as long as the connection lasts.
+     *
+     * @param statedAttempts Artemis's max-delivery-attempts, used if the broker does not report it
+     */
+    public SourceQueue open(Connection connection, String queue, Optional<Integer> statedAttempts) throws JMSException {
         connection.start();
-        return this == ARTEMIS ? new ArtemisQueue(connection, queue) : new ClassicQueue(connection, queue);
+        return this == ARTEMIS ? new ArtemisQueue(connection, queue, statedAttempts) : new ClassicQueue(connection, queue);
     }
 }
