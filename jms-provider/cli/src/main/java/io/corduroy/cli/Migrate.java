@@ -94,7 +94,11 @@ final class Migrate implements Callable<Integer> {
     @Option(names = "--ignore-delayed", description = "Resume even though the Artemis queue has delayed messages.")
     private boolean ignoreDelayed;
 
-    @Option(names = "--from-max-delivery-attempts", paramLabel = "N", description = "The max-delivery-attempts of the Artemis address; -1 is unlimited. Required, and used, only if the source does not report it.")
+    @Option(
+            names = "--from-max-delivery-attempts",
+            paramLabel = "N",
+            description =
+                    "The max-delivery-attempts of the Artemis address; -1 is unlimited. Required, and used, only if the source does not report it.")
     private Optional<Integer> statedAttempts = Optional.empty();
 
     @Override
@@ -102,12 +106,12 @@ final class Migrate implements Callable<Integer> {
         if (!queue.isQueue()) {
             throw new CommandFailure(ExitCode.USAGE, "only a queue can be migrated");
         }
-if (statedAttempts.isPresent() && broker != SourceBroker.ARTEMIS) {
-throw new CommandFailure(ExitCode.USAGE, "--from-max-delivery-attempts applies only to Artemis");
-}
-if (statedAttempts.filter(attempts -> attempts < 1 && attempts != -1).isPresent()) {
-throw new CommandFailure(ExitCode.USAGE, "--from-max-delivery-attempts must be -1 or at least 1");
-}
+        if (statedAttempts.isPresent() && broker != SourceBroker.ARTEMIS) {
+            throw new CommandFailure(ExitCode.USAGE, "--from-max-delivery-attempts applies only to Artemis");
+        }
+        if (statedAttempts.filter(attempts -> attempts < 1 && attempts != -1).isPresent()) {
+            throw new CommandFailure(ExitCode.USAGE, "--from-max-delivery-attempts must be -1 or at least 1");
+        }
         for (Path jar : jars) {
             if (!Files.isReadable(jar)) {
                 throw new CommandFailure(ExitCode.NOT_FOUND, "cannot read --client-jar " + jar);

@@ -15,6 +15,7 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +88,20 @@ class AclCommandTest {
                 CommandRun run = server.run("bob", "message consume " + queue + " --count 1 --wait 20s");
                 assertThat(run.out()).as(run.err()).contains("hello");
             }
+        }
+    }
+
+    @Test
+    void aDeniedImportNamesTheGrantThatItNeeds() throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("export"), "{\"corduroy-export\":1}\n{\"text\":\"a\"}\n{\"end\":1}\n");
+        try (SecuredNode server = new SecuredNode()) {
+            server.administer(SETUP);
+            assertThat(server.run("ada", "message import orders " + file).err())
+                    .contains("send,consume,manage on 'queue:corduroy.transfer.*'");
+
+            server.administer("acl grant user:ada send,consume,manage --on queue:corduroy.transfer.*");
+            assertThat(server.run("ada", "message import orders " + file).out()).contains("imported 1");
         }
     }
 

@@ -167,6 +167,8 @@ abstract class OperationsContract {
         assertThat(diagnose("DLQ")).containsExactly("no-consumer 11");
         assertThat(retry("selector", "n = 0")).contains("a 1 0", "b 1 0", "c 1 0");
         assertThat(retry("only-to", "b")).containsExactly("b 1 0");
+        assertThat(retry("only-to", "b")).isEmpty();
+        assertThatThrownBy(() -> retry("only-to", "typo")).hasMessageContaining("\"typo\" does not exist");
         assertThat(retry("limit", "1")).filteredOn(row -> row.endsWith(" 1 0")).hasSize(1);
         run("message", "retry", "DLQ");
 

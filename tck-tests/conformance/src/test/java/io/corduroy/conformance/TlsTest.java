@@ -55,7 +55,10 @@ class TlsTest {
 
             assertThatThrownBy(() -> sendAndReceive(url, "tls.trustedCertificates=" + pem("stranger")))
                     .isInstanceOf(JMSException.class)
-                    .hasMessageContaining("the peer's certificate is not trusted");
+                    .hasMessageContaining("the peer's certificate is not trusted")
+                    .hasMessageContaining("tls.trustedCertificates")
+                    .message()
+                    .containsOnlyOnce(url.substring(url.lastIndexOf(':')));
         }
     }
 

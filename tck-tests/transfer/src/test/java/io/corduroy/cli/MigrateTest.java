@@ -12,15 +12,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.apache.activemq.artemis.core.security.CheckType;
-import org.apache.activemq.artemis.core.security.Role;
-import org.apache.activemq.artemis.spi.core.security.ActiveMQSecurityManager;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.security.CheckType;
+import org.apache.activemq.artemis.core.security.Role;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.activemq.artemis.spi.core.security.ActiveMQSecurityManager;
 import org.apache.activemq.broker.BrokerService;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -105,43 +105,50 @@ class MigrateTest extends TransferFixture {
         }
 
         assertThat(run(4, command("strict", "artemis", from).toArray())).contains("max-delivery-attempts");
-assertThat(run(4, stating(-1, command("strict", "artemis", from)))).contains("1 delivery attempts");
+        assertThat(run(4, stating(-1, command("strict", "artemis", from)))).contains("1 delivery attempts");
     }
 
-@Test
-void anUnreadableDeliveryLimitMustBeStated() throws Exception {
-String from = startArtemis(new AddressSettings(), true);
-try (var factory = new ActiveMQConnectionFactory(from);
-Connection source = factory.createConnection()) {
-Samples.send(source, "secured", 3);
-}
-List<String> command = command("secured", "artemis", from);
+    @Test
+    void anUnreadableDeliveryLimitMustBeStated() throws Exception {
+        String from = startArtemis(new AddressSettings(), true);
+        try (var factory = new ActiveMQConnectionFactory(from);
+                Connection source = factory.createConnection()) {
+            Samples.send(source, "secured", 3);
+        }
+        List<String> command = command("secured", "artemis", from);
 
-assertThat(run(2, command.toArray())).contains("cannot read", "--from-max-delivery-attempts");
-assertThat(run(2, stating(0, command))).contains("-1 or at least 1");
-assertThat(run(2, stating(10, command("secured", "classic", from)))).contains("only to Artemis");
-assertThat(run(4, stating(1, command))).contains("1 delivery attempts");
-run(3, "queue", "stat", "secured");
+        assertThat(run(2, command.toArray())).contains("cannot read", "--from-max-delivery-attempts");
+        assertThat(run(2, stating(0, command))).contains("-1 or at least 1");
+        assertThat(run(2, stating(10, command("secured", "classic", from)))).contains("only to Artemis");
+        assertThat(run(4, stating(1, command))).contains("1 delivery attempts");
+        run(3, "queue", "stat", "secured");
 
-run(0, stating(10, command));
-assertHasSamples("secured", 3);
-}
+        run(0, stating(10, command));
+        assertHasSamples("secured", 3);
+    }
 
-private static Object[] stating(int attempts, List<String> command) {
-return Stream.concat(command.stream(), Stream.of("--from-max-delivery-attempts", attempts)).toArray();
-}
+    private static Object[] stating(int attempts, List<String> command) {
+        return Stream.concat(command.stream(), Stream.of("--from-max-delivery-attempts", attempts))
+                .toArray();
+    }
 
-private static final class DenyManagement implements ActiveMQSecurityManager {
-@Override
-public boolean validateUser(String user, String password) { return true; }
+    private static final class DenyManagement implements ActiveMQSecurityManager {
+        @Override
+        public boolean validateUser(String user, String password) {
+            return true;
+        }
 
-@Override
-public boolean validateUserAndRole(String user, String password, Set<Role> roles, CheckType check) { return check != CheckType.MANAGE; }
-}
+        @Override
+        public boolean validateUserAndRole(String user, String password, Set<Role> roles, CheckType check) {
+            return check != CheckType.MANAGE;
+        }
+    }
 
-private String startArtemis(AddressSettings settings) throws Exception { return startArtemis(settings, false); }
+    private String startArtemis(AddressSettings settings) throws Exception {
+        return startArtemis(settings, false);
+    }
 
-private String startArtemis(AddressSettings settings, boolean denyManagement) throws Exception {
+    private String startArtemis(AddressSettings settings, boolean denyManagement) throws Exception {
         String address = freeAddress();
         ConfigurationImpl configuration = new ConfigurationImpl();
         configuration.setBrokerInstance(directory.toFile());
@@ -151,7 +158,8 @@ private String startArtemis(AddressSettings settings, boolean denyManagement) th
                 .setMaxDiskUsage(-1)
                 .addAcceptorConfiguration("tcp", address)
                 .addAddressSetting("#", settings);
-        EmbeddedActiveMQ artemis = new EmbeddedActiveMQ().setConfiguration(configuration).setSecurityManager(new DenyManagement());
+        EmbeddedActiveMQ artemis =
+                new EmbeddedActiveMQ().setConfiguration(configuration).setSecurityManager(new DenyManagement());
         broker = artemis::stop;
         artemis.start();
         return address;

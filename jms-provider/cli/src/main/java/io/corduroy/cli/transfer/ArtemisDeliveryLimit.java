@@ -25,7 +25,8 @@ final class ArtemisDeliveryLimit {
     private ArtemisDeliveryLimit() {}
 
     /** Checks the first message: redeliveries return to the head of the queue. */
-    static void requireSpareAttempt(Connection connection, Queue queue, String address, Optional<Integer> stated) throws JMSException {
+    static void requireSpareAttempt(Connection connection, Queue queue, String address, Optional<Integer> stated)
+            throws JMSException {
         int limit = query(connection, address, stated);
         try (Session session = connection.createSession(false, Session.AUTO_ACKNOWLEDGE)) {
             Enumeration<?> messages = session.createBrowser(queue).getEnumeration();
@@ -60,9 +61,12 @@ final class ArtemisDeliveryLimit {
             }
             throw new JMSException("the management request failed");
         } catch (JMSException e) {
-return stated.orElseThrow(() -> new JMSException("cannot read the source's max-delivery-attempts for address " + address
- + ", so an interruption could lose messages; give the source user the manage permission,"
- + " or state the value with --from-max-delivery-attempts. Cause: " + e.getMessage(), ErrorCode.INVALID_ARGUMENT.name(), e));
+            return stated.orElseThrow(() -> new JMSException(
+                    "cannot read the source's max-delivery-attempts for address " + address
+                            + ", so an interruption could lose messages; give the source user the manage permission,"
+                            + " or state the value with --from-max-delivery-attempts. Cause: " + e.getMessage(),
+                    ErrorCode.INVALID_ARGUMENT.name(),
+                    e));
         }
     }
 }

@@ -77,6 +77,13 @@ public final class ResumableSender {
                             .get(0)
                             .get("messages"));
         } catch (JMSException e) {
+            if (ErrorCode.NOT_AUTHORIZED.name().equals(e.getErrorCode())) {
+                throw new JMSException(
+                        e.getMessage()
+                                + "; to store its progress, the command needs send,consume,manage on 'queue:corduroy.transfer.*'",
+                        e.getErrorCode(),
+                        e);
+            }
             if (!ErrorCode.DESTINATION_UNKNOWN.name().equals(e.getErrorCode())) {
                 throw e;
             }

@@ -29,6 +29,8 @@ public enum SourceBroker {
      */
     public SourceQueue open(Connection connection, String queue, Optional<Integer> statedAttempts) throws JMSException {
         connection.start();
-        return this == ARTEMIS ? new ArtemisQueue(connection, queue, statedAttempts) : new ClassicQueue(connection, queue);
+        return this == ARTEMIS
+                ? new ArtemisQueue(connection, queue, statedAttempts)
+                : new ClassicQueue(connection, queue);
     }
 }

@@ -83,15 +83,23 @@ public record ConnectionSetup(
         if (!"CONNECTION_LOST".equals(e.getErrorCode())) {
             return e;
         }
-        // A port that expects TLS closes a plaintext connection without giving a reason.
-        String advice = url.scheme() == BrokerUrl.Scheme.TCP
-                ? "; is the broker running there? If the port requires TLS, use corduroy+ssl://"
-                : url.scheme() == BrokerUrl.Scheme.TLS
-                        ? "; is the broker running there, with TLS on that port?"
-                        : "; is the broker running there?";
-        String prefix = "cannot connect to " + String.join(", ", url.addresses()) + ": ";
+        String addresses = String.join(", ", url.addresses()) + ": ";
+        String prefix = "cannot connect to " + addresses;
         String reason = String.valueOf(e.getMessage());
-        String problem = reason.startsWith(prefix) ? reason : prefix + reason;
-        return JmsExceptions.withCause(new JMSException(problem + advice, "CONNECT_FAILED"), e);
+        String detail = reason.startsWith(addresses) ? reason.substring(addresses.length()) : reason;
+        String problem = detail.startsWith(prefix) ? detail : prefix + detail;
+        return JmsExceptions.withCause(new JMSException(problem + "; " + advice(url, reason), "CONNECT_FAILED"), e);
+    }
+
+    private static String advice(BrokerUrl url, String reason) {
+        if (reason.contains("certificate is not trusted")) {
+            return "check that the URL option tls.trustedCertificates names the server's certificate or its CA, and that the certificate is valid for this host";
+        }
+        return switch (url.scheme()) {
+            // A port that expects TLS closes a plaintext connection without giving a reason.
+            case TCP -> "is the broker running there? If the port requires TLS, use corduroy+ssl://";
+            case TLS -> "is the broker running there, with TLS on that port?";
+            default -> "is the broker running there?";
+        };
     }
 }

@@ -88,7 +88,8 @@ public record PolicySource(
                         failure -> completion.onFailed(new Failure(
                                 Failure.Kind.REFUSED,
                                 ErrorCode.RESOURCE_EXHAUSTED,
-                                "no partition leader is available to authorize the request: " + failure.text()))));
+                                "no partition leader is available to authorize the request; only a user in login.superusers can change the cluster now: "
+                                        + failure.text()))));
     }
 
     private Optional<Integer> partitionWithLeader() {

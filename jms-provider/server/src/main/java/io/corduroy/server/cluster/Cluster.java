@@ -383,8 +383,9 @@ public final class Cluster implements AutoCloseable {
     public Optional<String> elsewhere() {
         return zero.leader() >= 0
                 ? Optional.empty()
-                : Optional.of("this node has no contact with the metadata leader; list all nodes in the URL so that"
-                        + " the client can try another one. If all reject it, see the server logs");
+                : Optional.of(
+                        "this node has no contact with the metadata leader; list all nodes in the URL so that"
+                                + " the client can try another one. If all reject it, check that a majority of the nodes is running and connected");
     }
 
     /** Why this node takes no part in what the cluster knows of itself any more; empty if it does. On the loop of partition 1. */

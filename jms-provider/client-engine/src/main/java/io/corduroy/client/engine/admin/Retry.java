@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -44,6 +45,13 @@ final class Retry {
     }
 
     private void onCounted(List<Map<String, String>> rows) {
+        Optional<String> only = request.text(AdminArgument.ONLY_TO);
+        if (rows.isEmpty() && only.isPresent()) {
+            // A misspelled queue must not look like one without dead letters.
+            steps.apply(Completion.of(exists -> completion.onDone(result), completion::onFailed))
+                    .execute(new AdminRequest(AdminVerb.QUEUE_STAT, Map.of(AdminArgument.NAME.key(), only.get())));
+            return;
+        }
         Map<Target, Long> counts = new LinkedHashMap<>();
         for (Map<String, String> row : rows) {
             Target target = new Target(
