@@ -70,7 +70,7 @@ public final class InternalClients implements Forwarder {
         caughtUp = cluster::hasCaughtUp;
     }
 
-    private InternalClients(
+    InternalClients(
             int node, Loop loop, FrontDoor door, LongSupplier ids, Optional<Tunnels> tunnels, IntSupplier level) {
         this.node = node;
         this.loop = loop;

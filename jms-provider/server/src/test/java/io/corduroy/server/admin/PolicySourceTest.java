@@ -1,0 +1,43 @@
+package io.corduroy.server.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.server.access.NodeAccess;
+import io.corduroy.transport.Loop;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import org.junit.jupiter.api.Test;
+
+/** A node with authentication that reaches no partition leader. */
+class PolicySourceTest {
+    @Test
+    void levelOneNeedsNoLeader() {
+        assertThat(outcomesAt(1)).containsExactly("enforced=false");
+    }
+
+    @Test
+    void levelTwoRefusesAndNamesTheRemedy() {
+        assertThat(outcomesAt(2)).singleElement().asString().contains("no partition leader", "login.superusers");
+    }
+
+    @SuppressWarnings("NullAway") // no request reaches the front door
+    private static List<String> outcomesAt(int level) {
+        Loop rejecting = (Loop) Proxy.newProxyInstance(
+                Loop.class.getClassLoader(), new Class<?>[] {Loop.class}, (proxy, method, arguments) -> {
+                    throw new RejectedExecutionException();
+                });
+        InternalClients clients = new InternalClients(1, rejecting, null, () -> 1, Optional.empty(), () -> level);
+        MetadataImage leaderless = new MetadataImage(1, List.of(new MetadataImage.PartitionInfo(1, -1, "", 1, 1)));
+        List<String> outcomes = new ArrayList<>();
+        new PolicySource(new NodeAccess(), List.of(), () -> leaderless, clients, true)
+                .current(Completion.of(
+                        policy -> outcomes.add("enforced=" + policy.enforced()),
+                        failure -> outcomes.add(failure.text())));
+        return outcomes;
+    }
+}
