@@ -482,6 +482,15 @@ final class PartitionZero implements MetadataReplica.Outbox {
             openAgain(Optional.empty(), rebuild);
         }
 
+        /**
+         * No leader contacts a node that was removed from the cluster; a report makes it join as a new one. Regular reports
+         * would get it nominated for partitions while it cannot read nominations.
+         */
+        @Override
+        public void onIsolated() {
+            peers.noteAll(REPORT, report.get().encode());
+        }
+
         @Override
         public void fail(IOException cause) {
             PartitionZero.this.fail(cause);

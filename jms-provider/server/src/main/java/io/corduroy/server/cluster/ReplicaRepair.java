@@ -53,6 +53,9 @@ final class ReplicaRepair {
         /** Opens the replica again after the disk has done all pending work; with empty files if {@code rebuild}. */
         void reopen(boolean rebuild);
 
+        /** The replica cannot be opened, and has long waited in vain for the others. Repeated while that lasts. */
+        default void onIsolated() {}
+
         void fail(IOException cause);
     }
 
@@ -274,6 +277,7 @@ final class ReplicaRepair {
             LOG.error(
                     "damaged replica is waiting for a quorum of the other replicas; start their nodes: partition={}",
                     partition);
+            owner.onIsolated();
         }
     }
 
