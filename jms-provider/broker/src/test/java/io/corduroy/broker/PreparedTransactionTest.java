@@ -281,6 +281,27 @@ class PreparedTransactionTest {
                 .containsExactly(2);
     }
 
+    @Test
+    void aClientKeepsWhatItClaimsWhileTheRollbackOfAnEarlierEpochsTransactionIsNotYetApplied() {
+        TestPartition partition = partitions.of(1);
+        decider.send(producers[0], queues[0], "in");
+        decider.consume(1, queues[0], 1);
+        List<ServerFrame.Deliver> in = decider.takeDeliveries();
+        decider.done(decider.acknowledgment(1, 1, in));
+        partition.crash();
+        decider.attach();
+
+        partition.engine.onPartitionMessage(
+                new PartitionMessage.AskOutcome(2, new TransactionName(decider.id, 1, 1)), partition.nowMs);
+        decider.done(decider.consumer(1, 1, queues[0], SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(in)));
+        decider.resumed();
+
+        assertThat(partition.engine.state().transactions().size()).isZero();
+        assertThat(left(1)).isEmpty();
+        decider.release(1, true, in);
+        assertThat(left(1)).containsExactly("in");
+    }
+
     /** The decider may let come back what was acknowledged, and it comes first. */
     @Test
     void whoGivesUpAPartGivesBackWhatFollowsItInItsGroup() {

@@ -12,6 +12,7 @@ import io.corduroy.broker.delivery.RangeBuilder;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.delivery.UndecidedSession;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Destination;
@@ -265,11 +266,15 @@ public final class Deliveries {
         } else if (consumer != null) {
             List<LaneRange> held = heldOf(consumer, command.ranges());
             SubscriptionDelivery delivery = consumer.delivery();
-            if (consumer.isRecalled() && delivery != null) {
+            boolean endsRecall = !command.unsolicited();
+            if (endsRecall && consumer.isRecalled() && delivery != null) {
+                endsRecall = !delivery.repeatRecallIfAmbiguous(consumer, held);
                 delivery.onGivenBack(consumer, held);
             }
             returnUnseen(consumer, held);
-            consumer.onUnseenReturned();
+            if (endsRecall) {
+                consumer.onUnseenReturned();
+            }
         }
         if (consumer != null) {
             consumer.settleFormer(command.ranges());
@@ -442,6 +447,9 @@ public final class Deliveries {
         }
         Consumer holder = delivery.holder(one.lane(), sequence);
         if (holder != null && holder.id() == consumer.id() && client.stale.get(holder.id()) == holder) {
+            delivery.hold(consumer, one.lane(), sequence);
+        } else if (delivery.owner(one.lane(), sequence) instanceof UndecidedSession
+                && transactions.isReturningUnclaimed(client, delivery.subscription(), one.lane(), sequence)) {
             delivery.hold(consumer, one.lane(), sequence);
         } else if (holder != consumer
                 && (holder != null

@@ -7,6 +7,7 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -233,6 +234,28 @@ public final class SubscriptionDelivery
         if (!consumer.isClosed() && !consumer.isRecalled() && consumer.link().isWritable()) {
             consumer.recall(dispatcher.port.partition(), dispatcher.port.nowMs(), false);
         }
+    }
+
+    /**
+     * In protocol version 1, the return of an expired message looks like the response to a recall. If the consumer may have
+     * more to return, it is recalled again: either way another response follows, and dispatch waits for that.
+     *
+     * @return whether the recall was repeated
+     */
+    public boolean repeatRecallIfAmbiguous(Consumer consumer, List<LaneRange> unseen) {
+        if (consumer.link().protocolVersion() >= ProtocolVersion.V2
+                || consumer.isClosed()
+                || consumer.heldCount() < 2
+                || unseen.size() != 1) {
+            return false;
+        }
+        LaneRange range = unseen.get(0);
+        LaneProgress progress = subscription.lane(range.lane());
+        if (range.count() > 1 || progress == null || progress.lane().expirationOf(range.firstSequence()) == 0) {
+            return false;
+        }
+        consumer.recall(dispatcher.port.partition(), dispatcher.port.nowMs(), consumer.isRecalledAsStalled());
+        return true;
     }
 
     /** A consumer answers a recall with everything that nobody has seen. */

@@ -39,11 +39,14 @@ public final class Transactions {
     private final InDoubtTransactions inDoubt;
     private final TransactionCoordinator decider;
     private final Redelivery redelivery;
+    private long firstIdOfEpoch;
     private long nextId;
     /** Those that an earlier epoch left open, until they are decided. */
     private final NumberMap<TransactionDraft> earlier = new NumberMap<>();
     /** Whose commit is decided and not yet applied. */
     private final NumberMap<TransactionDraft> committing = new NumberMap<>();
+    /** Of an earlier epoch, whose rollback is not yet applied and returns their messages to the client. */
+    private final NumberMap<TransactionDraft> rollingBack = new NumberMap<>();
 
     public Transactions(
             int partition,
@@ -62,6 +65,7 @@ public final class Transactions {
 
     public void onEpochStarted() {
         nextId = state.nextTransaction();
+        firstIdOfEpoch = nextId;
         state.transactions().forEach(open -> {
             TransactionDraft draft = TransactionDraft.of(open);
             if (draft.branch != null) {
@@ -199,6 +203,22 @@ public final class Transactions {
                     new TransactionDraft.HeldBefore(subscription, consumer.id(), consumer.redelivery(), one));
         }
         return true;
+    }
+
+    /**
+     * Whether a message was acknowledged by a client in an earlier epoch, and is about to become available because the
+     * transaction was rolled back before the client claimed it.
+     */
+    public boolean isReturningUnclaimed(AttachedClient client, Subscription subscription, int lane, long sequence) {
+        boolean[] found = new boolean[1];
+        rollingBack.forEach(draft -> {
+            Transaction open = state.transactions().get(draft.id);
+            found[0] |= open != null
+                    && open.client() == client.client
+                    && open.acknowledges(subscription, lane, sequence)
+                    && !draft.hasAcknowledged(subscription, lane, sequence);
+        });
+        return found[0];
     }
 
     /** A client is forgotten, and with it what it had under way: should it come back after all, that is not found any more. */
@@ -469,6 +489,10 @@ public final class Transactions {
     }
 
     private void holdAgain(AttachedClient client, TransactionDraft draft) {
+        if (draft.id < firstIdOfEpoch) {
+            rollingBack.put(draft.id, draft);
+            journal.whenApplied(() -> rollingBack.remove(draft.id));
+        }
         for (TransactionDraft.HeldBefore each : draft.acknowledged) {
             Consumer open = client.consumers.get(each.consumerId());
             Consumer holder = open == null ? client.stale.get(each.consumerId()) : open;

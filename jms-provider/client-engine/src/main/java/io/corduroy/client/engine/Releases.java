@@ -10,6 +10,12 @@ import java.util.Optional;
 /** Gives deliveries back to the broker: rolled back, expired, recalled, or come too late. */
 final class Releases {
 
+    private enum Reason {
+        SEEN,
+        RECALLED,
+        UNWANTED
+    }
+
     private final EngineOutbox outbox;
     private final Registry registry;
     private final Openings openings;
@@ -48,7 +54,7 @@ final class Releases {
         }
         ConsumerState consumer = found.get();
         acknowledgments.sendOf(consumer.spec.sessionId());
-        submit(consumer, seen, ranges, completion);
+        submit(consumer, seen ? Reason.SEEN : Reason.UNWANTED, ranges, completion);
         long count = ranges.stream().mapToLong(LaneRange::count).sum();
         if (seen) {
             credits.grantExtra(consumer, count);
@@ -63,16 +69,19 @@ final class Releases {
         List<LaneRange> unseen = ShareSequence.inLanes(outbox.recall(consumer.id(), consumer::isFromHere));
         consumer.onRecalled(unseen.stream().mapToLong(LaneRange::count).sum());
         credits.reportIfBlocked(consumer);
-        submit(consumer, false, unseen, Completion.ignored()); // an empty one, too: it is waited for
+        submit(consumer, Reason.RECALLED, unseen, Completion.ignored()); // an empty one, too: it is waited for
     }
 
     /** A delivery has crossed with the end of a consumer, or of a pull. */
     void onCameLate(ConsumerState consumer, Delivery delivery) {
         consumer.onTaken(1);
-        submit(consumer, false, ShareSequence.inLanes(List.of(delivery.range())), Completion.ignored());
+        submit(consumer, Reason.UNWANTED, ShareSequence.inLanes(List.of(delivery.range())), Completion.ignored());
     }
 
-    private void submit(ConsumerState consumer, boolean seen, List<LaneRange> ranges, Completion<Nothing> completion) {
+    private void submit(ConsumerState consumer, Reason reason, List<LaneRange> ranges, Completion<Nothing> completion) {
+        boolean seen = reason == Reason.SEEN;
+        // A recall ends with its link: repeated on the next one, the response must not end another recall.
+        boolean[] responds = {reason == Reason.RECALLED && openings.attached(consumer.partition())};
         LaneRangeSet release = consumer.beginRelease(seen, ranges);
         registry.onReleasing(consumer);
         Runnable answered = () -> {
@@ -83,8 +92,12 @@ final class Releases {
         openings.submit(
                 consumer.partition(),
                 Repetition.REPEATED_UNLESS_FORGOTTEN,
-                id -> new ClientFrame.Release(
-                        consumer.partition(), id, consumer.spec.sessionId(), consumer.id(), seen, release.toList()),
+                id -> {
+                    boolean unsolicited = !seen && !responds[0];
+                    responds[0] = false;
+                    return new ClientFrame.Release(
+                        consumer.partition(), id, consumer.spec.sessionId(), consumer.id(), seen, release.toList(), unsolicited);
+                },
                 Completion.of(
                         done -> {
                             answered.run();

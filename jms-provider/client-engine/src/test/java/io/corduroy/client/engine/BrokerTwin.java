@@ -76,6 +76,7 @@ public final class BrokerTwin implements EngineOutbox, ClientFrame.Handler, Clie
 
     final ClientEngine engine;
     long nowMs = 1_000;
+    int protocolVersion = 1;
 
     // The network
     private int link;
@@ -415,7 +416,7 @@ public final class BrokerTwin implements EngineOutbox, ClientFrame.Handler, Clie
                 IntStream.rangeClosed(1, partitions)
                         .mapToObj(number -> new MetadataImage.PartitionInfo(number, 1, "", 1, LOG_ID))
                         .toList());
-        answer(new ServerFrame.Welcome(1, 1, image, 4 << 20, 1 << 30, PIECE_BYTES, PIECE_BYTES, 10_000));
+        answer(new ServerFrame.Welcome(protocolVersion, 1, image, 4 << 20, 1 << 30, PIECE_BYTES, PIECE_BYTES, 10_000));
     }
 
     @Override

@@ -160,7 +160,8 @@ final class ClientFrameReader {
                 in.number("sessionId"),
                 in.number("consumerId"),
                 in.bool("seen"),
-                in.ranges());
+                in.ranges(),
+                in.remaining() > 0 && in.bool("unsolicited"));
     }
 
     static ClientFrame fetchPiece(FieldReader in) throws MalformedFrameException {

@@ -152,6 +152,9 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
                 .number("consumerId", command.consumerId())
                 .bool(command.seen())
                 .ranges(command.ranges());
+        if (command.unsolicited()) {
+            out.bool(true);
+        }
     }
 
     @Override

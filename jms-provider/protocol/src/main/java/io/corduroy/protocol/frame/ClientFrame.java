@@ -588,9 +588,26 @@ public sealed interface ClientFrame extends Frame {
      *
      * @param seen true: the application had them (recover, rollback, an exception of a listener): they count, and
      *     beyond the destination's maximum they go to its dead-letter queue. False: prefetched only
+     * @param unsolicited these unseen deliveries are not the response to a {@link ServerFrame.Recall} on this link. Since
+     *     protocol version 2
      */
-    record Release(int partition, long requestId, int sessionId, int consumerId, boolean seen, List<LaneRange> ranges)
+    record Release(int partition, long requestId, int sessionId, int consumerId, boolean seen, List<LaneRange> ranges, boolean unsolicited)
             implements Command {
+        /** Returns seen deliveries, or responds to a recall. */
+        public Release(int partition, long requestId, int sessionId, int consumerId, boolean seen, List<LaneRange> ranges) {
+            this(partition, requestId, sessionId, consumerId, seen, ranges, false);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return unsolicited ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+        }
+
+        @Override
+        public Frame forVersion(int version) {
+            return version >= sinceVersion() ? this : new Release(partition, requestId, sessionId, consumerId, seen, ranges);
+        }
+
         @Override
         public int typeNumber() {
             return 22;

@@ -121,6 +121,8 @@ class HostileFramePropertyTest {
                 assertThat(codec.decode(out.toBuffer())).isEqualTo(frame);
             } else if (frame instanceof ClientFrame.Acknowledge acknowledge && !acknowledge.patient()) {
                 assertThat(codec.decode(out.toBuffer())).isEqualTo(frame); // its default, written
+            } else if (frame instanceof ClientFrame.Release release && !release.unsolicited()) {
+                assertThat(codec.decode(out.toBuffer())).isEqualTo(frame);
             } else if (!endsWithPayload) {
                 assertThatThrownBy(() -> codec.decode(out.toBuffer()))
                         .isInstanceOf(MalformedFrameException.class)

@@ -12,6 +12,7 @@ import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,8 @@ class Version2FramesTest {
                 deliver,
                 "Deliver-returned",
                 deliver.with(new Origin("", "", FORWARDED.identity()), message),
+                "Release-unsolicited",
+                new ClientFrame.Release(1, 209, 9, 30, false, List.of(), true),
                 "Welcome-time",
                 new ServerFrame.Welcome(2, 7, SampleFrames.IMAGE, 1, 2, 3, 4, 5, "", false, 1_700_000_000_000L));
         for (Map.Entry<String, Frame> each : frames.entrySet()) {
@@ -51,6 +54,8 @@ class Version2FramesTest {
     void aVersion1PeerGetsNoOptionalField() {
         assertThat(FrameVersions.fit(deliver, 1).origin()).isEqualTo(new Origin("queue://a", "EXPIRED"));
         assertThat(FrameVersions.fit(deliver, 2)).isSameAs(deliver);
+        assertThat(FrameVersions.fit(new ClientFrame.Release(1, 2, 3, 4, false, List.of(), true), 1))
+                .isEqualTo(new ClientFrame.Release(1, 2, 3, 4, false, List.of()));
     }
 
     @Test

@@ -1,0 +1,59 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.FrameVersions;
+import io.corduroy.protocol.frame.ServerFrame;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The return of an expired message crosses a recall, and is not taken for its response. */
+class CrossedRecallTest {
+    private final TestPartition partition = new TestPartition();
+    private final TestClient client = new TestClient(partition);
+
+    private List<ServerFrame.Deliver> prefetchAndRecall(int version) {
+        partition.connect(client);
+        partition.engine.onConnected(client.id, new ClientInfo(true, "", "", false, version));
+        client.ask(new ClientFrame.Attach(1, client.nextRequest()), ServerFrame.Attached.class);
+        int queue = client.open(TestClient.ORDERS);
+        long producer = client.producer(1);
+        client.tell(client.draft(producer, queue, "expires").timeToLiveMs(200).frame());
+        client.send(producer, queue, "a", "b");
+        client.consume(1, queue, 2);
+        List<ServerFrame.Deliver> prefetched = client.takeDeliveries();
+        client.sendAt(9, true, producer, queue, "urgent");
+        partition.advance(250);
+        client.take(ServerFrame.Recall.class);
+        return prefetched;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void nothingOvertakesTheRecalledMessages(int version) {
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version);
+
+        client.done(FrameVersions.fit(
+                new ClientFrame.Release(1, client.nextRequest(), 1, 1, false, TestClient.rangesOf(prefetched.subList(0, 1)), true),
+                version));
+        client.credit(1, 3);
+        client.release(1, false, prefetched.subList(1, 2));
+        client.credit(1, 3);
+
+        assertThat(client.takeTexts()).containsExactly("urgent", "a", "b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void dispatchContinuesIfTheExpiredMessageIsTheResponse(int version) {
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version);
+
+        client.release(1, false, prefetched.subList(0, 1));
+        client.all(ServerFrame.Recall.class).forEach(again -> client.release(1, false, List.of()));
+        client.credit(1, 3);
+
+        assertThat(client.takeTexts()).containsExactly("urgent", "b");
+    }
+}
