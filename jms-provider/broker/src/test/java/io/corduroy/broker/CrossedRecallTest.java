@@ -36,7 +36,8 @@ class CrossedRecallTest {
         List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version);
 
         client.done(FrameVersions.fit(
-                new ClientFrame.Release(1, client.nextRequest(), 1, 1, false, TestClient.rangesOf(prefetched.subList(0, 1)), true),
+                new ClientFrame.Release(
+                        1, client.nextRequest(), 1, 1, false, TestClient.rangesOf(prefetched.subList(0, 1)), true),
                 version));
         client.credit(1, 3);
         client.release(1, false, prefetched.subList(1, 2));

@@ -96,7 +96,13 @@ final class Releases {
                     boolean unsolicited = !seen && !responds[0];
                     responds[0] = false;
                     return new ClientFrame.Release(
-                        consumer.partition(), id, consumer.spec.sessionId(), consumer.id(), seen, release.toList(), unsolicited);
+                            consumer.partition(),
+                            id,
+                            consumer.spec.sessionId(),
+                            consumer.id(),
+                            seen,
+                            release.toList(),
+                            unsolicited);
                 },
                 Completion.of(
                         done -> {

@@ -591,10 +591,18 @@ public sealed interface ClientFrame extends Frame {
      * @param unsolicited these unseen deliveries are not the response to a {@link ServerFrame.Recall} on this link. Since
      *     protocol version 2
      */
-    record Release(int partition, long requestId, int sessionId, int consumerId, boolean seen, List<LaneRange> ranges, boolean unsolicited)
+    record Release(
+            int partition,
+            long requestId,
+            int sessionId,
+            int consumerId,
+            boolean seen,
+            List<LaneRange> ranges,
+            boolean unsolicited)
             implements Command {
         /** Returns seen deliveries, or responds to a recall. */
-        public Release(int partition, long requestId, int sessionId, int consumerId, boolean seen, List<LaneRange> ranges) {
+        public Release(
+                int partition, long requestId, int sessionId, int consumerId, boolean seen, List<LaneRange> ranges) {
             this(partition, requestId, sessionId, consumerId, seen, ranges, false);
         }
 
@@ -605,7 +613,9 @@ public sealed interface ClientFrame extends Frame {
 
         @Override
         public Frame forVersion(int version) {
-            return version >= sinceVersion() ? this : new Release(partition, requestId, sessionId, consumerId, seen, ranges);
+            return version >= sinceVersion()
+                    ? this
+                    : new Release(partition, requestId, sessionId, consumerId, seen, ranges);
         }
 
         @Override

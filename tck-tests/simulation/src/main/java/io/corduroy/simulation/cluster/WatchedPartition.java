@@ -182,7 +182,7 @@ final class WatchedPartition implements PartitionDoor {
         runner.connect(client, watched);
         DispatchWatch watch = watch();
         if (watch != null) {
-            watch.onConnected(client.instance());
+            watch.onConnected(client.instance(), client.resumable());
         }
     }
 

@@ -12,6 +12,8 @@ public final class AcknowledgmentAttempt {
     /** Its session may go on with what comes later before this has an outcome. */
     boolean inBranch;
 
+    boolean inTransaction;
+
     AcknowledgmentAttempt(Consumption consumption) {
         this.consumption = consumption;
     }

@@ -404,6 +404,7 @@ public final class Ledger {
     /** The application asks for an acknowledgment, or includes it in its transaction. */
     public AcknowledgmentAttempt acknowledging(Consumption consumption, Optional<UnitOfWork> unit) {
         AcknowledgmentAttempt attempt = new AcknowledgmentAttempt(consumption);
+        attempt.inTransaction = unit.isPresent();
         consumption.attempts.add(attempt);
         unit.ifPresent(u -> u.acknowledgments.add(attempt));
         return attempt;
@@ -418,6 +419,10 @@ public final class Ledger {
     public void ended(AcknowledgmentAttempt attempt, Outcome outcome, String by) {
         attempt.outcome = outcome;
         totals.count("acknowledgments " + outcome);
+        if (outcome == Outcome.UNKNOWN && !attempt.inTransaction && attempt.consumption.wasGivenBack()) {
+            // It was still under way when the last receiver rolled back, so that delivery does not disprove it.
+            attempt.cameBack = false;
+        }
         if (outcome == Outcome.CONFIRMED) {
             // Who was given up may hear that the message is done with: by whoever got it then.
             Consumption consumption = attempt.consumption;

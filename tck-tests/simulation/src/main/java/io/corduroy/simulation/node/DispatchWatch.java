@@ -61,6 +61,9 @@ public final class DispatchWatch {
     private final Map<RequestKey, Runnable> whenFailed = new HashMap<>();
     private final Map<ClientInstanceId, Set<Owed>> claims = new HashMap<>();
 
+    /** Clients that cannot resume: their deliveries end with their link. */
+    private final Set<ClientInstanceId> withoutGracePeriod = new HashSet<>();
+
     /** Clients that were given up, or are new: whether what they claim is theirs nobody can say. */
     private final Set<ClientInstanceId> strangers = new HashSet<>();
 
@@ -115,7 +118,10 @@ public final class DispatchWatch {
         acknowledged.onProcessStarted();
     }
 
-    public void onConnected(ClientInstanceId client) {
+    public void onConnected(ClientInstanceId client, boolean resumable) {
+        if (!resumable) {
+            withoutGracePeriod.add(client);
+        }
         whenDone.keySet().removeIf(key -> key.client.equals(client));
         whenFailed.keySet().removeIf(key -> key.client.equals(client));
         claims.put(client, new HashSet<>());
@@ -125,7 +131,7 @@ public final class DispatchWatch {
     }
 
     public void onDisconnected(ClientInstanceId client, boolean orderly) {
-        if (orderly) {
+        if (withoutGracePeriod.remove(client) || orderly) {
             inFlight.values().removeIf(holder -> holder.client.equals(client));
         }
     }

@@ -113,7 +113,7 @@ public final class SimulatedPartition {
 
     void onConnected(ClientInstanceId client, ClientInfo info) {
         engine().onConnected(client, info);
-        watch.onConnected(client);
+        watch.onConnected(client, info.resumable());
         endTurnSoon();
     }
 

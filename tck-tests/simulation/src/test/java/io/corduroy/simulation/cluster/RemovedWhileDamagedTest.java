@@ -30,9 +30,20 @@ class RemovedWhileDamagedTest {
     @Test
     void itJoinsAsANewNodeAndIsRepaired() {
         NodeSettings settings = new NodeSettings(
-                1, BrokerConfig.builder().maxMessageBytes(4 << 10).build(), small(LogConfig.durable()), small(LogConfig.transientLog()), 5, 50);
+                1,
+                BrokerConfig.builder().maxMessageBytes(4 << 10).build(),
+                small(LogConfig.durable()),
+                small(LogConfig.transientLog()),
+                5,
+                50);
         SimulatedCluster cluster = new SimulatedCluster(
-                world, new SimulatedNetwork(world, 20, false), settings, new Ledger(world, new Totals(), 1), 3, 50, ClusterMutant.NONE);
+                world,
+                new SimulatedNetwork(world, 20, false),
+                settings,
+                new Ledger(world, new Totals(), 1),
+                3,
+                50,
+                ClusterMutant.NONE);
         cluster.start();
         runSeconds(3);
         Machine replacement = cluster.install(List.of(2, 3));

@@ -88,6 +88,29 @@ class DispatchWatchTest {
         watch.onOutcome(new TransactionName(FIRST, 1, transaction));
     }
 
+    private void redeliverAfterALostLink(boolean resumable) {
+        watch.onConnected(FIRST, resumable);
+        open(FIRST, Mode.SHARED);
+        deliver(FIRST, 0);
+        watch.onDisconnected(FIRST, false);
+        open(NEXT, Mode.SHARED);
+        deliver(NEXT, 0);
+    }
+
+    @Test
+    void findsARedeliveryWithinTheGracePeriod() {
+        redeliverAfterALostLink(true);
+
+        assertThat(world.violations()).anyMatch(rule -> rule.startsWith("in flight twice"));
+    }
+
+    @Test
+    void aClientThatCannotResumeHasNoGracePeriod() {
+        redeliverAfterALostLink(false);
+
+        assertThat(world.violations()).isEmpty();
+    }
+
     @Test
     void findsAnExclusiveConsumerThatIsServedWhileAPartIsInDoubt() {
         acknowledge(OF_BRANCH);

@@ -1,0 +1,69 @@
+package io.corduroy.simulation.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.simulation.world.World;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** An acknowledgment that threw explains a missing message only if it can have taken effect after the last delivery. */
+class LateAcknowledgmentTest {
+    private static final DestinationName QUEUE = new DestinationName(DestinationName.Kind.QUEUE, "orders");
+
+    private final World world = new World(1, false);
+    private final Ledger ledger = new Ledger(world, new Totals(), 1);
+    private int deliveries;
+
+    LateAcknowledgmentTest() {
+        SentMessage.Facts facts = new SentMessage.Facts(QUEUE, "sender", true, 4, 0, "", 0, 0);
+        ledger.sent(ledger.sending(facts, Optional.empty(), 1, 0), Outcome.CONFIRMED);
+    }
+
+    private AcknowledgmentAttempt receive(Optional<UnitOfWork> unit) {
+        deliveries++;
+        Ledger.Sight sight = new Ledger.Sight("consumer " + deliveries, 1, deliveries, true, false, 0);
+        return ledger.acknowledging(ledger.seen(ledger.queue(QUEUE), sight).orElseThrow(), unit);
+    }
+
+    private void competitorRollsBack() {
+        UnitOfWork unit = ledger.begin();
+        receive(Optional.of(unit));
+        ledger.ended(unit, Outcome.VOID);
+    }
+
+    private List<String> violations() {
+        new FinalJudgment(world, ledger, any -> 0).judge();
+        return world.violations();
+    }
+
+    @Test
+    void oneThatEndsAfterTheRollbackMayHaveWorked() {
+        AcknowledgmentAttempt late = receive(Optional.empty());
+        competitorRollsBack();
+        ledger.ended(late, Outcome.UNKNOWN, "first");
+
+        assertThat(violations()).isEmpty();
+    }
+
+    @Test
+    void aLaterDeliveryDisprovesIt() {
+        AcknowledgmentAttempt late = receive(Optional.empty());
+        competitorRollsBack();
+        ledger.ended(late, Outcome.UNKNOWN, "first");
+        competitorRollsBack();
+
+        assertThat(violations()).singleElement().asString().startsWith("lost");
+    }
+
+    @Test
+    void aTransactionCannotCommitAfterARedelivery() {
+        UnitOfWork late = ledger.begin();
+        receive(Optional.of(late));
+        competitorRollsBack();
+        ledger.ended(late, Outcome.UNKNOWN);
+
+        assertThat(violations()).singleElement().asString().startsWith("lost");
+    }
+}
