@@ -18,20 +18,21 @@
     <modules>
         <module>seeds</module>
         <module>harness</module>
+        <!-- The longest suites first, for the parallel build. -->
+        <module>faults</module>
+        <module>scale</module>
+        <module>conformance</module>
         <module>compatibility</module>
         <module>architecture</module>
         <module>manual</module>
         <module>simulation</module>
-        <module>conformance</module>
         <module>conformance-javax</module>
         <module>tck</module>
         <module>drop-in</module>
         <module>examples</module>
         <module>transfer</module>
         <module>fuzz</module>
-        <module>faults</module>
         <module>global-transactions</module>
-        <module>scale</module>
         <module>servers</module>
     </modules>
 

@@ -12,6 +12,9 @@
     <name>Corduroy: replication</name>
 
     <properties>
+        <seeds>100</seeds>
+        <!-- These tests compute for long enough to need the optimizing compiler. -->
+        <test.jvm.args>-XX:+UseParallelGC -Dseeds=${seeds}</test.jvm.args>
         <module.name>io.corduroy.replication</module.name>
     </properties>
 
@@ -39,4 +42,13 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <profiles>
+        <profile>
+            <id>full</id>
+            <properties>
+                <seeds>500</seeds>
+            </properties>
+        </profile>
+    </profiles>
 </project>

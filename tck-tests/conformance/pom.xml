@@ -31,6 +31,13 @@
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-cli</artifactId>
             <scope>test</scope>
+            <exclusions>
+                <!-- CompressionTest checks a client without it. -->
+                <exclusion>
+                    <groupId>com.github.luben</groupId>
+                    <artifactId>zstd-jni</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <groupId>ch.qos.logback</groupId>

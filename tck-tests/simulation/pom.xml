@@ -12,6 +12,7 @@
     <name>Corduroy: simulation</name>
 
     <properties>
+        <cluster.seeds>50</cluster.seeds>
         <test.jvm.args>-XX:+UseParallelGC</test.jvm.args>
         <!-- As given by -D; empty means the default of the test that reads it. -->
         <seed/>
@@ -46,6 +47,7 @@
                 <configuration>
                     <systemPropertyVariables>
                         <seed>${seed}</seed>
+                        <cluster.seeds>${cluster.seeds}</cluster.seeds>
                         <seeds>${seeds}</seeds>
                         <first>${first}</first>
                         <nodes>${nodes}</nodes>
@@ -59,6 +61,12 @@
     </build>
 
     <profiles>
+        <profile>
+            <id>full</id>
+            <properties>
+                <cluster.seeds>300</cluster.seeds>
+            </properties>
+        </profile>
         <profile>
             <id>simulate</id>
             <properties>

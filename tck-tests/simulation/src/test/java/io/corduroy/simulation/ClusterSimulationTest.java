@@ -32,7 +32,7 @@ class ClusterSimulationTest {
         int asked = Integer.getInteger("nodes", 0);
         int nodes = asked == 0 ? NODES : asked;
         int partitions = asked == 0 ? 1 : Integer.getInteger("partitions", 1);
-        long seeds = asked == 0 ? SEEDS : Long.getLong("seeds", SEEDS);
+        long seeds = asked == 0 ? Long.getLong("cluster.seeds", SEEDS) : Long.getLong("seeds", SEEDS);
 
         long first = Long.getLong("first", 1);
 

@@ -20,7 +20,7 @@ class SimulationTest {
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
     void keepsItsPromisesWhateverBefalls() {
-        Seeds runs = Seeds.run(1, Long.getLong("seeds", 300), Integer.getInteger("partitions", 1));
+        Seeds runs = Seeds.run(1, Long.getLong("seeds", 20), Integer.getInteger("partitions", 1));
 
         System.out.println("simulation: " + runs.totals());
         assertThat(runs.failures()).isEmpty();
@@ -29,8 +29,10 @@ class SimulationTest {
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
     void runsMeanSomething() {
-        Totals totals = Seeds.run(1, 300, 1).totals();
+        Seeds runs = Seeds.run(1, 300, 1);
+        Totals totals = runs.totals();
 
+        assertThat(runs.failures()).isEmpty();
         for (String what : List.of(
                 "kills",
                 "power cuts",

@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
-import java.util.stream.Stream;
 import javax.jms.ConnectionFactory;
 import javax.jms.JMSContext;
 import javax.jms.Queue;
@@ -88,13 +90,18 @@ class ArchiveTest {
 
     /** The transformer leaves the old names in the list of a record's components, which only reflection reads; jdeps does not count them. */
     @Test
-    void noClassOfOursRefersToJakarta() throws IOException {
+    void noClassOfOursRefersToJakarta(@TempDir Path copies) throws IOException {
         StringWriter references = new StringWriter();
         List<String> arguments = new ArrayList<>(List.of("-verbose:class"));
-        try (Stream<Path> files = Files.list(directory)) {
-            files.map(Path::toString)
-                    .filter(file -> file.contains("corduroy-") && file.endsWith(".jar"))
-                    .forEach(arguments::add);
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(directory, "corduroy-*.jar")) {
+            for (Path jar : jars) {
+                Path copy = Files.copy(jar, copies.resolve(jar.getFileName()));
+                try (FileSystem entries = FileSystems.newFileSystem(copy)) {
+                    // With a descriptor, jdeps would need every required module.
+                    Files.deleteIfExists(entries.getPath("module-info.class"));
+                }
+                arguments.add(copy.toString());
+            }
         }
 
         ToolProvider.findFirst("jdeps")
