@@ -81,8 +81,7 @@
         <errorprone.check>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</errorprone.check>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-        <!-- Most test JVMs end before the optimizing compiler pays off. -->
-        <test.jvm.args>-XX:TieredStopAtLevel=1</test.jvm.args>
+        <test.jvm.args/>
         <!-- Tests with this tag run with -Pfull only. -->
         <excludedGroups>full</excludedGroups>
         <!-- True for tests and benchmarks: no source and Javadoc jars, and test libraries are allowed. -->

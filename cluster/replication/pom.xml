@@ -13,7 +13,6 @@
 
     <properties>
         <seeds>100</seeds>
-        <!-- These tests compute for long enough to need the optimizing compiler. -->
         <test.jvm.args>-XX:+UseParallelGC -Dseeds=${seeds}</test.jvm.args>
         <module.name>io.corduroy.replication</module.name>
     </properties>

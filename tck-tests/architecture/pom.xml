@@ -11,6 +11,11 @@
 
     <name>Corduroy: architecture rules</name>
 
+    <properties>
+        <!-- These tests end before the optimizing compiler pays off. -->
+        <test.jvm.args>-XX:TieredStopAtLevel=1</test.jvm.args>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>

@@ -10,6 +10,8 @@
     <artifactId>corduroy-compatibility</artifactId>
     <name>Corduroy: compatibility with the release</name>
     <properties>
+        <!-- These tests end before the optimizing compiler pays off. -->
+        <test.jvm.args>-XX:TieredStopAtLevel=1</test.jvm.args>
         <release.commit>f12cce93</release.commit>
     </properties>
     <dependencies>

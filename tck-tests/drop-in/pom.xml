@@ -11,6 +11,8 @@
     <name>Corduroy: applications of others</name>
 
     <properties>
+        <!-- These tests end before the optimizing compiler pays off. -->
+        <test.jvm.args>-XX:TieredStopAtLevel=1</test.jvm.args>
         <!-- The newest lines that run on Java 17. -->
         <spring.version>6.2.17</spring.version>
         <camel.version>4.18.2</camel.version>

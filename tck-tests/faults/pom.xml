@@ -11,7 +11,6 @@
     <name>Corduroy: faults of real processes</name>
 
     <properties>
-        <test.jvm.args/>
         <!-- For this VM and those that it starts, most of which do not live long enough for the optimising compiler. -->
         <java.options>-XX:TieredStopAtLevel=1</java.options>
         <kills>3</kills>
