@@ -12,6 +12,10 @@
     <name>Corduroy: conformance of the client for javax.jms</name>
     <description>The tests of conformance, transformed as the client is, and messages between the two.</description>
 
+    <properties>
+        <conformance.providers>CorduroyOverTcp</conformance.providers>
+    </properties>
+
     <dependencies>
         <!-- Version 2 of it is javax.jms; here, since the parent decides otherwise. -->
         <dependency>
@@ -135,6 +139,7 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <systemPropertyVariables>
+                        <conformance.providers>${conformance.providers}</conformance.providers>
                         <jakarta.interface>${project.build.directory}/jakarta/jakarta.jms-api-${jms-api.version}.jar</jakarta.interface>
                         <jakarta.client>${project.basedir}/../../jms-provider/client/target/classes</jakarta.client>
                         <jakarta.tests>${project.basedir}/../conformance/target/test-classes</jakarta.tests>
@@ -143,4 +148,13 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>full</id>
+            <properties>
+                <conformance.providers>EmbeddedCorduroy,CorduroyOverTcp</conformance.providers>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Opens the pages of 10,000 queues and of a backlog of one million messages, and prints how long each takes. */
 @Tag("full")
+@Tag("measurement")
 class ConsoleScaleTest {
     private static final String NEXT =
             "[...document.querySelectorAll('button')].find(e => e.textContent === 'Next').click()";

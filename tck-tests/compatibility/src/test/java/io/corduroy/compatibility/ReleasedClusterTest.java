@@ -14,12 +14,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A rolling upgrade of three released nodes, with clients of both builds at every stage. */
 @Timeout(900)
+@Tag("full")
 final class ReleasedClusterTest {
 
     private final Build current = Build.current();

@@ -91,7 +91,8 @@ class SelectorBacklogTest {
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void isPassedOverOnce() throws Exception {
-        try (Stage stage = new Stage("selected", List.of("-Xmx" + HEAP, "-XX:+ExitOnOutOfMemoryError"))) {
+        try (Stage stage =
+                new Stage("selected", List.of("-Xmx" + HEAP, "-XX:+ExitOnOutOfMemoryError"), "log.read-cache=32MiB")) {
             stage.server.start();
             send(stage, "other", BACKLOG, BODY_BYTES);
             for (int i = 0; i < CONSUMERS; i++) {

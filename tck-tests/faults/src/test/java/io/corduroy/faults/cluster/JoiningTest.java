@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>With figures that mean something, on a machine that does nothing else and has four times as much room: {@code mvn -pl tck-tests/faults -am verify -Dtest=JoiningTest
  * -Dsurefire.failIfNoSpecifiedTests=false -Dcopy.mib=10240 -Dpatience=1}.
  */
+@Tag("full")
 class JoiningTest {
     private static final int MIB = Integer.getInteger("copy.mib", 64);
     private static final String RATE = System.getProperty("copy.rate", "64MiB");

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>With figures that mean something, on a machine that does nothing else: {@code mvn -pl tck-tests/faults -am verify -Dtest=PausesTest
  * -Dsurefire.failIfNoSpecifiedTests=false -Dbacklog=10000000 -Dpartitions=100 -Drestarts=3 -Dpatience=1}.
  */
+@Tag("full")
 class PausesTest {
     private static final int FEW = 500;
     private static final int BACKLOG = Integer.getInteger("backlog", 20_000);
