@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -80,15 +81,24 @@ final class Browser implements AutoCloseable {
     /** Activates controls, one after the other. */
     Browser press(String... labels) {
         for (String label : labels) {
-            WebElement control = find(label);
+            TestNode.await(() -> "a stable control " + label, () -> activate(find(label)));
+        }
+        return this;
+    }
+
+    /** Returns false if a live update replaced the control before it could be activated. */
+    private boolean activate(WebElement control) {
+        try {
             if (input == Input.MOUSE) {
                 control.click();
             } else {
                 tabTo(control);
                 keys(control.getTagName().equals("input") ? Keys.SPACE : Keys.ENTER);
             }
+            return true;
+        } catch (StaleElementReferenceException e) {
+            return false;
         }
-        return this;
     }
 
     /** Replaces the text of a field. */
