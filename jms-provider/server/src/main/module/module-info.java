@@ -1,6 +1,7 @@
 module io.corduroy.server {
     requires HdrHistogram;
     requires io.corduroy.broker;
+    requires io.corduroy.client.engine;
     requires io.corduroy.log;
     requires io.corduroy.membership;
     requires io.corduroy.metadata;
@@ -19,6 +20,7 @@ module io.corduroy.server {
     requires static org.jspecify;
 
     exports io.corduroy.server;
+    exports io.corduroy.server.access;
     exports io.corduroy.server.admin;
     exports io.corduroy.server.cluster;
     exports io.corduroy.server.config;
@@ -26,6 +28,7 @@ module io.corduroy.server {
     exports io.corduroy.server.login;
     exports io.corduroy.server.metrics;
     exports io.corduroy.server.partition;
+    exports io.corduroy.server.text;
 
     uses io.corduroy.server.HttpService;
 
