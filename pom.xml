@@ -623,13 +623,38 @@
             </properties>
         </profile>
         <profile>
-            <!-- mvn -Pservers verify: the resource adapter on all application servers; of the other modules it only builds. -->
+            <!-- mvn -T1 -Pservers verify: the resource adapter on all application servers; of the other modules it only builds. -->
             <id>servers</id>
             <properties>
                 <skipTests>true</skipTests>
                 <maven.javadoc.skip>true</maven.javadoc.skip>
                 <errorprone.check>-Xdiags:compact</errorprone.check>
             </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>one-server-at-a-time</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireProperty>
+                                            <property>session.parallel</property>
+                                            <regex>false</regex>
+                                            <regexMessage>The application servers share ports: run -Pservers with -T1.</regexMessage>
+                                        </requireProperty>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <profile>
             <!-- mvn -Dquick …: compiles without Error Prone and the format check, for a fast inner loop. -->

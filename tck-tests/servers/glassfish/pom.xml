@@ -170,7 +170,7 @@
 
     <profiles>
         <profile>
-            <!-- mvn -Pservers,payara …: on Payara, which is configured as GlassFish is. -->
+            <!-- mvn -T1 -Pservers,payara …: on Payara, which is configured as GlassFish is. -->
             <id>payara</id>
             <properties>
                 <distribution.group>fish.payara.distributions</distribution.group>

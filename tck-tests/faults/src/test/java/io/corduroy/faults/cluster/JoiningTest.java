@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * A fourth node comes and copies a backlog from three that are at work: applications hardly notice, and no process needs more memory for it than its settings say.
  *
- * <p>With figures that mean something, on a machine that does nothing else and has four times as much room: {@code mvn -pl tck-tests/faults -am verify -Dtest=JoiningTest
+ * <p>With figures that mean something, on a machine that does nothing else and has four times as much room: {@code mvn -Pfull -pl tck-tests/faults -am verify -Dtest=JoiningTest
  * -Dsurefire.failIfNoSpecifiedTests=false -Dcopy.mib=10240 -Dpatience=1}.
  */
 @Tag("full")

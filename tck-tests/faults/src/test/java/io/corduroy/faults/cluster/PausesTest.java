@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 /**
  * How long applications wait when a leader is killed, whatever the backlog, and when one goes on purpose.
  *
- * <p>With figures that mean something, on a machine that does nothing else: {@code mvn -pl tck-tests/faults -am verify -Dtest=PausesTest
+ * <p>With figures that mean something, on a machine that does nothing else: {@code mvn -Pfull -pl tck-tests/faults -am verify -Dtest=PausesTest
  * -Dsurefire.failIfNoSpecifiedTests=false -Dbacklog=10000000 -Dpartitions=100 -Drestarts=3 -Dpatience=1}.
  */
 @Tag("full")
