@@ -91,8 +91,9 @@ class SelectorBacklogTest {
     @Test
     @Timeout(value = 60, unit = TimeUnit.MINUTES)
     void isPassedOverOnce() throws Exception {
+        // The default of 32 MiB would be lowered on this small heap.
         try (Stage stage =
-                new Stage("selected", List.of("-Xmx" + HEAP, "-XX:+ExitOnOutOfMemoryError"), "log.read-cache=32MiB")) {
+                new Stage("selected", List.of("-Xmx" + HEAP, "-XX:+ExitOnOutOfMemoryError"), "log.read-cache=31MiB")) {
             stage.server.start();
             send(stage, "other", BACKLOG, BODY_BYTES);
             for (int i = 0; i < CONSUMERS; i++) {
