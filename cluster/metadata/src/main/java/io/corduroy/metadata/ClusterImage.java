@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param partitions all but partition 0, by number
  * @param rebalancing whether copies and leaders are being spread evenly
  * @param releases what the nodes run, and what the cluster writes
+ * @param settings added partitions, the replication factor and listener addresses
  */
 public record ClusterImage(
         long position,
@@ -44,7 +45,8 @@ public record ClusterImage(
         NavigableMap<Integer, Long> left,
         NavigableMap<Integer, Partition> partitions,
         boolean rebalancing,
-        Releases releases) {
+        Releases releases,
+        ClusterSettings settings) {
     /** Instead of a node's number: nobody. */
     public static final int NOBODY = -1;
 
@@ -171,6 +173,18 @@ public record ClusterImage(
         partitions = Collections.unmodifiableNavigableMap(new TreeMap<>(partitions));
     }
 
+    /** An image of cluster level 1. */
+    public ClusterImage(
+            long position,
+            long id,
+            NavigableMap<Integer, Node> nodes,
+            NavigableMap<Integer, Long> left,
+            NavigableMap<Integer, Partition> partitions,
+            boolean rebalancing,
+            Releases releases) {
+        this(position, id, nodes, left, partitions, rebalancing, releases, ClusterSettings.NONE);
+    }
+
     /** An image of nodes that have not said what they run. */
     public ClusterImage(
             long position,
@@ -196,7 +210,8 @@ public record ClusterImage(
                 folding.left,
                 folding.partitions,
                 folding.rebalancing,
-                folding.releases);
+                folding.releases,
+                folding.settings);
     }
 
     /** An image that is being made. */
@@ -207,6 +222,7 @@ public record ClusterImage(
         private final TreeMap<Integer, Partition> partitions;
         private boolean rebalancing;
         private Releases releases;
+        private ClusterSettings settings;
 
         Folding(ClusterImage from) {
             id = from.id;
@@ -215,9 +231,11 @@ public record ClusterImage(
             partitions = new TreeMap<>(from.partitions);
             rebalancing = from.rebalancing;
             releases = from.releases;
+            settings = from.settings;
         }
 
         void add(Fact fact) {
+            settings = settings.with(fact);
             if (fact instanceof Founded founded) {
                 id = id == 0 ? founded.id() : id;
             } else if (fact instanceof NodeCame came) {
@@ -327,6 +345,7 @@ public record ClusterImage(
             facts.add(new Rebalancing(true));
         }
         releases.byNode().forEach((node, release) -> facts.add(new Runs(node, release)));
+        facts.addAll(settings.facts());
         return facts;
     }
 
@@ -366,6 +385,11 @@ public record ClusterImage(
         return partitions.values().stream().noneMatch(Partition::isMoving)
                 && Relocation.next(with(List.of(new Rebalancing(true)), position))
                         .isEmpty();
+    }
+
+    /** How many replicas a partition should have, if there are enough nodes. */
+    public int replicationFactor() {
+        return settings.replicationFactor().orElse(Placement.COPIES);
     }
 
     /** Whether a node is needed for any partition. */

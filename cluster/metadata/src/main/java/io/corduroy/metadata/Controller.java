@@ -4,6 +4,7 @@ import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.metadata.Fact.Held;
 import io.corduroy.metadata.Fact.Leads;
+import io.corduroy.metadata.Fact.Listens;
 import io.corduroy.metadata.Fact.NodeCame;
 import io.corduroy.metadata.Fact.NodeLeft;
 import io.corduroy.metadata.Fact.NodeWent;
@@ -92,6 +93,7 @@ public final class Controller {
         List<Fact> facts = new ArrayList<>();
         comparePresence(image, facts);
         compareReleases(image.with(facts, image.position()), facts);
+        compareListeners(image.with(facts, image.position()), facts);
         compareLeaders(image.with(facts, image.position()), facts);
         relocate(image.with(facts, image.position()), facts);
         List<Nomination> nominations = isEverybodyHeard() ? nominate(image.with(facts, image.position())) : List.of();
@@ -159,6 +161,19 @@ public final class Controller {
             beginAtALevel(image.with(news, image.position()), news);
         }
         facts.addAll(news);
+    }
+
+    private void compareListeners(ClusterImage image, List<Fact> facts) {
+        if (image.releases().level() < ClusterSettings.LEVEL) {
+            return;
+        }
+        for (Heard from : heard.values()) {
+            Report report = from.report();
+            if (isAsReported(image.node(report.node()), report)
+                    && !report.listeners().equals(image.settings().listenersOf(report.node()))) {
+                facts.add(new Listens(report.node(), report.listeners()));
+            }
+        }
     }
 
     /** A cluster begins with what all can read who begin it; from then on an administrator says when more is written. */

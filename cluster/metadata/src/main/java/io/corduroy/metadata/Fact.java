@@ -3,6 +3,7 @@ package io.corduroy.metadata;
 import io.corduroy.replication.Release;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 
 /** Something that is so from now on, for all nodes: a record in the log of partition 0. */
 public sealed interface Fact {
@@ -106,4 +107,19 @@ public sealed interface Fact {
      * @param logId random identity of the partition's log, a part of each JMSMessageID
      */
     record Leads(int partition, long epoch, int node, long logId) implements Fact {}
+
+    // From cluster level 2
+
+    /** The {@code host:port} of each additional listener of a node, by listener name. Replaces the earlier addresses. */
+    record Listens(int node, Map<String, String> addresses) implements Fact {
+        public Listens {
+            addresses = Map.copyOf(addresses);
+        }
+    }
+
+    /** Partitions were added or activated. No count decreases, and the hash modulus of the first such record stays. */
+    record Grown(PartitionCounts counts) implements Fact {}
+
+    /** Every partition is to have this many replicas. */
+    record ReplicationFactor(int factor) implements Fact {}
 }

@@ -2,9 +2,11 @@ package io.corduroy.metadata;
 
 import io.corduroy.metadata.Fact.Draining;
 import io.corduroy.metadata.Fact.Founded;
+import io.corduroy.metadata.Fact.Grown;
 import io.corduroy.metadata.Fact.Held;
 import io.corduroy.metadata.Fact.Leads;
 import io.corduroy.metadata.Fact.Leaving;
+import io.corduroy.metadata.Fact.Listens;
 import io.corduroy.metadata.Fact.NodeCame;
 import io.corduroy.metadata.Fact.NodeLeft;
 import io.corduroy.metadata.Fact.NodeWent;
@@ -13,6 +15,7 @@ import io.corduroy.metadata.Fact.Nomination;
 import io.corduroy.metadata.Fact.Placed;
 import io.corduroy.metadata.Fact.Rebalancing;
 import io.corduroy.metadata.Fact.Recovered;
+import io.corduroy.metadata.Fact.ReplicationFactor;
 import io.corduroy.metadata.Fact.Runs;
 import io.corduroy.metadata.Fact.Upgraded;
 import java.io.DataOutputStream;
@@ -37,6 +40,9 @@ final class FactCodec {
     private static final int HELD = 14;
     private static final int RUNS = 20;
     private static final int UPGRADED = 21;
+    private static final int LISTENS = 22;
+    private static final int GROWN = 23;
+    private static final int REPLICATION_FACTOR = 24;
 
     private FactCodec() {}
 
@@ -79,6 +85,10 @@ final class FactCodec {
         } else if (fact instanceof Upgraded upgraded) {
             out.writeByte(UPGRADED);
             out.writeInt(upgraded.level());
+        } else if (fact instanceof Listens listens) {
+            out.writeByte(LISTENS);
+            out.writeInt(listens.node());
+            Fields.writeTexts(out, listens.addresses());
         } else {
             writeMove(fact, out);
         }
@@ -110,6 +120,14 @@ final class FactCodec {
         } else if (fact instanceof Recovered recovered) {
             out.writeByte(RECOVERED);
             out.writeLong(recovered.id());
+        } else if (fact instanceof Grown grown) {
+            out.writeByte(GROWN);
+            out.writeInt(grown.counts().hashModulus());
+            out.writeInt(grown.counts().active());
+            out.writeInt(grown.counts().created());
+        } else if (fact instanceof ReplicationFactor set) {
+            out.writeByte(REPLICATION_FACTOR);
+            out.writeInt(set.factor());
         }
     }
 
@@ -143,6 +161,9 @@ final class FactCodec {
             case RECOVERED -> new Recovered(in.getLong());
             case RUNS -> new Runs(in.getInt(), Releases.read(in));
             case UPGRADED -> new Upgraded(in.getInt());
+            case LISTENS -> new Listens(in.getInt(), Fields.readTexts(in));
+            case GROWN -> new Grown(new PartitionCounts(in.getInt(), in.getInt(), in.getInt()));
+            case REPLICATION_FACTOR -> new ReplicationFactor(in.getInt());
             default ->
                 throw new IllegalArgumentException(
                         "unknown metadata record type " + type + "; the log may have been written by a later release");

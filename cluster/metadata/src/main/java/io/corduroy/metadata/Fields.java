@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Writes and reads what the package's description draws. */
@@ -89,5 +91,20 @@ final class Fields {
             items.add(item.apply(in));
         }
         return items;
+    }
+
+    static void writeTexts(DataOutputStream out, Map<String, String> texts) throws IOException {
+        out.writeInt(texts.size());
+        for (Map.Entry<String, String> entry : new TreeMap<>(texts).entrySet()) {
+            writeText(out, entry.getKey());
+            writeText(out, entry.getValue());
+        }
+    }
+
+    static Map<String, String> readTexts(ByteBuffer in) {
+        Map<String, String> texts = new TreeMap<>();
+        readList(in, each -> Map.entry(readText(each), readText(each)))
+                .forEach(entry -> texts.put(entry.getKey(), entry.getValue()));
+        return texts;
     }
 }

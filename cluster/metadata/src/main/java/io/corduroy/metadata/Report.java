@@ -3,6 +3,7 @@ package io.corduroy.metadata;
 import io.corduroy.replication.Release;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param peerAddress {@code host:port} where other nodes reach it
  * @param replicas of its partitions
  * @param release what it runs
+ * @param listeners the {@code host:port} of each additional listener, by name
  */
 public record Report(
         int node,
@@ -22,7 +24,8 @@ public record Report(
         String clientAddress,
         String peerAddress,
         List<OfReplica> replicas,
-        Release release) {
+        Release release,
+        Map<String, String> listeners) {
 
     /**
      * What it says of one replica.
@@ -38,6 +41,19 @@ public record Report(
 
     public Report {
         replicas = List.copyOf(replicas);
+        listeners = Map.copyOf(listeners);
+    }
+
+    /** The report of a node without additional listeners. */
+    public Report(
+            int node,
+            long incarnation,
+            boolean leaving,
+            String clientAddress,
+            String peerAddress,
+            List<OfReplica> replicas,
+            Release release) {
+        this(node, incarnation, leaving, clientAddress, peerAddress, replicas, release, Map.of());
     }
 
     @Nullable
@@ -68,6 +84,9 @@ public record Report(
                 replica.copies().write(out);
             }
             Releases.write(release, out);
+            if (!listeners.isEmpty()) {
+                Fields.writeTexts(out, listeners);
+            }
         });
     }
 
@@ -94,6 +113,7 @@ public record Report(
                                         each.getLong(),
                                         each.getInt(),
                                         Copies.read(each))),
-                        Releases.read(in)));
+                        Releases.read(in),
+                        in.hasRemaining() ? Fields.readTexts(in) : Map.of()));
     }
 }

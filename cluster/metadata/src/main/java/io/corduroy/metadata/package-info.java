@@ -22,6 +22,11 @@
  * 14 HELD            partition:4  copies
  * 20 RUNS            node:4  release
  * 21 UPGRADED        level:4
+ * 22 LISTENS         node:4  listeners                          from level 2
+ * 23 GROWN           hashModulus:4  active:4  created:4         from level 2
+ * 24 REPLICATION_FACTOR  factor:4                               from level 2
+ *
+ * listeners          count:4 { name:text  address:text }
  *
  * copies             position:8  voters: count:4 { node:4 }  learners: count:4 { node:4 }  percent:1  behind: count:4 { node:4 }
  *
@@ -29,6 +34,7 @@
  *
  * report of a node   node:4  incarnation:8  leaving:1  clientAddress:text  peerAddress:text
  *                    count:4 { partition:4  promisedEpoch:8  leadingEpoch:8 (0 if it does not lead)  logId:8  better:4 (-1 if nobody is)  copies }  release
+ *                    listeners (absent if there are none)
  * </pre>
  *
  * <p>A later version adds records and fields of a higher level only when the cluster is at that level (decisions/0003). Reports are said before anybody knows the other's level: they only

@@ -42,9 +42,19 @@ public interface PartitionShell {
     /** The partition that a destination is placed on; never changes. */
     int partitionOf(DestinationName destination);
 
-    /** The number of partitions that must store a change of the access policy. */
+    /** The number of active partitions: those that clients see and that may hold destinations. It only grows. */
     default int partitionCount() {
         return 1;
+    }
+
+    /** The original partition count, by which names are hashed; never changes. */
+    default int hashModulus() {
+        return partitionCount();
+    }
+
+    /** The number of partitions, including added ones that are not active yet. */
+    default int createdPartitionCount() {
+        return partitionCount();
     }
 
     /** Carries messages to other partitions; empty if this shell cannot. */

@@ -53,6 +53,16 @@ record ShellEffects(int partition, PartitionShell shell) implements Effects {
     }
 
     @Override
+    public int hashModulus() {
+        return shell.hashModulus();
+    }
+
+    @Override
+    public int createdPartitionCount() {
+        return shell.createdPartitionCount();
+    }
+
+    @Override
     public Optional<Forwarder> forwarder() {
         return shell.forwarder();
     }

@@ -10,8 +10,9 @@ import java.util.zip.CRC32C;
  *
  * @param version grows with each change
  * @param partitions partitions 1 to n, in order
+ * @param hashModulus the original partition count; names are hashed to partitions 1 to this, whatever was added later
  */
-public record MetadataImage(long version, List<PartitionInfo> partitions) {
+public record MetadataImage(long version, List<PartitionInfo> partitions, int hashModulus) {
 
     /**
      * One partition.
@@ -27,6 +28,27 @@ public record MetadataImage(long version, List<PartitionInfo> partitions) {
     /** Copies the list. */
     public MetadataImage {
         partitions = List.copyOf(partitions);
+        if (hashModulus < Math.min(1, partitions.size()) || hashModulus > partitions.size()) {
+            throw new IllegalArgumentException(
+                    "hash modulus " + hashModulus + " with " + partitions.size() + " partitions");
+        }
+    }
+
+    /** An image without added partitions. */
+    public MetadataImage(long version, List<PartitionInfo> partitions) {
+        this(version, partitions, partitions.size());
+    }
+
+    /** Whether partitions were added after the first start. */
+    public boolean hasAddedPartitions() {
+        return hashModulus < partitions.size();
+    }
+
+    /** The image for a client of a protocol version. Version 1 hashes by the length of the list, so it gets no added partitions. */
+    public MetadataImage forVersion(int protocolVersion) {
+        return protocolVersion >= ProtocolVersion.V2 || !hasAddedPartitions()
+                ? this
+                : new MetadataImage(version, partitions.subList(0, hashModulus));
     }
 
     /**
@@ -42,7 +64,7 @@ public record MetadataImage(long version, List<PartitionInfo> partitions) {
         if (partitions.isEmpty()) {
             throw new IllegalStateException("metadata image " + version + " has no partitions");
         }
-        return partitions.get(partitionOf(destination, partitions.size()) - 1).partition();
+        return partitions.get(partitionOf(destination, hashModulus) - 1).partition();
     }
 
     /**
@@ -52,14 +74,14 @@ public record MetadataImage(long version, List<PartitionInfo> partitions) {
      * @throws IllegalStateException if the image has no partitions
      */
     public Spread spreadOf(DestinationName destination, int wanted) {
-        return Spread.of(partitionOf(destination), wanted, partitions.size());
+        return Spread.of(partitionOf(destination), wanted, hashModulus);
     }
 
     /**
      * The same without an image, for who knows the number of partitions.
      *
      * @param destination any destination
-     * @param partitionCount 1 or more
+     * @param partitionCount the hash modulus, 1 or more
      * @return 1 to partitionCount
      */
     public static int partitionOf(DestinationName destination, int partitionCount) {

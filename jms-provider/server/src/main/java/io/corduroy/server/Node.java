@@ -18,6 +18,7 @@ import io.corduroy.server.admin.PolicySource;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.Surroundings;
+import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.Durability;
 import io.corduroy.server.config.ListenAddress;
@@ -94,6 +95,7 @@ public final class Node implements AutoCloseable {
     private final ProtocolCodec codec;
     private final InVmTransport<Frame> inVm;
     private final Optional<Cluster> cluster;
+    private final Topology topology;
 
     private final long startedNs = System.nanoTime();
     private volatile @Nullable NodeMetrics metrics; // set once, at the end of the start
@@ -119,6 +121,7 @@ public final class Node implements AutoCloseable {
             Authenticator authenticator,
             NodeAccess access) {
         this.cluster = cluster;
+        this.topology = new Topology(identity.node(), image, cluster);
         this.config = config;
         this.identity = identity;
         this.authenticator = authenticator;
@@ -338,6 +341,11 @@ public final class Node implements AutoCloseable {
                 opened,
                 new PartitionEngine(
                         number, NodeLogs.broker(config), opened.log(), transients.log(), runner, replication));
+    }
+
+    /** Nodes, leaders and replicas as this node knows them. */
+    public Topology topology() {
+        return topology;
     }
 
     /** The administration service of this node. */

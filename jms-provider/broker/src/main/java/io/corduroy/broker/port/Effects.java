@@ -28,6 +28,10 @@ public interface Effects {
 
     int partitionCount();
 
+    int hashModulus();
+
+    int createdPartitionCount();
+
     Optional<Forwarder> forwarder();
 
     boolean isWritable(ClientInstanceId client);

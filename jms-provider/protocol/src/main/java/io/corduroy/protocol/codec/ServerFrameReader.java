@@ -26,10 +26,11 @@ final class ServerFrameReader {
         boolean hasUser = in.remaining() > 0;
         String user = hasUser ? in.string("user", Limits.TEXT_BYTES) : "";
         boolean userIdRequired = hasUser && in.bool("userIdRequired");
+        long timeMs = version >= ProtocolVersion.V2 && in.remaining() > 0 ? in.signed("timeMs") : 0;
         return new ServerFrame.Welcome(
                 version,
                 node,
-                image,
+                version >= ProtocolVersion.V2 ? withHashModulus(image, in) : image,
                 maxFrameBytes,
                 maxMessageBytes,
                 wholeBytes,
@@ -37,7 +38,20 @@ final class ServerFrameReader {
                 heartbeatMs,
                 user,
                 userIdRequired,
-                version >= ProtocolVersion.V2 && in.remaining() > 0 ? in.signed("timeMs") : 0);
+                timeMs);
+    }
+
+    /** The hash modulus ends the frame, and is written only if partitions were added. */
+    private static MetadataImage withHashModulus(MetadataImage image, FieldReader in) throws MalformedFrameException {
+        if (in.remaining() == 0) {
+            return image;
+        }
+        int modulus = in.number("hashModulus");
+        if (modulus < 1 || modulus >= image.partitions().size()) {
+            throw new MalformedFrameException(
+                    "hash modulus " + modulus + " with " + image.partitions().size() + " partitions");
+        }
+        return new MetadataImage(image.version(), image.partitions(), modulus);
     }
 
     static ServerFrame clock(FieldReader in) throws MalformedFrameException {
@@ -49,7 +63,7 @@ final class ServerFrameReader {
     }
 
     static ServerFrame image(FieldReader in) throws MalformedFrameException {
-        return new ServerFrame.Image(in.image());
+        return new ServerFrame.Image(withHashModulus(in.image(), in));
     }
 
     static ServerFrame attached(FieldReader in) throws MalformedFrameException {

@@ -1,5 +1,6 @@
 package io.corduroy.protocol.codec;
 
+import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.ServerFrame;
 
 /** Writes what a server says; {@link ServerFrameReader} is its mirror, field by field. */
@@ -21,11 +22,19 @@ final class ServerFrameWriter implements ServerFrame.Handler {
                 .number("wholeBytes", frame.wholeBytes())
                 .number("pieceBytes", frame.pieceBytes())
                 .number("heartbeatMs", frame.heartbeatMs());
-        if (!frame.user().isEmpty() || frame.userIdRequired() || frame.timeMs() != 0) {
+        boolean withTime = frame.timeMs() != 0 || frame.image().hasAddedPartitions();
+        if (!frame.user().isEmpty() || frame.userIdRequired() || withTime) {
             out.string("user", frame.user(), Limits.TEXT_BYTES).bool(frame.userIdRequired());
         }
-        if (frame.timeMs() != 0) {
+        if (withTime) {
             out.signed(frame.timeMs());
+        }
+        lastHashModulus(frame.image());
+    }
+
+    private void lastHashModulus(MetadataImage image) {
+        if (image.hasAddedPartitions()) {
+            out.number("hashModulus", image.hashModulus());
         }
     }
 
@@ -42,6 +51,7 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     @Override
     public void onImage(ServerFrame.Image frame) {
         out.image(frame.image());
+        lastHashModulus(frame.image());
     }
 
     @Override

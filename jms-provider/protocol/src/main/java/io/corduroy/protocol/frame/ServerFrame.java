@@ -129,7 +129,7 @@ public sealed interface ServerFrame extends Frame {
 
         @Override
         public int sinceVersion() {
-            return timeMs != 0 ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+            return timeMs != 0 || image.hasAddedPartitions() ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
         }
 
         /** For a client without a user. */
@@ -184,6 +184,16 @@ public sealed interface ServerFrame extends Frame {
 
     /** The metadata have changed. */
     record Image(MetadataImage image) implements ServerFrame {
+        @Override
+        public int sinceVersion() {
+            return image.hasAddedPartitions() ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+        }
+
+        @Override
+        public Frame forVersion(int version) {
+            return new Image(image.forVersion(version));
+        }
+
         @Override
         public int typeNumber() {
             return 66;

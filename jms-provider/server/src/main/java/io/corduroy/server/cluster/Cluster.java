@@ -74,6 +74,7 @@ public final class Cluster implements AutoCloseable {
     private volatile ClusterImage image = ClusterImage.EMPTY;
     private volatile String clientAddress = "";
     private volatile boolean leaving;
+    private volatile Map<String, String> listeners = Map.of();
     private volatile BiConsumer<Integer, ByteBuffer> tunnels = (from, note) -> {};
     /** Whether the cluster goes on without this node. */
     private final AtomicBoolean stoodDown = new AtomicBoolean();
@@ -277,7 +278,8 @@ public final class Cluster implements AutoCloseable {
     }
 
     private Report report() {
-        return new Report(node, incarnation, leaving, clientAddress, peerAddress, replicas.reports(), release);
+        return new Report(
+                node, incarnation, leaving, clientAddress, peerAddress, replicas.reports(), release, listeners);
     }
 
     // What is known
@@ -313,7 +315,16 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private int metadataLeader() {
+    ClusterImage metadata() {
+        return image;
+    }
+
+    void advertiseListeners(Map<String, String> addresses) {
+        listeners = Map.copyOf(addresses);
+        zero.reportSoon();
+    }
+
+    int metadataLeader() {
         return zero.leader();
     }
 

@@ -79,7 +79,8 @@ public final class FrontDoor {
                                 String.valueOf(each.leaderNode()),
                                 each.epoch(),
                                 each.logId()))
-                        .toList());
+                        .toList(),
+                image.hashModulus());
     }
 
     /** The handler of a link over the network: payloads live in its buffers. */

@@ -308,7 +308,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         open.send(new ServerFrame.Welcome(
                 version,
                 context.node(),
-                context.image().get(),
+                context.image().get().forVersion(version),
                 context.codec().maxFrameBytes(),
                 context.maxMessageBytes(),
                 context.wholeBytes(),
@@ -536,7 +536,8 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     void tell(MetadataImage image) {
         onLoop(() -> {
             if (state == State.OPEN) {
-                link().send(new ServerFrame.Image(image));
+                link().send(new ServerFrame.Image(
+                        image.forVersion(Objects.requireNonNull(login).protocolVersion())));
             }
         });
     }

@@ -1,0 +1,68 @@
+package io.corduroy.metadata;
+
+import io.corduroy.metadata.Fact.Grown;
+import io.corduroy.metadata.Fact.Listens;
+import io.corduroy.metadata.Fact.NodeLeft;
+import io.corduroy.metadata.Fact.ReplicationFactor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+
+/**
+ * The metadata that exists from cluster level 2. Immutable.
+ *
+ * @param counts empty until partitions are added
+ * @param replicationFactor empty until an administrator sets it
+ * @param listeners by node, the address of each additional listener
+ */
+public record ClusterSettings(
+        Optional<PartitionCounts> counts, OptionalInt replicationFactor, Map<Integer, Map<String, String>> listeners) {
+    /** The cluster level that these records need. */
+    public static final int LEVEL = 2;
+
+    /** Nothing is set. */
+    public static final ClusterSettings NONE = new ClusterSettings(Optional.empty(), OptionalInt.empty(), Map.of());
+
+    /** Copies the map. */
+    public ClusterSettings {
+        listeners = Map.copyOf(listeners);
+    }
+
+    /** The addresses of a node's additional listeners, by listener name. */
+    public Map<String, String> listenersOf(int node) {
+        return listeners.getOrDefault(node, Map.of());
+    }
+
+    ClusterSettings with(Fact fact) {
+        if (fact instanceof Grown grown) {
+            return new ClusterSettings(
+                    Optional.of(counts.orElse(grown.counts()).merge(grown.counts())), replicationFactor, listeners);
+        } else if (fact instanceof ReplicationFactor set) {
+            return new ClusterSettings(counts, OptionalInt.of(set.factor()), listeners);
+        } else if (fact instanceof Listens listens) {
+            return withListeners(listens.node(), listens.addresses());
+        } else if (fact instanceof NodeLeft left) {
+            return withListeners(left.node(), Map.of());
+        }
+        return this;
+    }
+
+    private ClusterSettings withListeners(int node, Map<String, String> addresses) {
+        Map<Integer, Map<String, String>> changed = new TreeMap<>(listeners);
+        changed.put(node, addresses);
+        changed.values().removeIf(Map::isEmpty);
+        return new ClusterSettings(counts, replicationFactor, changed);
+    }
+
+    /** The records for a checkpoint. */
+    List<Fact> facts() {
+        List<Fact> facts = new ArrayList<>();
+        counts.ifPresent(known -> facts.add(new Grown(known)));
+        replicationFactor.ifPresent(factor -> facts.add(new ReplicationFactor(factor)));
+        new TreeMap<>(listeners).forEach((node, addresses) -> facts.add(new Listens(node, addresses)));
+        return facts;
+    }
+}

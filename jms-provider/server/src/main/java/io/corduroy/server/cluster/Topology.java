@@ -1,0 +1,106 @@
+package io.corduroy.server.cluster;
+
+import io.corduroy.metadata.ClusterImage;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.MetadataImage.PartitionInfo;
+import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Nodes, leaders and replicas as this node knows them. A standalone node is a cluster of one. Any thread; nothing blocks. */
+public final class Topology {
+    private final int node;
+    private final Supplier<MetadataImage> image;
+    private final Optional<Cluster> cluster;
+    private final Map<String, String> ownListeners = new ConcurrentHashMap<>();
+
+    /**
+     * One node.
+     *
+     * @param listeners the advertised {@code host:port} by listener name; for other nodes, empty below cluster level 2
+     */
+    public record NodeInfo(int node, boolean online, Map<String, String> listeners) {}
+
+    /**
+     * One active log partition.
+     *
+     * @param leader -1 if there is none
+     * @param replicas the nodes with a voting replica, the preferred leader first
+     * @param inSync the leader and the replicas that keep up with it
+     */
+    public record PartitionReplicas(
+            int partition, int leader, long epoch, List<Integer> replicas, List<Integer> inSync) {}
+
+    /** The view of the given node. */
+    public Topology(int node, Supplier<MetadataImage> image, Optional<Cluster> cluster) {
+        this.node = node;
+        this.image = image;
+        this.cluster = cluster;
+    }
+
+    /** Publishes the {@code host:port} of one of this node's additional listeners. */
+    public synchronized void advertise(String listener, String address) {
+        ownListeners.put(listener, address);
+        cluster.ifPresent(member -> member.advertiseListeners(ownListeners));
+    }
+
+    /** All nodes in ascending order, including this one. */
+    public List<NodeInfo> nodes() {
+        ClusterImage known = cluster.map(Cluster::metadata).orElse(ClusterImage.EMPTY);
+        Map<Integer, NodeInfo> nodes = new TreeMap<>();
+        known.nodes()
+                .forEach((number, other) -> nodes.put(
+                        number,
+                        new NodeInfo(number, other.present(), known.settings().listenersOf(number))));
+        nodes.put(node, new NodeInfo(node, true, Map.copyOf(ownListeners)));
+        return List.copyOf(nodes.values());
+    }
+
+    /** The active partitions, partition 1 first. */
+    public List<PartitionReplicas> partitions() {
+        List<PartitionInfo> infos = image.get().partitions();
+        if (cluster.isEmpty()) {
+            return infos.stream()
+                    .map(info ->
+                            new PartitionReplicas(info.partition(), node, info.epoch(), List.of(node), List.of(node)))
+                    .toList();
+        }
+        ClusterImage known = cluster.get().metadata();
+        ClusterHealth health = cluster.get().health();
+        return infos.stream().map(info -> replicasOf(info, known, health)).toList();
+    }
+
+    private static PartitionReplicas replicasOf(PartitionInfo info, ClusterImage known, ClusterHealth health) {
+        ClusterImage.Partition partition = known.partitions().get(info.partition());
+        List<Integer> replicas = partition == null ? List.of() : partition.candidates();
+        List<Integer> inSync = replicas.stream()
+                .filter(replica -> replica == info.leaderNode()
+                        || health.partitions()
+                                .get(info.partition())
+                                .replicaOn(replica)
+                                .filter(ReplicaHealth::isInSync)
+                                .isPresent())
+                .toList();
+        return new PartitionReplicas(info.partition(), info.leaderNode(), info.epoch(), replicas, inSync);
+    }
+
+    /** A random number that identifies the cluster, or a standalone node's data; 0 before the cluster has formed. */
+    public long clusterId() {
+        return cluster.map(member -> member.metadata().id())
+                .orElseGet(() -> image.get().partitions().get(0).logId());
+    }
+
+    /** The node that leads the metadata partition; -1 if none is known. */
+    public int controller() {
+        return cluster.map(Cluster::metadataLeader).orElse(node);
+    }
+
+    /** How many replicas a partition should have, if there are enough nodes. */
+    public int replicationFactor() {
+        return cluster.map(member -> member.metadata().replicationFactor()).orElse(1);
+    }
+}
