@@ -49,6 +49,8 @@
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
         <micrometer.version>1.16.8</micrometer.version>
         <jackson.version>2.22.4</jackson.version>
+        <!-- The listener uses internal classes of kafka-clients, which move between releases. -->
+        <kafka.version>4.4.0</kafka.version>
         <spring-boot3.version>3.5.16</spring-boot3.version>
         <spring-boot4.version>4.2.0</spring-boot4.version>
         <jsr305.version>3.0.2</jsr305.version>
@@ -164,6 +166,11 @@
             <dependency>
                 <groupId>io.corduroy</groupId>
                 <artifactId>corduroy-http</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-kafka</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -21,6 +21,7 @@
         <module>client</module>
         <module>client-javax</module>
         <module>http</module>
+        <module>kafka</module>
         <module>cli</module>
         <module>spring-boot-starter</module>
         <module>junit</module>

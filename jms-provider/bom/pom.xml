@@ -77,6 +77,11 @@
             </dependency>
             <dependency>
                 <groupId>io.corduroy</groupId>
+                <artifactId>corduroy-kafka</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.corduroy</groupId>
                 <artifactId>corduroy-cli</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -29,6 +29,10 @@
             <artifactId>corduroy-http</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-kafka</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
         </dependency>

@@ -25,12 +25,14 @@ module io.corduroy.server {
     exports io.corduroy.server.cluster;
     exports io.corduroy.server.config;
     exports io.corduroy.server.link;
+    exports io.corduroy.server.listener;
     exports io.corduroy.server.login;
     exports io.corduroy.server.metrics;
     exports io.corduroy.server.partition;
     exports io.corduroy.server.text;
 
     uses io.corduroy.server.HttpService;
+    uses io.corduroy.server.listener.ListenerService;
 
     provides io.corduroy.protocol.EmbeddedNodes with io.corduroy.server.SharedNodes;
 }

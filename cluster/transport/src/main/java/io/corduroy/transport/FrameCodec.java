@@ -22,6 +22,11 @@ public interface FrameCodec<F> {
     /** The most bytes that the codec's part of a frame may have; a longer one is refused in either direction. */
     int maxFrameBytes();
 
+    /** The limit for outgoing frames, if a protocol has a different one for them. */
+    default int maxSentFrameBytes() {
+        return maxFrameBytes();
+    }
+
     /**
      * Writes one frame, at least one byte. The payload buffers' positions must be left alone: a frame may be sent on several
      * links, and {@link #sizeOf} may be asked again.

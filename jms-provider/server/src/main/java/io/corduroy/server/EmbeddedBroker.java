@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -75,6 +76,11 @@ public final class EmbeddedBroker implements AutoCloseable {
     /** The URL by which connection factories in this process reach the broker. */
     public String url() {
         return url;
+    }
+
+    /** The {@code bootstrap.servers} value for Kafka clients; empty without {@code kafka.address}. */
+    public Optional<String> kafkaAddress() {
+        return share.shared().node().kafkaAddress();
     }
 
     /** The broker's metrics, with a binder for Micrometer. */

@@ -103,6 +103,7 @@ public final class Node implements AutoCloseable {
 
     private final Authenticator authenticator;
     private final Readiness readiness;
+    private final NodeListeners listeners;
     private volatile Optional<HttpService.Listener> http = Optional.empty();
 
     // Guarded by this.
@@ -126,6 +127,7 @@ public final class Node implements AutoCloseable {
         this.identity = identity;
         this.authenticator = authenticator;
         this.readiness = new Readiness(identity.node());
+        this.listeners = new NodeListeners(config, identity.node(), cluster);
         this.storage = storage;
         this.loops = loops;
         this.disks = disks;
@@ -361,12 +363,13 @@ public final class Node implements AutoCloseable {
         if (config.get(Settings.METRICS_JMX_ADMINISTRATION)) {
             metrics().publishBean("Administration", new AdministrationBean(administration));
         }
-        startHttp();
+        startListeners();
         return this;
     }
 
-    private void startHttp() throws IOException {
+    private void startListeners() throws IOException {
         try {
+            listeners.start(loops, linkOptions(config), door, authenticator, administration);
             Optional<HttpService> service = NodeHttp.service(config);
             if (service.isPresent()) {
                 http = Optional.of(service.get()
@@ -399,6 +402,11 @@ public final class Node implements AutoCloseable {
     /** The URL of the HTTP listener, such as {@code http://127.0.0.1:9780}; empty without {@code http.address}. */
     public Optional<String> httpUrl() {
         return http.map(HttpService.Listener::url);
+    }
+
+    /** The advertised {@code host:port} of the Kafka listener; empty without {@code kafka.address}. */
+    public Optional<String> kafkaAddress() {
+        return listeners.address("kafka").map(ListenAddress::toString);
     }
 
     private static CompletableFuture<PartitionIdentity> recover(
@@ -579,6 +587,7 @@ public final class Node implements AutoCloseable {
             listener.close();
         }
         http.ifPresent(HttpService.Listener::close);
+        listeners.close();
         if (metrics != null) {
             metrics.close();
         }

@@ -72,6 +72,11 @@ public sealed interface ServerFrame extends Frame {
         return 0;
     }
 
+    /** The request that this frame responds to; 0 if none. */
+    default long requestId() {
+        return 0;
+    }
+
     /**
      * The server accepts the client.
      *

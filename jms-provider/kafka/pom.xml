@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.corduroy</groupId>
+        <artifactId>corduroy-jms-provider</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+    </parent>
+    <artifactId>corduroy-kafka</artifactId>
+
+    <name>Corduroy: Kafka listener</name>
+
+    <properties>
+        <module.name>io.corduroy.kafka</module.name>
+    </properties>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-server</artifactId>
+        </dependency>
+        <dependency>
+            <!-- Decompresses bodies that JMS clients have compressed. -->
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-client</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka-clients</artifactId>
+            <version>${kafka.version}</version>
+        </dependency>
+    </dependencies>
+</project>

@@ -1,0 +1,19 @@
+package io.corduroy.kafka;
+
+import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.Brokers;
+import io.corduroy.kafka.topic.TopicApis;
+import io.corduroy.server.listener.ListenerContext;
+
+/** Assembles the handlers of one listener. */
+final class KafkaApis {
+
+    private KafkaApis() {}
+
+    static Apis of(ListenerContext context) {
+        Apis apis = new Apis();
+        Brokers brokers = new Brokers(context.advertised());
+        TopicApis.register(apis, brokers);
+        return apis;
+    }
+}

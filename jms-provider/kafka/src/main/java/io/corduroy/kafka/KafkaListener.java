@@ -1,0 +1,35 @@
+package io.corduroy.kafka;
+
+import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.wire.KafkaCodec;
+import io.corduroy.kafka.wire.KafkaConnection;
+import io.corduroy.server.config.KafkaSettings;
+import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.listener.ListenerService;
+import io.corduroy.transport.TcpListener;
+import io.corduroy.transport.TcpTransport;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+
+/** Serves {@code kafka.address}. */
+public final class KafkaListener implements ListenerService {
+
+    /** Kafka's default for connections.max.idle.ms; its clients close an idle connection a minute earlier. */
+    private static final int IDLE_MS = 600_000;
+
+    /** For the service loader. */
+    public KafkaListener() {}
+
+    @Override
+    public String protocol() {
+        return "kafka";
+    }
+
+    @Override
+    public TcpListener start(ListenerContext context, InetSocketAddress address) throws IOException {
+        Apis apis = KafkaApis.of(context);
+        KafkaCodec codec = new KafkaCodec(Math.toIntExact(context.config().get(KafkaSettings.MAX_REQUEST_SIZE)));
+        return new TcpTransport<>(codec, context.linkOptions().withIdle(IDLE_MS, 0))
+                .listen(context.loops(), address, link -> new KafkaConnection(context, apis, link));
+    }
+}

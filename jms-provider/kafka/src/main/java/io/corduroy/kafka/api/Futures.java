@@ -1,0 +1,34 @@
+package io.corduroy.kafka.api;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Combines the results of a request's parts. */
+public final class Futures {
+
+    private Futures() {}
+
+    /** The results in the order of the parts, once all are complete. */
+    public static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> parts.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Starts an action for each item, in order, and collects the results. */
+    public static <I, T> CompletableFuture<List<T>> each(
+            Collection<I> items, Function<I, CompletableFuture<T>> action) {
+        return all(items.stream().map(action).toList());
+    }
+
+    /** Turns an exception of the action into a failed future. */
+    public static <T> CompletableFuture<T> attempt(Supplier<CompletableFuture<T>> action) {
+        try {
+            return action.get();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+}

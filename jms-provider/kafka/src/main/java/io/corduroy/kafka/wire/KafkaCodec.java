@@ -1,0 +1,39 @@
+package io.corduroy.kafka.wire;
+
+import io.corduroy.transport.FrameCodec;
+import io.corduroy.transport.FrameOutput;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * Kafka's length prefix is the transport's, so frames pass as bytes.
+ *
+ * @param maxFrameBytes the largest request
+ */
+public record KafkaCodec(int maxFrameBytes) implements FrameCodec<KafkaFrame> {
+
+    /** Each handler bounds its responses. */
+    @Override
+    public int maxSentFrameBytes() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public void encode(KafkaFrame frame, FrameOutput out) {
+        frame.parts().forEach(out::writePayload);
+    }
+
+    @Override
+    public KafkaFrame decode(ByteBuffer frame) {
+        return new KafkaFrame(List.of(frame));
+    }
+
+    @Override
+    public int sizeOf(KafkaFrame frame) {
+        int size = 0;
+        for (ByteBuffer part : frame.parts()) {
+            size += part.remaining();
+        }
+        return size;
+    }
+}

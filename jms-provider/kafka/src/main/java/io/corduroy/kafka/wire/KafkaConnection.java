@@ -1,0 +1,270 @@
+package io.corduroy.kafka.wire;
+
+import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.Call;
+import io.corduroy.kafka.api.ConnectionState;
+import io.corduroy.kafka.api.KafkaErrors;
+import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.listener.NativeSession;
+import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.text.Printable;
+import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.MalformedFrameException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One client's connection. Requests take effect and get their responses in the order of arrival. Consecutive Produce
+ * requests overlap, so that they share an fsync; any other request runs alone. All state belongs to the link's loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the callbacks handle their own failures
+public final class KafkaConnection implements LinkHandler<KafkaFrame> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
+    private static final int MAX_RUNNING = 256;
+    private static final int MAX_RUNNING_BYTES = 4 * 1024 * 1024;
+    private static final int MAX_WAITING = 256;
+    private static final int MAX_WAITING_BYTES = 256 * 1024;
+    private static final int HEADER_BYTES = 8;
+    private static final int DRAIN_TIMEOUT_MS = 30_000;
+
+    private record Exchange(KafkaRequest request, CompletableFuture<? extends ApiMessage> response) {
+        boolean isProduce() {
+            return request.header().apiKey() == ApiKeys.PRODUCE;
+        }
+    }
+
+    private final ListenerContext context;
+    private final Apis apis;
+    private final Link<KafkaFrame> link;
+    private final NativeSession session;
+    private final Handshake handshake;
+    private final ConnectionState state = new ConnectionState();
+    private final ArrayDeque<ByteBuffer> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Exchange> running = new ArrayDeque<>();
+    private long waitingBytes;
+    private boolean loggingIn;
+    private boolean advancing;
+    private boolean paused;
+    private boolean disconnected;
+    private boolean ended;
+
+    /** Call on the link's loop, when the link opens. */
+    public KafkaConnection(ListenerContext context, Apis apis, Link<KafkaFrame> link) {
+        this.context = context;
+        this.apis = apis;
+        this.link = link;
+        this.session = new NativeSession(context.door(), link, this::end);
+        this.handshake = new Handshake(apis, session);
+    }
+
+    /** A client that needs no password may stay idle, or begin with a large request. */
+    @Override
+    public void onOpen(Link<KafkaFrame> opened) {
+        context.authenticator()
+                .identify(new Authenticator.Login("", "", link.peer(), link.peerCertificate()))
+                .thenAccept(result -> {
+                    if (result.isAccepted()) {
+                        link.raiseFrameLimit();
+                    }
+                });
+    }
+
+    @Override
+    public void onFrame(Link<KafkaFrame> from, KafkaFrame frame) {
+        ByteBuffer bytes = frame.parts().get(0);
+        if (bytes.remaining() < HEADER_BYTES) {
+            reject("malformed Kafka request: it is shorter than a header");
+        } else if (waiting.isEmpty() && !needsLogin(bytes) && mayStart(bytes)) {
+            start(bytes);
+        } else if (!ended) {
+            waitingBytes += bytes.remaining();
+            waiting.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
+            advance();
+        }
+    }
+
+    @Override
+    public void onWritable(Link<KafkaFrame> from) {
+        advance();
+    }
+
+    @Override
+    public void onFault(Link<KafkaFrame> from, CloseReason reason) {
+        reject(reason.text());
+    }
+
+    /** A producer with acks=0 disconnects without waiting, and what it has sent is still appended. */
+    @Override
+    public void onClosed(Link<KafkaFrame> from, CloseReason reason) {
+        disconnected = true;
+        if (reason.kind() == CloseReason.Kind.LOOP_STOPPED) {
+            end(reason.text());
+        }
+        advance();
+        if (!ended) {
+            link.loop().schedule(DRAIN_TIMEOUT_MS, () -> end(reason.text()));
+        }
+    }
+
+    private static boolean isProduce(ByteBuffer request) {
+        return request.getShort(request.position()) == ApiKeys.PRODUCE.id;
+    }
+
+    private boolean needsLogin(ByteBuffer request) {
+        return !handshake.isAuthenticated() && !Handshake.covers(request.getShort(request.position()));
+    }
+
+    private boolean mayStart(ByteBuffer request) {
+        if (ended || loggingIn || !(disconnected || link.isWritable())) {
+            return false;
+        }
+        return running.isEmpty()
+                || (isProduce(request)
+                        && running.getLast().isProduce()
+                        && running.size() < MAX_RUNNING
+                        && state.heldBytes() < MAX_RUNNING_BYTES);
+    }
+
+    private void start(ByteBuffer bytes) {
+        KafkaRequest request;
+        try {
+            request = KafkaRequest.parse(bytes);
+        } catch (MalformedFrameException e) {
+            reject(String.valueOf(e.getMessage()));
+            return;
+        }
+        CompletableFuture<? extends ApiMessage> response;
+        try {
+            response = dispatch(request);
+        } catch (RuntimeException e) {
+            response = CompletableFuture.failedFuture(e);
+        }
+        running.add(new Exchange(request, response));
+        response.whenComplete((result, failure) -> advance());
+    }
+
+    private CompletableFuture<? extends ApiMessage> dispatch(KafkaRequest request) {
+        RequestHeader header = request.header();
+        if (Handshake.covers(header.apiKey().id)) {
+            return handshake.handle(request);
+        }
+        Call call = new Call(header.apiVersion(), Objects.requireNonNullElse(header.clientId(), ""), session, state);
+        return apis.handler(header.apiKey(), header.apiVersion())
+                .orElseThrow(() -> Errors.UNSUPPORTED_VERSION.exception(
+                        "Corduroy does not support " + header.apiKey().name + " version " + header.apiVersion()))
+                .handle(call, request.body().data());
+    }
+
+    /** Sends the responses that are due and starts the requests that may run. */
+    private void advance() {
+        if (advancing) {
+            return;
+        }
+        advancing = true;
+        try {
+            while (!ended) {
+                if (!running.isEmpty() && running.element().response().isDone()) {
+                    respond(running.remove());
+                } else if (waiting.isEmpty() || !mayStart(waiting.element())) {
+                    adjustReading();
+                    return;
+                } else if (needsLogin(waiting.element())) {
+                    logIn();
+                } else {
+                    waitingBytes -= waiting.element().remaining();
+                    start(waiting.remove());
+                }
+            }
+        } catch (RuntimeException e) {
+            LOG.error("a Kafka response could not be written: peer={}", link.peer(), e);
+            end("internal error");
+        } finally {
+            advancing = false;
+        }
+    }
+
+    private void adjustReading() {
+        boolean full = waiting.size() >= MAX_WAITING || waitingBytes >= MAX_WAITING_BYTES;
+        if (disconnected) {
+            if (running.stream().noneMatch(Exchange::isProduce)
+                    && waiting.stream().noneMatch(KafkaConnection::isProduce)) {
+                end("closed by the client");
+            }
+        } else if (full && !paused) {
+            link.pauseReading();
+        } else if (paused && !full) {
+            link.resumeReading();
+        }
+        paused = full;
+    }
+
+    private void logIn() {
+        loggingIn = true;
+        handshake.logInWithoutSasl().whenComplete((done, failure) -> {
+            loggingIn = false;
+            if (failure != null) {
+                reject("login without SASL failed: " + KafkaErrors.of(failure).message());
+            }
+            advance();
+        });
+    }
+
+    private void respond(Exchange exchange) {
+        KafkaRequest request = exchange.request();
+        ApiMessage body;
+        try {
+            body = exchange.response().join();
+        } catch (CompletionException e) {
+            ApiError error = KafkaErrors.of(e);
+            // Clients give up after any SASL error, but retry after a disconnection.
+            boolean loginUnavailable = handshake.hasFailed() && !(error.exception() instanceof AuthenticationException);
+            if (loginUnavailable || !request.expectsResponse()) {
+                reject(error.message());
+                return;
+            }
+            body = request.body().getErrorResponse(0, error.exception()).data();
+        }
+        if (!request.expectsResponse()) {
+            return;
+        }
+        KafkaFrame frame = KafkaFrame.response(
+                request.header().correlationId(), body, request.body().version());
+        if (handshake.hasFailed()) {
+            link.closeAfter(frame, "authentication failed");
+            end("authentication failed");
+        } else {
+            link.send(frame);
+        }
+    }
+
+    private void reject(String reason) {
+        LOG.info("closing a Kafka connection: peer={} reason={}", link.peer(), Printable.line(reason));
+        end(reason);
+    }
+
+    private void end(String reason) {
+        if (!ended) {
+            ended = true;
+            waiting.clear();
+            running.clear();
+            session.close(reason);
+            if (link.isOpen()) {
+                link.close(reason);
+            }
+        }
+    }
+}

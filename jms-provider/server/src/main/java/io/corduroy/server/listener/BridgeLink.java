@@ -1,0 +1,102 @@
+package io.corduroy.server.listener;
+
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.Loop;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The link that the native connection handler sees in place of a connection of another protocol. It has that connection's
+ * loop, address and certificate. Frames for the session are always queued, so that no callback runs inside a partition.
+ */
+final class BridgeLink implements Link<Frame> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BridgeLink.class);
+
+    private final Link<?> socket;
+    private final NativeSession session;
+
+    BridgeLink(Link<?> socket, NativeSession session) {
+        this.socket = socket;
+        this.session = session;
+    }
+
+    @Override
+    public Loop loop() {
+        return socket.loop();
+    }
+
+    @Override
+    public String peer() {
+        return socket.peer();
+    }
+
+    @Override
+    public Optional<X509Certificate> peerCertificate() {
+        return socket.peerCertificate();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return socket.isOpen();
+    }
+
+    @Override
+    public void send(Frame frame) {
+        if (frame instanceof ServerFrame response) {
+            post(() -> session.onFrame(response));
+        }
+    }
+
+    /** A session gets only responses, so the listener applies back-pressure by making no more requests. */
+    @Override
+    public boolean isWritable() {
+        return true;
+    }
+
+    @Override
+    public void pauseReading() {
+        session.setPaused(true);
+    }
+
+    @Override
+    public void resumeReading() {
+        session.setPaused(false);
+        post(session::flush);
+    }
+
+    @Override
+    public void raiseFrameLimit() {
+        socket.raiseFrameLimit();
+    }
+
+    @Override
+    public void setReadIdle(int silenceMs) {
+        socket.setReadIdle(silenceMs);
+    }
+
+    @Override
+    public void close(String reason) {
+        post(() -> session.end(ErrorCode.SHUTTING_DOWN, reason));
+    }
+
+    @Override
+    public void closeAfter(Frame lastFrame, String reason) {
+        send(lastFrame);
+        close(reason);
+    }
+
+    private void post(Runnable task) {
+        try {
+            loop().execute(task);
+        } catch (RejectedExecutionException e) {
+            LOG.trace("task dropped: the event loop has stopped", e);
+        }
+    }
+}

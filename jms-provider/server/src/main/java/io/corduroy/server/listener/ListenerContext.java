@@ -1,0 +1,26 @@
+package io.corduroy.server.listener;
+
+import io.corduroy.server.admin.AdminService;
+import io.corduroy.server.config.ListenAddress;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.login.Authenticator;
+import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.Loops;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * What a listener needs from its node.
+ *
+ * @param linkOptions those of the native listener, including TLS
+ * @param advertised the addresses of this protocol's listeners on the live nodes, by node ID
+ */
+public record ListenerContext(
+        NodeConfig config,
+        Loops loops,
+        LinkOptions linkOptions,
+        FrontDoor door,
+        Authenticator authenticator,
+        AdminService administration,
+        Supplier<Map<Integer, ListenAddress>> advertised) {}

@@ -1,0 +1,252 @@
+package io.corduroy.server.listener;
+
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.link.FrontDoor;
+import io.corduroy.transport.CloseReason;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkHandler;
+import io.corduroy.transport.Loop;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+
+/**
+ * The native side of one connection of another protocol. It is authenticated, authorized, limited and listed like any
+ * client, and reaches the partitions that this node leads. Commands to one partition are executed in the order of the calls.
+ *
+ * <p>Use it on the connection's loop, where all futures complete too. Payloads are not copied and must never change. While
+ * the broker applies back-pressure, requests wait here: the caller bounds how many it has outstanding.
+ */
+public final class NativeSession {
+
+    private record Pending(int partition, CompletableFuture<ServerFrame> response) {}
+
+    private static final class Attachment {
+        final long requestId;
+        final List<ClientFrame> waiting = new ArrayList<>();
+        boolean attached;
+
+        Attachment(long requestId) {
+            this.requestId = requestId;
+        }
+    }
+
+    private final BridgeLink link;
+    private final LinkHandler<Frame> server;
+    private final Consumer<String> whenEnded;
+    private final ArrayDeque<ClientFrame> outgoing = new ArrayDeque<>();
+    private final Map<Long, Pending> pending = new LinkedHashMap<>();
+    private final Map<Integer, Attachment> attachments = new HashMap<>();
+    private final CompletableFuture<ServerFrame.Welcome> welcome = new CompletableFuture<>();
+    private MetadataImage image = new MetadataImage(0, List.of());
+    private long lastRequestId;
+    private boolean paused;
+    private boolean ended;
+
+    /**
+     * Counts the connection toward the node's limit.
+     *
+     * @param whenEnded gets the reason once the session has ended and its requests have failed
+     */
+    public NativeSession(FrontDoor door, Link<?> socket, Consumer<String> whenEnded) {
+        this.link = new BridgeLink(socket, this);
+        this.whenEnded = whenEnded;
+        this.server = door.acceptInVm(link);
+        server.onOpen(link);
+    }
+
+    /** Authenticates, once and before any request. Without a user name the certificate or anonymous access applies. */
+    public CompletableFuture<ServerFrame.Welcome> logIn(String user, String password, String product) {
+        UUID id = UUID.randomUUID();
+        ClientInstanceId instance = new ClientInstanceId(id.getMostSignificantBits(), id.getLeastSignificantBits());
+        send(new ClientFrame.Hello(
+                ProtocolVersion.V2, ProtocolVersion.NEWEST, instance, "", user, password, 0, false, product));
+        return welcome;
+    }
+
+    /** The result of the login, which must have succeeded. */
+    public ServerFrame.Welcome welcome() {
+        return Objects.requireNonNull(welcome.getNow(null), "the session is not authenticated");
+    }
+
+    /** The current leaders. */
+    public MetadataImage image() {
+        return image;
+    }
+
+    /** The ID of this node. */
+    public int node() {
+        return welcome().node();
+    }
+
+    /** The authenticated user; empty if there is none. */
+    public String user() {
+        return welcome().user();
+    }
+
+    /** The client's address and port. */
+    public String peer() {
+        return link.peer();
+    }
+
+    /** The connection's loop. */
+    public Loop loop() {
+        return link.loop();
+    }
+
+    /** Whether this node leads a partition, according to the image. */
+    public boolean leads(int partition) {
+        return partition >= 1
+                && partition <= image.partitions().size()
+                && image.partitions().get(partition - 1).leaderNode() == node();
+    }
+
+    /**
+     * Sends a command, attaching to its partition first if necessary.
+     *
+     * @param command builds the command from its request ID
+     * @return the response, which may be {@link ServerFrame.Failed}; never completes exceptionally
+     */
+    public CompletableFuture<ServerFrame> request(int partition, LongFunction<? extends ClientFrame.Command> command) {
+        long id = ++lastRequestId;
+        if (ended || (partition != 0 && !leads(partition))) {
+            return CompletableFuture.completedFuture(new ServerFrame.Failed(
+                    partition,
+                    id,
+                    ErrorCode.NOT_LEADER,
+                    ended ? "the connection is closed" : "this node does not lead partition " + partition));
+        }
+        ClientFrame.Command frame = command.apply(id);
+        CompletableFuture<ServerFrame> response = new CompletableFuture<>();
+        pending.put(id, new Pending(partition, response));
+        Attachment attachment = partition == 0 ? null : attach(partition);
+        if (attachment == null || attachment.attached) {
+            send(frame);
+        } else {
+            attachment.waiting.add(frame);
+        }
+        return response;
+    }
+
+    /** As {@link #request(int, LongFunction)}, but a rejection becomes a {@link RequestFailure}. */
+    public <T> CompletableFuture<T> request(
+            int partition, Class<T> type, LongFunction<? extends ClientFrame.Command> command) {
+        return request(partition, command).thenApply(response -> {
+            if (response instanceof ServerFrame.Failed failed) {
+                throw new RequestFailure(failed.code(), failed.text());
+            }
+            return type.cast(response);
+        });
+    }
+
+    /** Runs a verb on the whole cluster with the user's rights; fails with a {@link RequestFailure}. */
+    public CompletableFuture<List<Map<String, String>>> admin(AdminVerb verb, Map<String, String> arguments) {
+        return request(0, ServerFrame.Rows.class, id -> new ClientFrame.Admin(0, id, verb.key(), arguments))
+                .thenApply(ServerFrame.Rows::rows);
+    }
+
+    /** Ends the session and fails its outstanding requests. Idempotent. */
+    public void close(String reason) {
+        if (!ended && welcome.isDone()) {
+            server.onFrame(link, new ClientFrame.Bye());
+        }
+        end(ErrorCode.SHUTTING_DOWN, reason);
+    }
+
+    private Attachment attach(int partition) {
+        Attachment attachment = attachments.get(partition);
+        if (attachment == null) {
+            attachment = new Attachment(++lastRequestId);
+            attachments.put(partition, attachment);
+            send(new ClientFrame.Attach(partition, attachment.requestId));
+        }
+        return attachment;
+    }
+
+    private void send(ClientFrame frame) {
+        outgoing.add(frame);
+        flush();
+    }
+
+    void setPaused(boolean pause) {
+        paused = pause;
+    }
+
+    void flush() {
+        while (!paused && !ended && !outgoing.isEmpty()) {
+            server.onFrame(link, outgoing.remove());
+            server.onTurnEnd(link);
+        }
+    }
+
+    void onFrame(ServerFrame frame) {
+        if (ended) {
+            return;
+        }
+        Pending request = pending.remove(frame.requestId());
+        if (request != null) {
+            request.response().complete(frame);
+        } else if (frame instanceof ServerFrame.Welcome accepted) {
+            image = accepted.image();
+            welcome.complete(accepted);
+        } else if (frame instanceof ServerFrame.Image changed) {
+            image = changed.image();
+        } else if (frame instanceof ServerFrame.Refused refused) {
+            end(refused.code(), refused.text());
+        } else {
+            Attachment attachment = attachments.get(frame.partition());
+            if (attachment != null && attachment.requestId == frame.requestId()) {
+                onAttachResponse(attachment, frame);
+            }
+        }
+    }
+
+    /** An Attach also fails after it has succeeded, when the node stops leading the partition. */
+    private void onAttachResponse(Attachment attachment, ServerFrame frame) {
+        int partition = frame.partition();
+        if (frame instanceof ServerFrame.Failed failed) {
+            attachments.remove(partition);
+            outgoing.removeIf(each -> each instanceof ClientFrame.Command command && command.partition() == partition);
+            fail(request -> request.partition() == partition, failed.code(), failed.text());
+        } else {
+            attachment.attached = true;
+            outgoing.add(new ClientFrame.Resumed(partition, ++lastRequestId));
+            outgoing.addAll(attachment.waiting);
+            attachment.waiting.clear();
+            flush();
+        }
+    }
+
+    void end(ErrorCode code, String reason) {
+        if (!ended) {
+            ended = true;
+            outgoing.clear();
+            server.onClosed(link, new CloseReason(CloseReason.Kind.LOCAL, reason));
+            welcome.completeExceptionally(new RequestFailure(code, reason));
+            fail(request -> true, ErrorCode.NOT_LEADER, reason);
+            whenEnded.accept(reason);
+        }
+    }
+
+    private void fail(Predicate<Pending> affected, ErrorCode code, String text) {
+        List<Pending> failed = pending.values().stream().filter(affected).toList();
+        pending.values().removeIf(affected);
+        failed.forEach(each -> each.response().complete(new ServerFrame.Failed(each.partition(), 0, code, text)));
+    }
+}
