@@ -39,6 +39,9 @@ public final class FrameRules {
 
         // Checked by Sends after deduplication: a repeated send that is already stored must be confirmed.
         allow(ClientFrame.Send.class);
+        allow(ClientFrame.Append.class);
+        // Checked by the group coordinator, against the topics of the group.
+        allow(ClientFrame.GroupCall.class);
         // Checked by Administration with VerbRules.
         allow(ClientFrame.Admin.class);
         // Filtered by GlobalBranches.

@@ -123,4 +123,14 @@ public final class RequestIds implements ClientFrame.CommandHandler {
     public void onAdmin(ClientFrame.Admin command) {
         id = command.requestId();
     }
+
+    @Override
+    public void onAppend(ClientFrame.Append command) {
+        id = command.requestId();
+    }
+
+    @Override
+    public void onGroupCall(ClientFrame.GroupCall command) {
+        id = command.requestId();
+    }
 }

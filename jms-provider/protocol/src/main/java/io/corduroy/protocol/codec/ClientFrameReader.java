@@ -243,4 +243,19 @@ final class ClientFrameReader {
                 in.string("verb", Limits.NAME_BYTES),
                 in.arguments());
     }
+
+    static ClientFrame append(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.Append(
+                in.number("partition"),
+                in.longNumber("requestId"),
+                in.number("destinationId"),
+                in.signed("producerId"),
+                in.signedInt("producerEpoch"),
+                in.signedInt("baseSequence"),
+                in.payload());
+    }
+
+    static ClientFrame groupCall(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.GroupCall(in.number("partition"), in.longNumber("requestId"), in.payload());
+    }
 }

@@ -233,4 +233,19 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
                 .string("verb", command.verb(), Limits.NAME_BYTES)
                 .arguments(command.arguments());
     }
+
+    @Override
+    public void onAppend(ClientFrame.Append command) {
+        out.number("requestId", command.requestId())
+                .number("destinationId", command.destinationId())
+                .signed(command.producerId())
+                .signed(command.producerEpoch())
+                .signed(command.baseSequence())
+                .payload(command.messages());
+    }
+
+    @Override
+    public void onGroupCall(ClientFrame.GroupCall command) {
+        out.number("requestId", command.requestId()).payload(command.request());
+    }
 }

@@ -37,6 +37,15 @@ final class FrameSize {
         if (frame instanceof ServerFrame.Piece piece) {
             return withPayload(piece.bytes());
         }
+        if (frame instanceof ClientFrame.Append append) {
+            return withPayload(append.messages());
+        }
+        if (frame instanceof ClientFrame.GroupCall call) {
+            return withPayload(call.request());
+        }
+        if (frame instanceof ServerFrame.GroupReply reply) {
+            return withPayload(reply.response());
+        }
         if (frame instanceof ClientFrame.Release release) {
             return withRanges(release.ranges());
         }

@@ -37,6 +37,8 @@ enum FrameType {
     FORGET_BRANCH(32, Sender.CLIENT, ClientFrameReader::forgetBranch),
 
     PROCESSING(36, Sender.CLIENT, ClientFrameReader::processing),
+    APPEND(44, Sender.CLIENT, ClientFrameReader::append),
+    GROUP_CALL(45, Sender.CLIENT, ClientFrameReader::groupCall),
     WELCOME(64, Sender.SERVER, ServerFrameReader::welcome),
     REFUSED(65, Sender.SERVER, ServerFrameReader::refused),
     IMAGE(66, Sender.SERVER, ServerFrameReader::image),
@@ -57,7 +59,9 @@ enum FrameType {
     BRANCH_DECIDED(81, Sender.SERVER, ServerFrameReader::branchDecided),
     BRANCHES(82, Sender.SERVER, ServerFrameReader::branches),
     CLOCK(83, Sender.SERVER, ServerFrameReader::clock),
-    DESTINATION_DELETED(89, Sender.SERVER, ServerFrameReader::destinationDeleted);
+    DESTINATION_DELETED(89, Sender.SERVER, ServerFrameReader::destinationDeleted),
+    APPENDED(100, Sender.SERVER, ServerFrameReader::appended),
+    GROUP_REPLY(101, Sender.SERVER, ServerFrameReader::groupReply);
 
     /** Which side of a link says it. */
     enum Sender {

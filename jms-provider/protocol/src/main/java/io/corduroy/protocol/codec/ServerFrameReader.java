@@ -1,5 +1,6 @@
 package io.corduroy.protocol.codec;
 
+import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.ProtocolVersion;
@@ -177,5 +178,18 @@ final class ServerFrameReader {
 
     static ServerFrame rows(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.Rows(in.number("partition"), in.longNumber("requestId"), in.rows());
+    }
+
+    static ServerFrame appended(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.Appended(
+                in.number("partition"),
+                in.longNumber("requestId"),
+                in.ordinal("status", AppendStatus.values()),
+                in.signed("baseOffset"),
+                in.longNumber("startOffset"));
+    }
+
+    static ServerFrame groupReply(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.GroupReply(in.number("partition"), in.longNumber("requestId"), in.payload());
     }
 }

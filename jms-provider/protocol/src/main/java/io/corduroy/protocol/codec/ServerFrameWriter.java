@@ -174,6 +174,19 @@ final class ServerFrameWriter implements ServerFrame.Handler {
                 .branches(frame.branches());
     }
 
+    @Override
+    public void onAppended(ServerFrame.Appended frame) {
+        request(frame.partition(), frame.requestId())
+                .ordinal(frame.status())
+                .signed(frame.baseOffset())
+                .number("startOffset", frame.startOffset());
+    }
+
+    @Override
+    public void onGroupReply(ServerFrame.GroupReply frame) {
+        request(frame.partition(), frame.requestId()).payload(frame.response());
+    }
+
     private FieldWriter request(int partition, long requestId) {
         return out.number("partition", partition).number("requestId", requestId);
     }

@@ -127,6 +127,10 @@ public sealed interface ClientFrame extends Frame {
 
         void onSendPiece(SendPiece command);
 
+        default void onAppend(Append command) {}
+
+        default void onGroupCall(GroupCall command) {}
+
         void onOpenConsumer(OpenConsumer command);
 
         void onCredit(Credit command);
@@ -843,6 +847,54 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onAdmin(this);
+        }
+    }
+
+    /**
+     * Appends messages to one share of a stream, all or none, at consecutive offsets. The response is
+     * {@link ServerFrame.Appended}. With a producer ID the command is idempotent, by the rules of KIP-98.
+     *
+     * @param producerId 0 or more, chosen by the client; or {@link #NO_PRODUCER}
+     * @param baseSequence the producer's sequence of the first message; 0 follows {@link Integer#MAX_VALUE}
+     * @param messages entries of a {@code MessageBatch}
+     */
+    record Append(
+            int partition,
+            long requestId,
+            int destinationId,
+            long producerId,
+            int producerEpoch,
+            int baseSequence,
+            ByteBuffer messages)
+            implements Command {
+        /** The producer ID of a batch that is not idempotent. */
+        public static final long NO_PRODUCER = -1;
+
+        @Override
+        public int typeNumber() {
+            return 44;
+        }
+
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onAppend(this);
+        }
+    }
+
+    /**
+     * A request to the coordinator of a consumer group. The response is {@link ServerFrame.GroupReply}.
+     *
+     * @param request an encoded {@code GroupRequest}
+     */
+    record GroupCall(int partition, long requestId, ByteBuffer request) implements Command {
+        @Override
+        public int typeNumber() {
+            return 45;
+        }
+
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onGroupCall(this);
         }
     }
 }

@@ -44,6 +44,19 @@ public final class KeptCommand {
                     piece.persistent(),
                     copyOf(piece.bytes()));
         }
+        if (command instanceof ClientFrame.Append append) {
+            return new ClientFrame.Append(
+                    append.partition(),
+                    append.requestId(),
+                    append.destinationId(),
+                    append.producerId(),
+                    append.producerEpoch(),
+                    append.baseSequence(),
+                    copyOf(append.messages()));
+        }
+        if (command instanceof ClientFrame.GroupCall call) {
+            return new ClientFrame.GroupCall(call.partition(), call.requestId(), copyOf(call.request()));
+        }
         return command;
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.protocol.frame;
 
+import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.DestinationName;
@@ -38,6 +39,10 @@ public sealed interface ServerFrame extends Frame {
         void onSendConfirmed(SendConfirmed frame);
 
         void onSendRejected(SendRejected frame);
+
+        default void onAppended(Appended frame) {}
+
+        default void onGroupReply(GroupReply frame) {}
 
         void onPieceConfirmed(PieceConfirmed frame);
 
@@ -540,4 +545,40 @@ public sealed interface ServerFrame extends Frame {
 
     /** One of them. */
     record BranchEntry(BranchId branch, BranchState state) {}
+
+    /**
+     * The committed outcome of {@link ClientFrame.Append}.
+     *
+     * @param baseOffset the offset of the first message; -1 if the batch is not stored
+     * @param startOffset the share's lowest retained offset
+     */
+    record Appended(int partition, long requestId, AppendStatus status, long baseOffset, long startOffset)
+            implements ServerFrame {
+        @Override
+        public int typeNumber() {
+            return 100;
+        }
+
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onAppended(this);
+        }
+    }
+
+    /**
+     * The response to {@link ClientFrame.GroupCall}.
+     *
+     * @param response an encoded {@code GroupResponse}
+     */
+    record GroupReply(int partition, long requestId, ByteBuffer response) implements ServerFrame {
+        @Override
+        public int typeNumber() {
+            return 101;
+        }
+
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onGroupReply(this);
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.protocol.codec;
 
+import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;
@@ -99,6 +100,10 @@ final class SampleFrames {
                 new ClientFrame.Unsubscribe(1, 214, SUBSCRIPTION, true),
                 new ClientFrame.Admin(1, 215, "queue.stat", Map.of("name", "orders")),
                 new ServerFrame.Welcome(1, 7, IMAGE, 2_097_152, 1L << 40, 1_048_576, 262_144, 15_000, "user", true),
+                new ClientFrame.Append(1, 2, 3, 4, 5, -1, ByteBuffer.wrap(new byte[] {7})),
+                new ClientFrame.GroupCall(1, 2, ByteBuffer.wrap(new byte[] {7})),
+                new ServerFrame.Appended(1, 2, AppendStatus.DUPLICATE, 4, 3),
+                new ServerFrame.GroupReply(1, 2, ByteBuffer.wrap(new byte[] {7})),
                 new ServerFrame.Clock(1_700_000_000_000L),
                 new ServerFrame.Refused(ErrorCode.AUTHENTICATION_FAILED, "no"),
                 new ServerFrame.Image(IMAGE),

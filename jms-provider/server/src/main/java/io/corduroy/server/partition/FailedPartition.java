@@ -1,6 +1,7 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
 import io.corduroy.protocol.frame.ClientFrame.Admin;
 import io.corduroy.protocol.frame.ClientFrame.Attach;
@@ -164,6 +165,16 @@ final class FailedPartition implements CommandHandler {
 
     @Override
     public void onAdmin(Admin command) {
+        fail(command.requestId());
+    }
+
+    @Override
+    public void onAppend(ClientFrame.Append command) {
+        fail(command.requestId());
+    }
+
+    @Override
+    public void onGroupCall(ClientFrame.GroupCall command) {
         fail(command.requestId());
     }
 }
