@@ -5,8 +5,23 @@ package io.corduroy.protocol;
  *
  * @param kind queue or topic, temporary or not
  * @param name 1 to 1,024 characters
+ * @param share which share of a destination with an explicit {@link ShareLayout} is meant; 0 for the first share and for the
+ *     destination as a whole
  */
-public record DestinationName(Kind kind, String name) implements Comparable<DestinationName> {
+public record DestinationName(Kind kind, String name, int share) implements Comparable<DestinationName> {
+
+    /** Added to the encoded kind if a share number follows the name. */
+    public static final int SHARE_FLAG = 0x40;
+
+    /** A destination as applications name it. */
+    public DestinationName(Kind kind, String name) {
+        this(kind, name, 0);
+    }
+
+    /** Another share of the same destination. */
+    public DestinationName withShare(int other) {
+        return other == share ? this : new DestinationName(kind, name, other);
+    }
 
     /** What a destination is; the ordinal goes over the wire and into the log. */
     public enum Kind {
@@ -50,7 +65,8 @@ public record DestinationName(Kind kind, String name) implements Comparable<Dest
     @Override
     public int compareTo(DestinationName other) {
         int byKind = kind.compareTo(other.kind);
-        return byKind != 0 ? byKind : name.compareTo(other.name);
+        int byName = byKind != 0 ? byKind : name.compareTo(other.name);
+        return byName != 0 ? byName : Integer.compare(share, other.share);
     }
 
     @Override

@@ -173,8 +173,8 @@ public enum DestinationSetting {
     PARTITIONS(
             "partitions",
             "1 to " + Spread.MOST,
-            "Number of partitions of a partitioned queue, up to node.partitions. Each session and each message group uses one."
-                    + " Can be changed while the queue is empty and has no consumers.",
+            "Number of partitions of a queue or stream. Each session and each message group uses one. A stream's count can be"
+                    + " raised; a queue's can be changed while it is empty and has no consumers.",
             settings -> String.valueOf(settings.partitions()),
             (text, draft) -> {
                 OptionalLong number = SettingText.parseNumber(text);
@@ -190,6 +190,17 @@ public enum DestinationSetting {
             (text, draft) -> {
                 draft.paused = text.equals("true");
                 return draft.paused || text.equals("false");
+            }),
+    /** {@link DestinationSettings#layout()}. */
+    LAYOUT(
+            "layout",
+            "even, a list of log partitions such as 2,5,5, or empty",
+            "The log that holds each partition of a new queue or stream. even: the least used logs. Empty: the name decides."
+                    + " Requires cluster level 2.",
+            DestinationSettings::layout,
+            (text, draft) -> {
+                draft.layout = text;
+                return ShareLayout.isValid(text);
             });
 
     /** Puts the value of a text into a draft, or answers false if it is not allowed. */

@@ -22,9 +22,10 @@ import java.util.Map;
  * @param retentionBytes how many bytes of acknowledged ones are kept at most; 0: no bound by size. Nothing is kept if
  *     both are 0; if both are not, whichever is exceeded first lets the oldest go
  * @param duplicateIds how many identifiers of messages are remembered, to drop a message whose own was there; 0: none
- * @param partitions over how many partitions a queue is spread, at most; topics, temporary queues and exclusive ones live on
+ * @param partitions the number of shares of a queue or stream; other topics, temporary and exclusive queues have ones live on
  *     one
  * @param paused whether dispatch to consumers is suspended
+ * @param layout the log partition of each share, see {@link ShareLayout}; empty if the name decides
  */
 public record DestinationSettings(
         int maxDeliveries,
@@ -41,7 +42,8 @@ public record DestinationSettings(
         long retentionBytes,
         int duplicateIds,
         int partitions,
-        boolean paused) {
+        boolean paused,
+        String layout) {
 
     /** Settings of a destination that is not paused. */
     public DestinationSettings(
@@ -74,7 +76,8 @@ public record DestinationSettings(
                 retentionBytes,
                 duplicateIds,
                 partitions,
-                false);
+                false,
+                "");
     }
 
     /** What a confirmation of something durable waits for. */
@@ -170,6 +173,7 @@ public record DestinationSettings(
         int duplicateIds;
         int partitions;
         boolean paused;
+        String layout;
 
         Draft(DestinationSettings from) {
             maxDeliveries = from.maxDeliveries;
@@ -187,6 +191,7 @@ public record DestinationSettings(
             duplicateIds = from.duplicateIds;
             partitions = from.partitions;
             paused = from.paused;
+            layout = from.layout;
         }
 
         DestinationSettings toSettings() {
@@ -205,7 +210,8 @@ public record DestinationSettings(
                     retentionBytes,
                     duplicateIds,
                     partitions,
-                    paused);
+                    paused,
+                    layout);
         }
     }
 }

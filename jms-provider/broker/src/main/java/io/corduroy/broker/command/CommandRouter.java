@@ -11,13 +11,13 @@ import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -202,8 +202,8 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             return Map.of();
         }
         Map<String, String> all = settings.toMap();
-        all.remove(
-                DestinationSetting.PAUSED.key(), "false"); // the client may pass them to a node that knows only level 1
+        // The client may pass them to a node that knows only level 1.
+        ClusterLevel.removeNewerDefaults(all);
         return all;
     }
 

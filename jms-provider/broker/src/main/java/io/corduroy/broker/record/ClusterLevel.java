@@ -1,5 +1,7 @@
 package io.corduroy.broker.record;
 
+import io.corduroy.protocol.DestinationSettings;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -42,6 +44,15 @@ public final class ClusterLevel {
     /** The level that introduced a destination setting. */
     public static int ofSetting(String key) {
         return LEVEL_1_SETTINGS.contains(key) ? L1 : L2;
+    }
+
+    /** Removes the settings that level 1 does not know, as far as they have their default values. */
+    public static void removeNewerDefaults(Map<String, String> settings) {
+        DestinationSettings.DEFAULTS.toMap().forEach((key, value) -> {
+            if (ofSetting(key) > L1) {
+                settings.remove(key, value);
+            }
+        });
     }
 
     /** The error text for a request that needs a higher level than the cluster has. */

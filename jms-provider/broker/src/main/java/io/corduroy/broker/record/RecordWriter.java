@@ -125,8 +125,7 @@ public final class RecordWriter {
 
     @SuppressWarnings("EnumOrdinal") // the kind's ordinal is its number in the log, as its Javadoc says
     private static void putName(ByteBuffer out, DestinationName name) {
-        Varints.put(out, name.kind().ordinal());
-        Varints.putString(out, name.name());
+        NameFields.put(out, name);
     }
 
     /** Settings that change, by their names. */

@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.MalformedRecordException;
+import io.corduroy.broker.record.NameFields;
 import io.corduroy.broker.record.SettingsText;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.protocol.DestinationName;
@@ -14,14 +15,13 @@ import java.util.List;
 
 /** Reads the fields that records and the items of a checkpoint have in common, and refuses what cannot be. */
 final class RecordFields {
-    private static final DestinationName.Kind[] DESTINATION_KINDS = DestinationName.Kind.values();
+
     private static final SubscriptionSpec.Kind[] SUBSCRIPTION_KINDS = SubscriptionSpec.Kind.values();
 
     private RecordFields() {}
 
     static DestinationName destinationName(ByteBuffer record) {
-        DestinationName.Kind kind = kind(DESTINATION_KINDS, record);
-        return new DestinationName(kind, Varints.getString(record));
+        return NameFields.get(record);
     }
 
     static SubscriptionSpec subscriptionSpec(ByteBuffer record) {

@@ -5,6 +5,7 @@ import io.corduroy.broker.lane.LaneImage;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.BranchFields;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.NameFields;
 import io.corduroy.broker.record.SettingsText;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.schedule.Schedule;
@@ -252,8 +253,7 @@ final class StateWriter extends ItemWriter {
     private void destination(Destination destination) {
         begin(DESTINATION, 3 * destination.name().name().length());
         Varints.put(out, destination.id());
-        Varints.put(out, destination.name().kind().ordinal());
-        Varints.putString(out, destination.name().name());
+        NameFields.put(out, destination.name());
         Varints.put(out, destination.owner());
         Varints.put(out, destination.hasHadGroups() ? 1 : 0);
         Map<String, String> settings = destination.settings().differencesFrom(DestinationSettings.DEFAULTS);

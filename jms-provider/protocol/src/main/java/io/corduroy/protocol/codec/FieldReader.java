@@ -9,6 +9,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.Spread;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MalformedMessageException;
@@ -156,13 +157,18 @@ final class FieldReader {
     }
 
     DestinationName destination() throws MalformedFrameException {
-        DestinationName.Kind kind = ordinal("kind of destination", DESTINATION_KINDS);
+        int encoded = octet("kind of destination");
+        int kind = encoded & ~DestinationName.SHARE_FLAG;
+        if (kind >= DESTINATION_KINDS.length) {
+            throw new MalformedFrameException("kind of destination " + encoded + " is not known");
+        }
         String name = string("destination", Limits.NAME_BYTES);
         if (name.isEmpty() || name.length() > DestinationName.MAX_NAME_LENGTH) {
             throw new MalformedFrameException("the name of the destination has " + name.length()
                     + " characters, allowed are 1 to " + DestinationName.MAX_NAME_LENGTH);
         }
-        return new DestinationName(kind, name);
+        return new DestinationName(
+                DESTINATION_KINDS[kind], name, kind == encoded ? 0 : number("share", Spread.MOST - 1));
     }
 
     SubscriptionSpec subscription() throws MalformedFrameException {

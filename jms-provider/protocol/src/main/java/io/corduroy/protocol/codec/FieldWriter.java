@@ -105,7 +105,10 @@ final class FieldWriter {
                     + destination.name().length() + " characters, allowed are 1 to "
                     + DestinationName.MAX_NAME_LENGTH);
         }
-        return ordinal(destination.kind()).string("destination", destination.name(), Limits.NAME_BYTES);
+        boolean hasShare = destination.share() != 0;
+        octet(destination.kind().ordinal() | (hasShare ? DestinationName.SHARE_FLAG : 0));
+        string("destination", destination.name(), Limits.NAME_BYTES);
+        return hasShare ? number("share", destination.share()) : this;
     }
 
     /** A message that was not moved has one octet, 0. */

@@ -1,0 +1,119 @@
+package io.corduroy.protocol;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
+
+/**
+ * The log partition of each share of a destination. Users see a share as a partition of their queue or stream.
+ *
+ * <p>An <em>explicit</em> layout is recorded in the {@code layout} setting as {@code 3,4,3@ID}. Without one, the shares follow
+ * the home as {@link Spread} computes it, which is the only layout that protocol version 1 can address.
+ *
+ * @param partitions the log partition by share number; one may hold several shares
+ * @param writable how many shares producers use; fewer than all while a stream is being widened
+ * @param id tells a destination from a deleted one of the same name; empty unless the layout is explicit
+ */
+public record ShareLayout(List<Integer> partitions, int writable, String id) {
+
+    /** The value of the setting that asks for the least used log partitions. */
+    public static final String EVEN = "even";
+
+    /** The argument by which an administrative request to a partition names a share. */
+    public static final String SHARE_ARGUMENT = "share";
+
+    private static final Pattern TEXT =
+            Pattern.compile("[1-9][0-9]{0,4}(,[1-9][0-9]{0,4}){0," + (Spread.MOST - 1) + "}(@[0-9a-f]{1,16})?");
+
+    /** Copies the list. */
+    public ShareLayout {
+        partitions = List.copyOf(partitions);
+        if (writable < 1 || writable > partitions.size()) {
+            throw new IllegalArgumentException(writable + " writable shares on partitions " + partitions);
+        }
+    }
+
+    /** The layout that the settings or the administrative row of a destination's home describe. */
+    public static ShareLayout of(Map<String, String> settings, int home, int hashModulus) {
+        int count = Integer.parseInt(settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1"));
+        return of(textIn(settings), count, home, hashModulus);
+    }
+
+    /** The layout for the values of the {@code layout} and {@code partitions} settings. */
+    public static ShareLayout of(String text, int count, int home, int hashModulus) {
+        List<Integer> listed = partitionsIn(text);
+        List<Integer> partitions =
+                listed.isEmpty() ? Spread.of(home, count, hashModulus).partitions() : listed;
+        return new ShareLayout(partitions, Math.min(count, partitions.size()), idIn(text));
+    }
+
+    /** The value of the {@code layout} setting; empty if there is none. */
+    public static String textIn(Map<String, String> settings) {
+        return settings.getOrDefault(DestinationSetting.LAYOUT.key(), "");
+    }
+
+    /** The log partitions that a valid value of the setting lists. */
+    public static List<Integer> partitionsIn(String text) {
+        return text.isEmpty() || text.equals(EVEN)
+                ? List.of()
+                : Arrays.stream(text.split("@", -1)[0].split(",", -1))
+                        .map(Integer::valueOf)
+                        .toList();
+    }
+
+    /** The ID in a value of the setting; empty if there is none. */
+    public static String idIn(String text) {
+        int at = text.indexOf('@');
+        return at < 0 ? "" : text.substring(at + 1);
+    }
+
+    static boolean isValid(String text) {
+        return text.isEmpty() || text.equals(EVEN) || TEXT.matcher(text).matches();
+    }
+
+    /** This layout as a value of the setting. */
+    public String text() {
+        return partitions.stream().map(String::valueOf).collect(Collectors.joining(","))
+                + (isExplicit() ? "@" + id : "");
+    }
+
+    /** Whether the home has recorded it. */
+    public boolean isExplicit() {
+        return !id.isEmpty();
+    }
+
+    /** The number of shares. */
+    public int size() {
+        return partitions.size();
+    }
+
+    /** The log partition that holds a share. */
+    public int partitionOf(int share) {
+        return partitions.get(share);
+    }
+
+    /** The name under which its log partition knows a share. */
+    public DestinationName nameOf(DestinationName destination, int share) {
+        return destination.withShare(isExplicit() ? share : 0);
+    }
+
+    /** The share for a JMSXGroupID. */
+    public int shareOfKey(DestinationName destination, String key) {
+        return shareOfKey(destination, key, writable);
+    }
+
+    /** The share for a JMSXGroupID among {@code count}: by CRC32C on a queue, and as Kafka places keys on a stream. */
+    public static int shareOfKey(DestinationName destination, String key, int count) {
+        byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
+        if (!destination.kind().isQueue()) {
+            return (Murmur2.hash(bytes) & Integer.MAX_VALUE) % count;
+        }
+        CRC32C hash = new CRC32C();
+        hash.update(bytes);
+        return (int) (hash.getValue() % count);
+    }
+}
