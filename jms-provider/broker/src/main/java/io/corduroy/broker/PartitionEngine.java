@@ -25,6 +25,8 @@ import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.VirtualTopics;
+import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.port.Effects;
@@ -102,6 +104,8 @@ public final class PartitionEngine {
     private final AdminTables tables;
     private final PartitionTimers clockwork;
     private final Outboxes outboxes;
+    private final VirtualTopics virtualTopics;
+    private final WildcardTopics wildcards;
     private final LayoutFence fence;
     private final DeadLetterCopies copies;
     private final PolicyReplication policies;
@@ -159,6 +163,8 @@ public final class PartitionEngine {
         fence = new LayoutFence(state, journal, placement, effects);
         Deletions deletions = new Deletions(state, journal, dispatcher, fence);
         outboxes = new Outboxes(partition, state, journal, placement, deletions, effects);
+        virtualTopics = new VirtualTopics(state, journal, outboxes);
+        wildcards = new WildcardTopics(partition, config, state, journal);
         copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
         DeadLetterRouter removals = new DeadLetterRouter(state, journal, placement, outboxes, copies);
         redelivery = new Redelivery(state, journal, removals);
@@ -434,7 +440,9 @@ public final class PartitionEngine {
             policies.run();
             outboxes.run();
             fence.run();
+            wildcards.sweep();
             boolean more = clockwork.run();
+            more |= virtualTopics.run();
             more |= chores.run();
             more |= copies.run();
             more |= replication.mayHandOut() && dispatcher.run(TURNS_PER_RUN);

@@ -19,6 +19,9 @@ public record Origin(String destination, String reason, Optional<MessageIdentity
     /** Of a message that is where it was sent to. */
     public static final Origin HERE = new Origin("", "");
 
+    /** The {@link #reason} of a message that reached a wildcard subscription. It was not moved: {@link #destination} is its topic. */
+    public static final String WILDCARD = "WILDCARD";
+
     /** The property of a delivered message that holds {@link #destination}, also in selectors. */
     public static final String DESTINATION_PROPERTY = "JMS_CORDUROY_OriginalDestination";
 

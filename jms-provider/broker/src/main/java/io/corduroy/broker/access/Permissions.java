@@ -3,6 +3,7 @@ package io.corduroy.broker.access;
 import io.corduroy.broker.access.AccessPolicy.Entry;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What one version of the policy permits one user. Immutable. A denial is the error message, or empty if permitted. */
@@ -77,6 +79,9 @@ public final class Permissions {
         if (has(Right.ADMIN)) {
             return true;
         }
+        if (TopicPattern.isWildcardTopic(destination)) {
+            return coversPattern(destination, topic -> has(right, topic));
+        }
         if (destination.kind().isTemporary() && right != Right.SEND && right != Right.CREATE) {
             return false;
         }
@@ -86,8 +91,19 @@ public final class Permissions {
 
     /** Whether the user may know that a destination exists, and read its statistics. */
     public boolean sees(DestinationName destination) {
+        if (TopicPattern.isWildcardTopic(destination)) {
+            return has(Right.MONITOR) || coversPattern(destination, this::sees);
+        }
         return has(Right.MONITOR)
                 || grants.stream().anyMatch(grant -> grant.pattern().matches(destination));
+    }
+
+    /** A wildcard topic requires the right on every topic that it could ever match. */
+    private static boolean coversPattern(DestinationName wildcard, Predicate<DestinationName> permitted) {
+        return TopicPattern.of(wildcard)
+                .filter(pattern -> pattern.representatives().stream()
+                        .allMatch(topic -> !TopicPattern.isWildcardTopic(topic) && permitted.test(topic)))
+                .isPresent();
     }
 
     /** See {@link #has(Right)}. */
@@ -123,6 +139,11 @@ public final class Permissions {
     }
 
     private static String describe(DestinationName destination) {
+        Optional<TopicPattern> pattern = TopicPattern.of(destination);
+        if (pattern.isPresent()) {
+            return "every topic that \"" + pattern.get() + "\" can match ("
+                    + pattern.get().coveringGrants() + ")";
+        }
         return destination.kind().isTemporary() ? AclPattern.TEMPORARY : destination.toString();
     }
 

@@ -11,6 +11,7 @@ import io.corduroy.broker.destination.DurableSelectors;
 import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.record.ClusterLevel;
@@ -34,6 +35,7 @@ import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.util.ArrayList;
@@ -278,6 +280,9 @@ public final class Administration {
         DestinationName name = new DestinationName(kind, asked.request().required(AdminArgument.NAME));
         if (state.destination(name) != null) {
             throw new Refused(ErrorCode.DESTINATION_CONFLICT, name + " exists already");
+        }
+        if (TopicPattern.isWildcardTopic(name)) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, WildcardTopics.RESERVED);
         }
         requireValid(name, asked.request().settings());
         journal.createDestination(name, 0, forLevel(asked.request().settings()));

@@ -119,10 +119,12 @@ public final class Deletions {
                 return Optional.of(consumers + " consumers and " + each.depth() + " messages");
             }
         }
-        if (destination.isQueue() && phases.get(destination.id()) == Phase.MESSAGE_ARRIVED) {
+        boolean subscribed =
+                state.routes().any(destination, each -> !each.subscriptions().isEmpty());
+        if (subscribed && phases.get(destination.id()) == Phase.MESSAGE_ARRIVED) {
             return Optional.of("just received a message");
         }
-        return destination.isQueue() && state.hasUncommittedSends(destination)
+        return subscribed && state.hasUncommittedSends(destination)
                 ? Optional.of("messages in an open transaction")
                 : Optional.empty();
     }

@@ -49,6 +49,12 @@ public final class Quotas {
      * @return why it does not, null if it does
      */
     public @Nullable String refusal(Destination destination, int bytes) {
+        for (Destination wildcard : state.routes().wildcardsOf(destination)) {
+            String full = refusal(wildcard, bytes);
+            if (full != null) {
+                return full;
+            }
+        }
         DestinationSettings settings = destination.settings();
         if (!isLimited(settings)) {
             return null;
@@ -70,6 +76,11 @@ public final class Quotas {
 
     /** A message was appended, which is applied when everything is that was appended until now. */
     public void onAppended(Destination destination, int bytes) {
+        for (Destination wildcard : state.routes().wildcardsOf(destination)) {
+            if (!wildcard.subscriptions().isEmpty()) {
+                onAppended(wildcard, bytes);
+            }
+        }
         if (!isLimited(destination.settings())) {
             return;
         }

@@ -95,6 +95,9 @@ public final class MemoryLimits {
     public @Nullable String admitSend(
             Send send, Destination destination, int laneNumber, long sendsBefore, boolean hasDuplicateId) {
         String refusal = admitToLane(destination, laneNumber);
+        for (Destination wildcard : state.routes().wildcardsOf(destination)) {
+            refusal = refusal == null ? admitToLane(wildcard, laneNumber) : refusal;
+        }
         if (refusal == null && send.deliveryDelayMs() > 0) {
             refusal = admit(Limit.DELAYED, ENTRY_BYTES, destination.scheduledCount() < SMALL);
         }

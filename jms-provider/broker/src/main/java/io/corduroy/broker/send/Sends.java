@@ -6,6 +6,7 @@ import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.Quotas;
+import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.port.LogKind;
@@ -27,6 +28,7 @@ import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.DuplicateDetection;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -212,8 +214,8 @@ public final class Sends {
         }
         boolean repeated = transaction == 0 && send.repeated() && !destination.isQueue();
         boolean listened = repeated
-                ? destination.hasDurableSubscription()
-                : !destination.subscriptions().isEmpty();
+                ? state.routes().any(destination, Destination::hasDurableSubscription)
+                : state.routes().any(destination, each -> !each.subscriptions().isEmpty());
         boolean retained = send.persistent() && destination.settings().retains();
         if (transaction == 0 && !listened && !retained) {
             large.drop(side);
@@ -243,7 +245,7 @@ public final class Sends {
     private LogKind logFor(ProducerProgress side, Send send, Destination destination) {
         boolean durable = send.persistent()
                 && (destination.isQueue()
-                        || destination.keepsPersistentMessages()
+                        || state.routes().any(destination, Destination::keepsPersistentMessages)
                         || send.pieces() > 0
                         || send.transaction() != 0
                         || staysInLog(side, destination, send.transaction()));
@@ -258,7 +260,7 @@ public final class Sends {
         if (!side.hasUsedLogFor(topic.id())) {
             return false;
         }
-        if (transaction != 0 || !journal.isAllApplied() || topic.hasMessagesInLog()) {
+        if (transaction != 0 || !journal.isAllApplied() || state.routes().any(topic, Destination::hasMessagesInLog)) {
             return true;
         }
         side.usesLogNoMoreFor(topic.id());
@@ -266,10 +268,10 @@ public final class Sends {
     }
 
     /** A number that an earlier epoch passed over may come for the first time now, unless its place in the order is gone. */
-    private static boolean isNewDespiteItsNumber(ProducerProgress side, Send send, @Nullable Destination destination) {
+    private boolean isNewDespiteItsNumber(ProducerProgress side, Send send, @Nullable Destination destination) {
         boolean ordered = send.persistent()
                 && destination != null
-                && (destination.isQueue() || destination.keepsPersistentMessages());
+                && (destination.isQueue() || state.routes().any(destination, Destination::keepsPersistentMessages));
         return send.sequence() <= side.durableBefore && !side.producer.has(send.sequence()) && !ordered;
     }
 
@@ -299,6 +301,9 @@ public final class Sends {
         }
         if (destination.name().isOutbox() || (send.isForwarded() && !client.instance.isInternal())) {
             return new Refusal(ErrorCode.NOT_AUTHORIZED, "only the server can forward messages or fill an outbox");
+        }
+        if (TopicPattern.isWildcardTopic(destination.name())) {
+            return new Refusal(ErrorCode.INVALID_ARGUMENT, WildcardTopics.RESERVED);
         }
         Optional<String> denial = client.access.sendDenial(state, destination, journal.nowMs());
         if (denial.isPresent()) {

@@ -20,6 +20,7 @@ final class Lanes {
     private final NeededRecords durable;
     private final NeededRecords transientRecords;
     private final SelectorView view = new SelectorView();
+    final TopicRoutes routes = new TopicRoutes();
     private boolean[] wanted = new boolean[8];
     private long firstTransientSequence;
     /** When the batch came that is being applied. */
@@ -105,6 +106,9 @@ final class Lanes {
                 ? destination.subscriptions().size()
                 : countWanting(destination, laneNumber, sender, message, logId);
         append(destination, laneNumber, position, index, recordBytes, expirationMs, needers);
+        for (Destination wildcard : routes.onArrival(destination)) {
+            enqueue(wildcard, laneNumber, position, index, recordBytes, expirationMs, sender, message, logId);
+        }
     }
 
     /**
@@ -136,6 +140,9 @@ final class Lanes {
                 message.recordBytes(),
                 message.expirationMs(),
                 needers);
+        for (Destination wildcard : routes.onArrival(destination)) {
+            enqueue(wildcard, message);
+        }
     }
 
     private void append(

@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.routing.TopicPattern;
 
 /**
  * Says where a moved message comes from: the record still names the destination that it was sent to, and the lane knows
@@ -32,6 +33,9 @@ public final class Origins {
         }
         int reason = lane.moveReasonOf(sequence);
         Destination sentTo = state.destination(message.destination());
+        if (TopicPattern.isWildcardTopic(destination.name())) {
+            return new Origin(sentTo == null ? "" : Origin.textOf(sentTo.name()), Origin.WILDCARD);
+        }
         return new Origin(
                 sentTo == null ? "" : Origin.textOf(sentTo.name()),
                 (reason == 0 ? MoveReason.COMMAND : MoveReason.of(reason - 1)).name());

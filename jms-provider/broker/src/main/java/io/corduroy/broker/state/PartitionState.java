@@ -217,6 +217,9 @@ public final class PartitionState {
                     "cluster level " + newLevel + ", this release reads up to " + ClusterLevel.NEWEST);
         }
         level = Math.max(level, newLevel);
+        if (level >= ClusterLevel.L2) {
+            lanes.routes.enable();
+        }
     }
 
     private void applyEpochStarted(long newEpoch) {
@@ -234,6 +237,11 @@ public final class PartitionState {
             dispatchHistory.onDetached(client);
             destinations.deleteOwnedBy(client);
         }
+    }
+
+    /** Wildcard and virtual topics. */
+    public TopicRoutes routes() {
+        return lanes.routes;
     }
 
     /** The access policy and ownership. */

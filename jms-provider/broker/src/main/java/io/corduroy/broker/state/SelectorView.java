@@ -34,7 +34,7 @@ public final class SelectorView implements MessageView {
 
     /** Says where the message that it shows was sent to. */
     public SelectorView movedFrom(Origin newOrigin) {
-        origin = newOrigin;
+        origin = newOrigin.reason().equals(Origin.WILDCARD) ? Origin.HERE : newOrigin;
         return this;
     }
 

@@ -60,7 +60,7 @@ public final class DuplicateDetection {
      */
     public static ByteBuffer markMoved(ByteBuffer message, Origin origin) {
         try {
-            return origin.destination().isEmpty() || idOf(message) == null
+            return origin.destination().isEmpty() || origin.reason().equals(Origin.WILDCARD) || idOf(message) == null
                     ? message
                     : withProperty(EncodedMessage.of(message), Origin.DESTINATION_PROPERTY, origin.destination());
         } catch (MalformedMessageException | IllegalArgumentException e) {

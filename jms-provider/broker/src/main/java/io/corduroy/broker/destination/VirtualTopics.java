@@ -1,0 +1,101 @@
+package io.corduroy.broker.destination;
+
+import io.corduroy.broker.delivery.RangeBuilder;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.TopicRoutes;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.routing.VirtualQueue;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Moves the messages of each {@linkplain VirtualQueue binding} to its queue: by reference within the partition, otherwise
+ * through an outbox. Messages wait in the binding until the move is committed, so a new leader simply continues.
+ */
+public final class VirtualTopics {
+    private static final int MESSAGES_PER_MOVE = 256;
+    private static final int MOVES_PER_TURN = 64;
+    private static final int SCAN_MS = 10_000;
+
+    private final PartitionState state;
+    private final Journal journal;
+    private final Outboxes outboxes;
+    private final Set<Destination> due = new LinkedHashSet<>();
+    private long nextScanMs;
+
+    public VirtualTopics(PartitionState state, Journal journal, Outboxes outboxes) {
+        this.state = state;
+        this.journal = journal;
+        this.outboxes = outboxes;
+    }
+
+    /** Called on every turn; returns whether another turn is needed. */
+    public boolean run() {
+        state.routes().drainVirtualArrivals(due);
+        if (journal.nowMs() >= nextScanMs) { // for messages from a checkpoint, or whose queue vanished during the move
+            nextScanMs = journal.nowMs() + SCAN_MS;
+            state.destinations().forEach(each -> {
+                if (TopicRoutes.isVirtual(each)) {
+                    due.add(each);
+                }
+            });
+        }
+        if (due.isEmpty() || !outboxes.canForward()) {
+            due.clear();
+            return false;
+        }
+        int moves = 0;
+        while (!due.isEmpty() && moves < MOVES_PER_TURN) {
+            Destination topic = due.iterator().next();
+            due.remove(topic);
+            for (Subscription subscription : topic.subscriptions()) {
+                Optional<VirtualQueue> bound = boundQueue(subscription);
+                if (bound.isPresent() && moveSome(subscription, bound.get().queue())) {
+                    moves++;
+                    due.add(topic);
+                }
+            }
+        }
+        return moves > 0;
+    }
+
+    private static Optional<VirtualQueue> boundQueue(Subscription subscription) {
+        return VirtualQueue.boundBy(subscription.spec())
+                .filter(bound -> bound.topic().equals(subscription.destination().name())
+                        && subscription.isDurable()
+                        && subscription.selector() == null);
+    }
+
+    private boolean moveSome(Subscription binding, DestinationName queue) {
+        RangeBuilder durable = new RangeBuilder();
+        RangeBuilder volatiles = new RangeBuilder();
+        int count = 0;
+        // From the last lane: a session's PERSISTENT messages in the transient log precede its durable ones.
+        for (int lane = LaneRange.LANES - 1; lane >= 0; lane--) {
+            LaneProgress progress = binding.lane(lane);
+            if (progress == null) {
+                continue;
+            }
+            for (long s = progress.nextAvailable(0);
+                    s >= 0 && count < MESSAGES_PER_MOVE;
+                    s = progress.nextAvailable(s + 1)) {
+                progress.take(s);
+                (binding.isDurable(lane) ? durable : volatiles).add(lane, s);
+                count++;
+            }
+        }
+        if (count > 0) {
+            DestinationName local = outboxes.localQueueFor(binding.destination(), queue);
+            outboxes.move(MoveReason.COMMAND, binding, durable.build(), volatiles.build(), local);
+            journal.hurry();
+        }
+        return count > 0;
+    }
+}

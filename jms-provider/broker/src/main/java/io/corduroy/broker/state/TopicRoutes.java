@@ -1,0 +1,120 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.routing.VirtualQueue;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Where a topic's messages go besides its own subscriptions. Derived from the destinations' names, so not checkpointed. */
+public final class TopicRoutes {
+    private static final int MAX_CACHED_REFERENCES = 20_000;
+
+    private final Map<Destination, TopicPattern> wildcards = new LinkedHashMap<>();
+    private final Map<Destination, List<Destination>> matches = new HashMap<>(); // for look-ups only
+    private final Set<Destination> virtualArrivals = new LinkedHashSet<>();
+    private int cachedReferences;
+    private boolean enabled;
+
+    TopicRoutes() {}
+
+    /** Cluster level 2 is reached: every replica routes from here on. */
+    void enable() {
+        enabled = true;
+    }
+
+    void onCreated(Destination destination) {
+        TopicPattern.of(destination.name()).ifPresent(pattern -> {
+            wildcards.put(destination, pattern);
+            clearCache();
+        });
+    }
+
+    void onDeleted(Destination destination) {
+        matches.remove(destination);
+        virtualArrivals.remove(destination);
+        if (wildcards.remove(destination) != null) {
+            clearCache();
+        }
+    }
+
+    private void clearCache() {
+        matches.clear();
+        cachedReferences = 0;
+    }
+
+    /** A message entered a destination; returns the wildcard topics that it must enter too. */
+    List<Destination> onArrival(Destination destination) {
+        if (destination.isQueue()) {
+            return List.of();
+        }
+        if (isVirtual(destination)) {
+            virtualArrivals.add(destination);
+        }
+        return wildcardsOf(destination);
+    }
+
+    /** Whether consumer queues can be bound to a destination. */
+    public static boolean isVirtual(Destination destination) {
+        DestinationName name = destination.name();
+        int start = TopicPattern.isWildcardTopic(name) ? TopicPattern.PREFIX.length() : 0;
+        return name.kind() == DestinationName.Kind.TOPIC && name.name().startsWith(VirtualQueue.TOPIC_PREFIX, start);
+    }
+
+    /** Moves the virtual topics that have received messages since the last call into a set. */
+    public void drainVirtualArrivals(Set<Destination> into) {
+        if (!virtualArrivals.isEmpty()) {
+            into.addAll(virtualArrivals);
+            virtualArrivals.clear();
+        }
+    }
+
+    /** All wildcard topics, oldest first. */
+    public Set<Destination> wildcards() {
+        return Collections.unmodifiableSet(wildcards.keySet());
+    }
+
+    /** The wildcard topics that match a destination, oldest first. */
+    public List<Destination> wildcardsOf(Destination destination) {
+        DestinationName name = destination.name();
+        if (wildcards.isEmpty()
+                || !enabled
+                || name.kind() != DestinationName.Kind.TOPIC
+                || TopicPattern.isWildcardTopic(name)) {
+            return List.of();
+        }
+        List<Destination> found = matches.get(destination);
+        if (found == null) {
+            found = wildcards.entrySet().stream()
+                    .filter(each -> each.getValue().matches(name.name()))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (cachedReferences > MAX_CACHED_REFERENCES) {
+                clearCache();
+            }
+            cachedReferences += 1 + found.size();
+            matches.put(destination, found);
+        }
+        return found;
+    }
+
+    /** Whether a destination, or a wildcard topic that matches it, passes a test. */
+    public boolean any(Destination destination, Predicate<Destination> test) {
+        if (test.test(destination)) {
+            return true;
+        }
+        List<Destination> matching = wildcardsOf(destination);
+        for (int i = 0; i < matching.size(); i++) {
+            if (test.test(matching.get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

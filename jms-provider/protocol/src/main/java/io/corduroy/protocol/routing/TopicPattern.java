@@ -1,0 +1,160 @@
+package io.corduroy.protocol.routing;
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.InvalidArgumentException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Comma-separated alternatives of dot-separated words. {@code *} matches one word; {@code #}, and {@code >} at the
+ * end, match any number of words, including none.
+ *
+ * <p>Subscriptions to a pattern belong to its <em>wildcard topic</em>. That topic has a reserved name and exists on
+ * every partition, where it receives the messages of the matching topics.
+ */
+public final class TopicPattern {
+    /** Prefix of the names of wildcard topics. */
+    public static final String PREFIX = "corduroy.wildcard:";
+
+    /** Each one doubles the number of {@link #representatives()}. */
+    private static final int MAX_MULTI_WORD = 4;
+
+    /** A Unicode noncharacter, which grants do not contain. */
+    private static final String ANY_TEXT = "\uFFFF";
+
+    private final String text;
+    private final List<List<String>> alternatives;
+
+    private TopicPattern(String text) {
+        this.text = text;
+        this.alternatives =
+                Arrays.stream(text.split(",", -1)).map(TopicPattern::words).toList();
+    }
+
+    /**
+     * Reads a pattern.
+     *
+     * @throws InvalidArgumentException if it is malformed or too long
+     */
+    public static TopicPattern parse(String text) throws InvalidArgumentException {
+        int maxLength = DestinationName.MAX_NAME_LENGTH - PREFIX.length();
+        if (text.isEmpty() || text.length() > maxLength) {
+            throw new InvalidArgumentException("a pattern has 1 to " + maxLength + " characters, not " + text.length());
+        }
+        TopicPattern pattern = new TopicPattern(text);
+        for (List<String> words : pattern.alternatives) {
+            if (words.subList(0, words.size() - 1).contains(">")) {
+                throw new InvalidArgumentException("> must be the last word of a pattern; use # elsewhere");
+            }
+            if (words.stream().filter(TopicPattern::isMultiWord).count() > MAX_MULTI_WORD) {
+                throw new InvalidArgumentException("a pattern has at most " + MAX_MULTI_WORD + " of # and >");
+            }
+        }
+        return pattern;
+    }
+
+    /** The pattern of a wildcard topic; empty for other destinations and for a malformed name. */
+    public static Optional<TopicPattern> of(DestinationName name) {
+        try {
+            return isWildcardTopic(name)
+                    ? Optional.of(parse(name.name().substring(PREFIX.length())))
+                    : Optional.empty();
+        } catch (InvalidArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a name is reserved for a wildcard topic. */
+    public static boolean isWildcardTopic(DestinationName name) {
+        return name.kind() == DestinationName.Kind.TOPIC && name.name().startsWith(PREFIX);
+    }
+
+    /** Whether a whole word of a name is a wildcard. */
+    public static boolean hasWildcard(String name) {
+        return words(name).stream().anyMatch(word -> word.equals("*") || isMultiWord(word));
+    }
+
+    /** The wildcard topic of this pattern. */
+    public DestinationName topic() {
+        return new DestinationName(DestinationName.Kind.TOPIC, PREFIX + text);
+    }
+
+    /** Whether a topic's name matches. */
+    public boolean matches(String name) {
+        List<String> words = words(name);
+        return alternatives.stream().anyMatch(alternative -> matches(alternative, words));
+    }
+
+    /** Backtracks only to the latest multi-word wildcard, so it takes quadratic time at worst. */
+    private static boolean matches(List<String> pattern, List<String> name) {
+        int p = 0;
+        int n = 0;
+        int retryP = -1;
+        int retryN = 0;
+        while (n < name.size()) {
+            if (p < pattern.size() && isMultiWord(pattern.get(p))) {
+                retryP = ++p;
+                retryN = n;
+            } else if (p < pattern.size()
+                    && (pattern.get(p).equals("*") || pattern.get(p).equals(name.get(n)))) {
+                p++;
+                n++;
+            } else if (retryP >= 0) {
+                p = retryP;
+                n = ++retryN;
+            } else {
+                return false;
+            }
+        }
+        return pattern.subList(p, pattern.size()).stream().allMatch(TopicPattern::isMultiWord);
+    }
+
+    /**
+     * Names that stand for all matching topics. They have a placeholder for each wildcard that only the {@code *} of a
+     * grant matches, so grants that match them all match every topic of the pattern.
+     */
+    public List<DestinationName> representatives() {
+        List<DestinationName> names = new ArrayList<>();
+        alternatives.forEach(words -> expand(words, "", names));
+        return names;
+    }
+
+    private static void expand(List<String> rest, String dottedPrefix, List<DestinationName> names) {
+        StringBuilder name = new StringBuilder(dottedPrefix);
+        for (int i = 0; i < rest.size(); i++) {
+            String word = rest.get(i);
+            if (isMultiWord(word)) {
+                expand(rest.subList(i + 1, rest.size()), name.toString(), names);
+            }
+            name.append('.').append(isMultiWord(word) || word.equals("*") ? ANY_TEXT : word);
+        }
+        if (!name.isEmpty()) {
+            names.add(new DestinationName(DestinationName.Kind.TOPIC, name.substring(1)));
+        }
+    }
+
+    /** The grants that cover the pattern, for error messages. */
+    public String coveringGrants() {
+        return representatives().stream()
+                .map(name -> "topic:" + name.name().replace(ANY_TEXT, "*"))
+                .distinct()
+                .limit(1 << MAX_MULTI_WORD)
+                .collect(Collectors.joining(" and "));
+    }
+
+    private static List<String> words(String name) {
+        return List.of(name.split("\\.", -1));
+    }
+
+    private static boolean isMultiWord(String word) {
+        return word.equals("#") || word.equals(">");
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
+}
