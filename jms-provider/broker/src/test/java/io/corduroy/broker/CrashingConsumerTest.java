@@ -83,14 +83,33 @@ class CrashingConsumerTest {
         sender.send(producer, queue, numbers(0, 20));
 
         for (int i = 0; i < 10; i++) {
-            TestClient client = partition.connect(new TestClient(partition));
-            partition.engine.onConnected(client.id, new ClientInfo(true, "", "", false, 1));
-            client.ask(new ClientFrame.Attach(1, client.nextRequest()), ServerFrame.Attached.class);
-            client.consume(1, queue, 100);
+            TestClient client = consumingWithVersion1();
+            client.credit(1, 1); // its application calls receive
+            partition.settle();
             crash(client);
         }
 
         assertThat(partition.depth(queue)).isEqualTo(19);
         assertThat(consuming(1).takeTexts()).containsExactly("1");
+    }
+
+    @Test
+    void aVersion1ApplicationThatNeverReceivesCausesNoDeadLetter() {
+        sender.send(producer, queue, "unseen");
+
+        for (int i = 0; i < 15; i++) {
+            crash(consumingWithVersion1());
+        }
+
+        assertThat(consuming(1).takeTexts()).containsExactly("unseen");
+    }
+
+    private TestClient consumingWithVersion1() {
+        TestClient client = partition.connect(new TestClient(partition));
+        partition.engine.onConnected(client.id, new ClientInfo(true, "", "", false, 1));
+        client.ask(new ClientFrame.Attach(1, client.nextRequest()), ServerFrame.Attached.class);
+        client.consume(1, queue, 100);
+        client.all(ServerFrame.Recall.class).forEach(recall -> client.release(1, false, List.of()));
+        return client;
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.frame.ClientFrame;
@@ -14,10 +15,10 @@ class CrossedRecallTest {
     private final TestPartition partition = new TestPartition();
     private final TestClient client = new TestClient(partition);
 
-    private List<ServerFrame.Deliver> prefetchAndRecall(int version) {
+    private List<ServerFrame.Deliver> prefetchAndRecall(int version, long attachedAs) {
         partition.connect(client);
         partition.engine.onConnected(client.id, new ClientInfo(true, "", "", false, version));
-        client.ask(new ClientFrame.Attach(1, client.nextRequest()), ServerFrame.Attached.class);
+        client.ask(new ClientFrame.Attach(1, client.nextRequest(), attachedAs), ServerFrame.Attached.class);
         int queue = client.open(TestClient.ORDERS);
         long producer = client.producer(1);
         client.tell(client.draft(producer, queue, "expires").timeToLiveMs(200).frame());
@@ -33,7 +34,7 @@ class CrossedRecallTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void nothingOvertakesTheRecalledMessages(int version) {
-        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version);
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version, 0);
 
         client.done(FrameVersions.fit(
                 new ClientFrame.Release(
@@ -49,12 +50,44 @@ class CrossedRecallTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void dispatchContinuesIfTheExpiredMessageIsTheResponse(int version) {
-        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version);
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(version, 0);
 
         client.release(1, false, prefetched.subList(0, 1));
         client.all(ServerFrame.Recall.class).forEach(again -> client.release(1, false, List.of()));
         client.credit(1, 3);
 
         assertThat(client.takeTexts()).containsExactly("urgent", "b");
+    }
+
+    @Test
+    void aReleaseThatVersion1RepeatsAfterAReconnectIsNoResponse() {
+        partition.connect(client);
+        long number = client.ask(new ClientFrame.Attach(1, client.nextRequest()), ServerFrame.Attached.class).client();
+        partition.disconnect(client, false);
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(1, number);
+
+        client.release(1, false, List.of());
+        client.resumed();
+        client.credit(1, 3);
+        client.release(1, false, prefetched);
+        client.credit(1, 3);
+
+        assertThat(client.takeTexts()).containsExactly("urgent", "a", "b");
+    }
+
+    @Test
+    void theRecalledPrefetchOfVersion1GoesToNoCompetitorOutOfOrder() {
+        List<ServerFrame.Deliver> prefetched = prefetchAndRecall(1, 0);
+        TestClient competitor = TestClient.attached(partition);
+        competitor.consume(1, competitor.open(TestClient.ORDERS), 10);
+        client.release(1, false, prefetched);
+
+        partition.advance(5_000);
+        client.take(ServerFrame.Recall.class);
+        client.release(1, false, List.of());
+        client.credit(1, 1);
+
+        assertThat(competitor.takeTexts()).containsExactly("urgent", "b");
+        assertThat(client.takeTexts()).containsExactly("a");
     }
 }

@@ -1,5 +1,9 @@
 package io.corduroy.broker;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Objects;
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
@@ -44,6 +48,31 @@ class DeadLetterCopiesTest {
         }
         assertThat(partition.liveRecords()).isEqualTo(liveBefore);
         assertThat(partition.engine.state().largeMessages(true).isEmpty()).isTrue();
+        partition.assertRebuilt();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSubscriptionEndsOnlyAfterAllItsDeadLettersHaveMoved(boolean inDurableLog) {
+        TestPartition partition = TestPartition.atLevel(1);
+        TestClient client = TestClient.attached(partition);
+        client.done(client.admin("topic.create", Map.of("name", "news", "max-deliveries", "1")));
+        int topic = client.open(TestClient.NEWS);
+        int count = inDurableLog ? 4_200 : 3;
+        if (inDurableLog) {
+            client.subscribe(2, topic, new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "kept", false), "");
+            client.closeConsumer(2, List.of());
+        }
+        client.subscribe(1, topic, new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false), "");
+        client.credit(1, count);
+        client.send(client.producer(1), topic, Collections.nCopies(count, "x").toArray(String[]::new));
+
+        client.tell(new ClientFrame.Release(1, client.nextRequest(), 1, 1, true, TestClient.rangesOf(client.takeDeliveries())));
+        client.closeConsumer(1, List.of());
+        partition.settle();
+
+        assertThat(partition.depth(client.open(new DestinationName(DestinationName.Kind.QUEUE, "DLQ")))).isEqualTo(count);
+        assertThat(Objects.requireNonNull(partition.engine.state().destination(topic)).subscriptions()).hasSize(inDurableLog ? 1 : 0);
         partition.assertRebuilt();
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.broker;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.LaneRange;
@@ -179,5 +180,20 @@ class RecallTest {
         slow.credit(1, 3);
 
         assertThat(slow.takeTexts()).containsExactly("b", "c", "d");
+    }
+
+    @Test
+    void aRedeliveryDoesNotWaitForAnotherConsumersLongJob() {
+        idle.send(idle.producer(2), queue, "1", "2", "3", "4", "5", "6");
+        List<ServerFrame.Deliver> failed = idle.takeDeliveries().subList(0, 1);
+        partition.advance(STALL_MS);
+        idle.release(1, false, List.of());
+        slow.credit(1, 0);
+        release(Stream.concat(pushedAhead.stream().skip(1), slow.takeDeliveries().stream()).toList());
+
+        idle.release(1, true, failed);
+        idle.credit(1, 1);
+
+        assertThat(idle.takeTexts()).containsExactly(TestClient.textOf(failed.get(0)));
     }
 }

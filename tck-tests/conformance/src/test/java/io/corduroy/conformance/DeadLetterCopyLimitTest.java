@@ -40,7 +40,7 @@ class DeadLetterCopyLimitTest {
     }
 
     @Test
-    void everyDeadLetterArrivesOrIsCountedInAWarning() throws JMSException {
+    void everyDeadLetterArrives() throws JMSException {
         warnings.start();
         log.addAppender(warnings);
         Connection connection = broker.connect();
@@ -66,7 +66,7 @@ class DeadLetterCopyLimitTest {
             arrived++;
         }
 
-        assertThat(arrived).isGreaterThanOrEqualTo(4_096);
-        assertThat(arrived + reported.get()).isEqualTo(MESSAGES);
+        assertThat(arrived).isEqualTo(MESSAGES);
+        assertThat(reported).hasValue(0);
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.broker.consume;
 
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.connection.AttachedClients;
@@ -266,7 +267,7 @@ public final class Deliveries {
         } else if (consumer != null) {
             List<LaneRange> held = heldOf(consumer, command.ranges());
             SubscriptionDelivery delivery = consumer.delivery();
-            boolean endsRecall = !command.unsolicited();
+            boolean endsRecall = !command.unsolicited() && !isRepeatedByVersion1(client);
             if (endsRecall && consumer.isRecalled() && delivery != null) {
                 endsRecall = !delivery.repeatRecallIfAmbiguous(consumer, held);
                 delivery.onGivenBack(consumer, held);
@@ -280,6 +281,11 @@ public final class Deliveries {
             consumer.settleFormer(command.ranges());
         }
         journal.doneWhenApplied(client.link, command.requestId());
+    }
+
+    /** Protocol version 1 does not mark a repeated release, but sends it before Resumed and responds to recalls after that. */
+    private static boolean isRepeatedByVersion1(AttachedClient client) {
+        return client.link.protocolVersion() < ProtocolVersion.V2 && client.resuming && client.reattached && !client.wasGivenUp;
     }
 
     /** Deliveries that the application saw go back and count; former ones have counted when they were taken back. */

@@ -59,6 +59,11 @@ public final class Consumer implements Holder {
     /** When it last got a message. */
     long dispatchedMs;
 
+    /** Whether its application, and not just its prefetch window, asked for {@link #firstRedelivery}. */
+    private boolean firstWasRequested;
+    /** After a recall, a client grants credit only when its application asks for a message. */
+    private boolean recalledSinceDelivery;
+
     boolean collectsBatches;
     boolean warnedOfLimit;
     boolean exhausted;
@@ -268,6 +273,7 @@ public final class Consumer implements Holder {
     /** Asks it to give back what nobody has seen; until it has answered it takes nothing. */
     void recall(int partition, long nowMs, boolean stalled) {
         recalled = true;
+        recalledSinceDelivery = true;
         recalledAsStalled = stalled;
         lowestUnseenPriority = NOTHING_UNSEEN;
         progressMs = nowMs; // patience begins anew, whatever the answer
@@ -423,11 +429,29 @@ public final class Consumer implements Holder {
 
     /**
      * Whether a crash of its client can be attributed to a message that it holds. A client of protocol version 1 does not
-     * report what it processes: a redelivery with no other message ahead of it is presumed seen.
+     * report what it processes: a redelivery that its application was waiting for is presumed seen.
      */
     public boolean isPrimeSuspect(int lane, long sequence) {
-        long blamed = link.protocolVersion() >= ProtocolVersion.V2 ? processing : firstRedelivery;
+        long blamed = isVersion1() && firstWasRequested ? firstRedelivery : processing;
         return blamed == Subscription.key(lane, sequence) || order.wasSeen(lane, sequence);
+    }
+
+    boolean isVersion1() {
+        return link.protocolVersion() < ProtocolVersion.V2;
+    }
+
+    /** Whether its credit is known to come from an application that waits for a message. */
+    boolean isRequesting() {
+        return recalledSinceDelivery || !isDrained();
+    }
+
+    /** A message is about to be sent to it. */
+    void onDelivering(int lane, long sequence, int deliveryCount) {
+        if (heldCount == 0) {
+            firstRedelivery = deliveryCount > 1 ? Subscription.key(lane, sequence) : -1;
+            firstWasRequested = isRequesting();
+        }
+        recalledSinceDelivery = false;
     }
 
     /** Its application is about to get redelivered messages. */

@@ -18,6 +18,7 @@ final class ConsumerOrder {
     private final LaneEnds irregular = new LaneEnds();
 
     private long reservedUntilMs;
+    private boolean returnedPrefetch;
 
     void onDispatched(int lane, long sequence, long nowMs) {
         dispatched.raise(lane, sequence + 1);
@@ -46,7 +47,12 @@ final class ConsumerOrder {
 
     /** The client returns everything that its application has not seen. */
     void onGaveBack(List<LaneRange> unseen) {
+        returnedPrefetch |= !unseen.isEmpty();
         unseen.forEach(range -> dispatched.lower(range.lane(), range.firstSequence()));
+    }
+
+    boolean hasReturnedPrefetch() {
+        return returnedPrefetch;
     }
 
     boolean hasHadAfter(int lane, long sequence) {
@@ -55,6 +61,7 @@ final class ConsumerOrder {
 
     /** Continues from the same consumer on the previous link; deliveries that were lost with that link are reserved. */
     void follow(ConsumerOrder before, long nowMs) {
+        returnedPrefetch = before.returnedPrefetch;
         seen.cover(before.seen);
         irregular.cover(before.irregular);
         reserved.cover(before.reserved);

@@ -261,7 +261,8 @@ public final class SubscriptionDelivery
     /** A consumer answers a recall with everything that nobody has seen. */
     public void onGivenBack(Consumer consumer, List<LaneRange> unseen) {
         consumer.order.onGaveBack(unseen);
-        if (consumer.isRecalledAsStalled()) {
+        // Protocol version 1 cannot tell a stopped connection from a long job, so its prefetch stays reserved.
+        if (consumer.isRecalledAsStalled() && !(consumer.isVersion1() && consumer.order.hasReturnedPrefetch())) {
             consumer.order.endReservation();
             timers.reviewReserved();
             return;
@@ -579,8 +580,11 @@ public final class SubscriptionDelivery
             consumer.skipped(lane, sequence);
             return Step.LOOKED;
         }
+        if (suspects.needsRequest(consumer, lane, sequence)) {
+            recall(consumer);
+            return Step.HELD_UP;
+        }
         if (timers.mustSettleFirst(consumer, lane, sequence)) {
-
             return Step.HELD_UP;
         }
         if (selects) {
@@ -599,9 +603,7 @@ public final class SubscriptionDelivery
         progress.take(sequence);
         int deliveryCount = subscription.nextDeliveryCount(lane, sequence);
         consumer.order.onSent(lane, sequence, group != Groups.NONE);
-        if (consumer.heldCount() == 0) {
-            consumer.firstRedelivery = deliveryCount > 1 ? Subscription.key(lane, sequence) : -1;
-        }
+        consumer.onDelivering(lane, sequence, deliveryCount);
         consumer.onHandedOut(lane, sequence, dispatcher.port.nowMs());
         holdings.handOut(consumer, lane, sequence, group);
         if (consumer.hasFormer(lane, sequence)) {

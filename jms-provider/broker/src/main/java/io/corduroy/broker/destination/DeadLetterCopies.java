@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class DeadLetterCopies {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterCopies.class);
 
-    /** Further messages wait in their subscription, and are lost if it ends first. */
+    /** Further messages wait in their subscription, which does not end before they are pinned. */
     private static final int MAX_PINNED = 4_096;
 
     private static final int BYTES_PER_TURN = 1 << 20;
@@ -66,6 +66,7 @@ public final class DeadLetterCopies {
 
     /** Moves taken messages to a queue on this partition. */
     void add(MoveReason reason, Subscription from, LaneRange range, Supplier<DestinationName> target) {
+        state.volatileChanges().beginMove(from);
         waiting.add(new Waiting(new Move(reason, from, target), range));
         pinWaiting();
     }
@@ -83,10 +84,12 @@ public final class DeadLetterCopies {
             if (range.count() > 1) {
                 waiting.addFirst(new Waiting(
                         next.move(), new LaneRange(range.lane(), range.firstSequence() + 1, range.lastSequence())));
+            } else {
+                state.volatileChanges().endMove(next.move().from());
             }
         }
         lost.forEach((from, count) -> LOG.warn(
-                "dead letters lost, their non-durable subscription ended before they were copied: destination={} messages={}",
+                "dead letters discarded, their topic was deleted before they were copied: destination={} messages={}",
                 from.destination().name(),
                 count));
     }

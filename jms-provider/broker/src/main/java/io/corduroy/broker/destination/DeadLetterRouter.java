@@ -60,7 +60,7 @@ public final class DeadLetterRouter {
     public void remove(MoveReason reason, String named, Subscription subscription, List<LaneRange> ranges) {
         List<LaneRange> durable = new ArrayList<>();
         List<LaneRange> volatiles = new ArrayList<>();
-        boolean moves = !named.isEmpty() && !isThereAlready(named, subscription);
+        boolean moves = !named.isEmpty() && !isThereAlready(named, subscription) && !subscription.isEnding();
         if (reason == MoveReason.DELIVERIES_USED_UP) {
             LOG.warn(
                     "messages dead-lettered: destination={} subscription={} messages={} target={}",

@@ -153,7 +153,11 @@ public final class Outboxes {
             journal.append(journal.write.moved(reason, from.id(), to, durable));
         }
         if (!volatiles.isEmpty()) {
-            journal.whenApplied(() -> state.volatileChanges().move(reason, from, volatiles, to));
+            state.volatileChanges().beginMove(from);
+            journal.whenApplied(() -> {
+                state.volatileChanges().move(reason, from, volatiles, to);
+                state.volatileChanges().endMove(from);
+            });
         }
         onMoved(to);
     }

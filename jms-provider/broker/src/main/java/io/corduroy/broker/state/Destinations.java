@@ -185,11 +185,15 @@ final class Destinations {
         }
     }
 
+    void freeName(Subscription subscription) {
+        if (!subscription.spec().name().isEmpty()) {
+            subscriptionsByName.remove(SubscriptionName.of(subscription.spec()), subscription);
+        }
+    }
+
     void remove(Subscription subscription) {
         subscriptions.remove(subscription.id());
-        if (!subscription.spec().name().isEmpty()) {
-            subscriptionsByName.remove(SubscriptionName.of(subscription.spec()));
-        }
+        freeName(subscription);
         lanes.releaseAll(subscription);
         subscription.destination().subscriptions().remove(subscription);
         subscription.markDeleted();

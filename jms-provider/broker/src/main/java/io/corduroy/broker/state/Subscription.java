@@ -32,6 +32,10 @@ public final class Subscription {
 
     private boolean transientUnfiltered;
     private boolean deleted;
+    /** Moves in progress that need its messages; leader only. */
+    int pendingMoves;
+
+    boolean ending;
 
     /** Who delivers for a subscription and wants to know when there may be something to do. */
     public interface Watcher {
@@ -102,6 +106,11 @@ public final class Subscription {
     /** Whether what happens to a message of this lane in this subscription is a record, or volatile. */
     public boolean isDurable(int lane) {
         return isDurable() && !Lanes.isTransient(lane);
+    }
+
+    /** Whether it has lost its last consumer, and exists only until its dead letters have moved. */
+    public boolean isEnding() {
+        return ending;
     }
 
     public boolean isDeleted() {

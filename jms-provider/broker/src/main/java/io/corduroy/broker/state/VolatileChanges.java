@@ -31,13 +31,29 @@ public final class VolatileChanges {
         return destinations.addVolatile(destination, spec, selector, subscriber);
     }
 
-    /** Ends a subscription that {@link #subscribe} made. */
+    /** Ends a subscription that {@link #subscribe} made. Its name is free at once; its messages stay until pending moves end. */
     public void unsubscribe(Subscription subscription) {
         if (subscription.isDurable()) {
             throw new IllegalArgumentException("subscription " + subscription.id() + " is durable");
         }
-        if (!subscription.isDeleted()) {
+        if (subscription.pendingMoves > 0) {
+            subscription.ending = true;
+            destinations.freeName(subscription);
+        } else if (!subscription.isDeleted()) {
             destinations.remove(subscription);
+        }
+    }
+
+    /** Keeps the messages of a non-durable subscription until {@link #endMove}, even if its last consumer closes. */
+    public void beginMove(Subscription subscription) {
+        subscription.pendingMoves++;
+    }
+
+    /** Ends what {@link #beginMove} began. */
+    public void endMove(Subscription subscription) {
+        subscription.pendingMoves--;
+        if (subscription.ending) {
+            unsubscribe(subscription);
         }
     }
 
