@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,6 +40,7 @@ public final class PartitionLog {
     private final KeptEntries kept;
     private final LogTail tail;
     private final HeldCopies copies;
+    private final @Nullable CutMarker cutMarker;
 
     private @Nullable Throwable failure;
     private final long openedEnd;
@@ -61,6 +63,7 @@ public final class PartitionLog {
         checkpointer = new Checkpointer(storage, config, segments, flushes, checkpoints, copies, kept);
         maintenance =
                 new SegmentMaintenance(storage, config, segments, space, flushes, checkpoints, copies, reads, cache);
+        cutMarker = recovered.marker().orElse(null);
         openedEnd = recovered.endPosition();
         appliedPosition = recovered.appliedPosition();
         appliedEpoch = recovered.appliedEpoch();
@@ -84,6 +87,11 @@ public final class PartitionLog {
      */
     public static OpenedLog openReplica(Storage storage, LogConfig config) throws IOException {
         return new Recovery(storage, config, true).run();
+    }
+
+    /** The unresolved truncation that {@link #openReplica} made or found. */
+    public Optional<CutMarker> cutMarker() {
+        return Optional.ofNullable(cutMarker);
     }
 
     public LogConfig config() {

@@ -40,6 +40,7 @@ final class Recovery {
     private final List<String> damagedCheckpoints = new ArrayList<>();
     private final List<Segment> chain = new ArrayList<>();
     private @Nullable CheckpointHeader checkpoint;
+    private Optional<CutMarker> marker = Optional.empty();
     private long position;
     private long epoch;
     private long witnessedForced;
@@ -52,7 +53,8 @@ final class Recovery {
             long endPosition,
             long appliedPosition,
             long appliedEpoch,
-            long epoch) {}
+            long epoch,
+            Optional<CutMarker> marker) {}
 
     Recovery(Storage storage, LogConfig config, boolean ofReplica) {
         this.ofReplica = ofReplica;
@@ -285,8 +287,14 @@ final class Recovery {
                     reason.expected,
                     "a single bit differs, so this is corruption and not a torn write: " + RESTORE);
         }
+        boolean clean = !remains.found() && (end == null || isCleanEnd(end));
+        if (ofReplica) {
+            marker = clean
+                    ? CutMarker.find(storage)
+                    : Optional.of(CutMarker.create(storage, Math.max(position, remains.lastBatchPosition())));
+        }
         repair(last, remainsEnd, later);
-        if (!remains.found() && (end == null || isCleanEnd(end))) {
+        if (clean) {
             return Optional.empty();
         }
         LOG.warn(
@@ -318,7 +326,8 @@ final class Recovery {
     private OpenedLog open(Optional<OpenedLog.Cut> cut) throws IOException {
         long applied = checkpoint == null ? 0 : checkpoint.appliedPosition();
         long appliedEpoch = checkpoint == null ? 0 : checkpoint.epoch();
-        Recovered recovered = new Recovered(table, openSpace(), checkpoints, position, applied, appliedEpoch, epoch);
+        Recovered recovered =
+                new Recovered(table, openSpace(), checkpoints, position, applied, appliedEpoch, epoch, marker);
         if (!config.isTransient()) {
             CheckpointReserve.of(storage, config)
                     .ensure(checkpoint == null ? 0 : sizeOf(FileNames.checkpoint(checkpoint.generation())));

@@ -5,6 +5,7 @@ import java.io.IOException;
 /** What lies behind the end of a log: pieces of what was being written, or evidence that more was once forced. */
 final class Remains {
     private boolean found;
+    private long lastBatchPosition;
     private int completeBatches;
     private long forcedPosition;
     private String witness = "";
@@ -18,6 +19,7 @@ final class Remains {
         long lastEnd = fromPosition;
         for (long at = scanner.nextClaim(fromPosition); at >= 0; at = scanner.nextClaim(at + 1)) {
             found = true;
+            lastBatchPosition = Math.max(lastBatchPosition, at);
             lastEnd = Math.max(lastEnd, at + Math.max(BatchFormat.HEADER_BYTES, scanner.claimedLength(at)));
             examine(scanner, segment, at);
         }
@@ -64,5 +66,10 @@ final class Remains {
     /** Who says so. */
     String witness() {
         return witness;
+    }
+
+    /** Where the last recognizable batch header is; 0 if there is none. */
+    long lastBatchPosition() {
+        return lastBatchPosition;
     }
 }

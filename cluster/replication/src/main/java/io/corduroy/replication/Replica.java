@@ -43,6 +43,7 @@ public final class Replica {
     private @Nullable Candidacy candidacy;
     private @Nullable Leadership leadership;
     private @Nullable Fetching fetching;
+    private @Nullable LostTail lostTail;
     private boolean answerDue;
     private @Nullable Integer voteDue;
 
@@ -93,6 +94,9 @@ public final class Replica {
         // A log that came from elsewhere may know of a later epoch than this replica: somebody led in it.
         this.saved = saved.epoch() < history.lastEpoch() ? saved.next(history.lastEpoch(), 0) : saved;
         promise = this.saved;
+        lostTail = log.cutMarker()
+                .map(marker -> new LostTail(self, marker, this.saved.epoch(), copy, outbox, nowNs))
+                .orElse(null);
         commitPosition = log.appliedPosition();
         heardNs = promise.epoch() == 0 ? nowNs - config.boundNs() : nowNs; // this disk has never answered a leader
     }
@@ -294,6 +298,9 @@ public final class Replica {
 
     /** Time passes. Call it a few times in each {@link ReplicaConfig#heartbeatNs()}. */
     public void onTick(long nowNs) {
+        if (lostTail != null && lostTail.tryResolve(config.heartbeatNs(), nowNs)) {
+            lostTail = null;
+        }
         if (fetching != null) {
             fetch(fetching, nowNs);
         }
@@ -406,7 +413,12 @@ public final class Replica {
         }
         if (following == null || following.epoch() != epoch) {
             following = new Following(copy, rules, epoch, leader, promise.disk());
-            LOG.info("following: node={} epoch={} leader={}", self, epoch, leader);
+            LOG.info(
+                    "following: partition={} node={} epoch={} leader={}",
+                    outbox.partitionNumber(),
+                    self,
+                    epoch,
+                    leader);
         }
         return following;
     }
@@ -447,7 +459,12 @@ public final class Replica {
         }
         LOG.debug("role changed: node={} from={} to={} reason={}", self, role, next, why);
         if (leadership != null) {
-            LOG.info("stepped down as leader: node={} {} reason={}", self, leadership, why);
+            LOG.info(
+                    "stepped down as leader: partition={} node={} {} reason={}",
+                    outbox.partitionNumber(),
+                    self,
+                    leadership,
+                    why);
             copy.dropUnsealed();
             commitPosition = commitPosition();
             leadership.end();
@@ -514,6 +531,10 @@ public final class Replica {
         return !leading && !bound && rules.mayPromise(promise, epoch, candidate);
     }
 
+    private boolean coversLostTail(long lastEpoch, long endPosition) {
+        return lostTail == null || lostTail.isCoveredBy(lastEpoch, endPosition);
+    }
+
     private void onVoteRequest(int from, VoteRequest request, long nowNs) {
         if (!rules.mayFound(copy.history().membership(), from)) {
             answerVote(from, request.disk(), request.epoch(), request.preVote(), false);
@@ -528,6 +549,7 @@ public final class Replica {
             withdraw("a rival with a lower id contests the first election");
         }
         boolean agrees = wouldElect(request.disk(), request.epoch(), request.released(), nowNs)
+                && coversLostTail(request.lastEpoch(), request.endPosition())
                 && rules.isAsGood(
                         request.lastEpoch(),
                         request.endPosition(),
@@ -578,6 +600,9 @@ public final class Replica {
     }
 
     private void onVoteAnswer(int from, VoteAnswer answer, long nowNs) {
+        if (lostTail != null) {
+            lostTail.onVoteAnswer(from, answer);
+        }
         Candidacy candidate = candidacy;
         boolean isAnswer = candidate != null
                 && answer.asked() == candidate.epoch()
@@ -606,6 +631,9 @@ public final class Replica {
             return; // after a crash it must not lead in this epoch once more, and write other bytes
         }
         if (candidate.isPreVote()) {
+            if (!coversLostTail(copy.history().lastEpoch(), copy.endPosition())) {
+                return;
+            }
             if (!rules.mayPromise(promise, candidate.epoch(), promise.disk())) {
                 withdraw("it has already voted in this epoch");
                 outbox.onOutdated(promise.epoch());
@@ -620,7 +648,7 @@ public final class Replica {
         become(Role.LEADER, "elected");
         releasedEpoch = 0;
         leadership = new Leadership(candidate, copy, rules, config, outbox, commitPosition, nowNs);
-        LOG.info("leading: node={} {}", self, leadership);
+        LOG.info("leading: partition={} node={} {}", outbox.partitionNumber(), self, leadership);
     }
 
     // Handing over

@@ -485,4 +485,64 @@ class ReplicaTest {
         }
         assertThat(copies).as("completed").isGreaterThanOrEqualTo(60);
     }
+
+    @Test
+    void aDamagedTailElectsNoReplicaThatLacksIt() {
+        elect(0);
+        cluster.isolate(1, true);
+        node(0).append("confirmed", 100);
+        cluster.advance(30 * MS);
+        long confirmed = commit(0);
+        node(0).stop(true);
+        node(2).stopWithDamagedTail();
+        cluster.advance(100 * MS);
+        cluster.isolate(1, false);
+
+        for (int start = 0; start < 2; start++) { // the second start finds a clean end
+            node(2).start();
+            assertThat(elect(1).replica().isLeading()).isFalse();
+            assertThat(elect(2).replica().isLeading()).isFalse();
+            node(2).stop(true);
+        }
+        node(2).start();
+        node(0).start();
+        assertThat(elect(1).replica().isLeading()).isFalse();
+        cluster.isolate(1, true);
+        elect(0);
+        cluster.advance(100 * MS);
+
+        assertThat(commit(2)).isGreaterThan(confirmed);
+    }
+
+    @Test
+    void aRestoredTailNeedsOnlyAQuorumAgain() {
+        elect(0).append("confirmed", 100);
+        cluster.advance(30 * MS);
+        node(0).stop(true);
+        node(2).stopWithDamagedTail();
+        node(2).start();
+
+        assertThat(elect(1).replica().isLeading()).isTrue();
+        cluster.advance(100 * MS);
+        node(1).stop(true);
+        node(2).stop(true);
+        node(0).start();
+        node(2).start();
+
+        assertThat(elect(2).replica().isLeading()).isTrue();
+    }
+
+    @Test
+    void aBatchThatIsTornOnEveryReplicaBlocksNoElection() {
+        elect(0);
+        cluster.advance(30 * MS);
+        for (SimulatedNode each : cluster.nodes()) {
+            each.stopWithTornWrite();
+            each.start();
+        }
+
+        elect(1);
+
+        assertThat(isServing(1)).isTrue();
+    }
 }

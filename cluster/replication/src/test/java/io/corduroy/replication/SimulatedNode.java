@@ -70,7 +70,7 @@ final class SimulatedNode implements ReplicaOutbox {
                 received = null;
                 copies++;
             }
-            OpenedLog opened = PartitionLog.open(disk.storage(), cluster.logConfig());
+            OpenedLog opened = PartitionLog.openReplica(disk.storage(), cluster.logConfig());
             LogHistory[] found = {LogHistory.begin(first)};
             opened.restore(entry -> found[0] = LogHistory.decode(entry));
             PartitionLog recovered = opened.log();
@@ -114,6 +114,16 @@ final class SimulatedNode implements ReplicaOutbox {
         stop(false);
         for (int bit = 1; bit <= 8; bit++) {
             disk.flipBit("/" + last.file(), (end - last.startPosition()) * 8 - bit);
+        }
+    }
+
+    /** The power fails after a few bytes of the next batch have reached the device. */
+    void stopWithTornWrite() {
+        long end = endPosition();
+        LogExtent last = log().extents().get(log().extents().size() - 1);
+        stop(true);
+        for (int bit = 0; bit < 64; bit += 3) {
+            disk.flipBit("/" + last.file(), (end - last.startPosition()) * 8 + bit);
         }
     }
 

@@ -1,12 +1,12 @@
 package io.corduroy.broker;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,7 +62,8 @@ class CrossedRecallTest {
     @Test
     void aReleaseThatVersion1RepeatsAfterAReconnectIsNoResponse() {
         partition.connect(client);
-        long number = client.ask(new ClientFrame.Attach(1, client.nextRequest()), ServerFrame.Attached.class).client();
+        long number = client.ask(new ClientFrame.Attach(1, client.nextRequest()), ServerFrame.Attached.class)
+                .client();
         partition.disconnect(client, false);
         List<ServerFrame.Deliver> prefetched = prefetchAndRecall(1, number);
 

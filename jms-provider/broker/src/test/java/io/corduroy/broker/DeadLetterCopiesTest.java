@@ -1,18 +1,18 @@
 package io.corduroy.broker;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Objects;
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages of the partition's log reach the dead-letter queue from non-durable subscriptions. */
 class DeadLetterCopiesTest {
@@ -60,19 +60,24 @@ class DeadLetterCopiesTest {
         int topic = client.open(TestClient.NEWS);
         int count = inDurableLog ? 4_200 : 3;
         if (inDurableLog) {
-            client.subscribe(2, topic, new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "kept", false), "");
+            client.subscribe(
+                    2, topic, new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "kept", false), "");
             client.closeConsumer(2, List.of());
         }
         client.subscribe(1, topic, new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false), "");
         client.credit(1, count);
         client.send(client.producer(1), topic, Collections.nCopies(count, "x").toArray(String[]::new));
 
-        client.tell(new ClientFrame.Release(1, client.nextRequest(), 1, 1, true, TestClient.rangesOf(client.takeDeliveries())));
+        client.tell(new ClientFrame.Release(
+                1, client.nextRequest(), 1, 1, true, TestClient.rangesOf(client.takeDeliveries())));
         client.closeConsumer(1, List.of());
         partition.settle();
 
-        assertThat(partition.depth(client.open(new DestinationName(DestinationName.Kind.QUEUE, "DLQ")))).isEqualTo(count);
-        assertThat(Objects.requireNonNull(partition.engine.state().destination(topic)).subscriptions()).hasSize(inDurableLog ? 1 : 0);
+        assertThat(partition.depth(client.open(new DestinationName(DestinationName.Kind.QUEUE, "DLQ"))))
+                .isEqualTo(count);
+        assertThat(Objects.requireNonNull(partition.engine.state().destination(topic))
+                        .subscriptions())
+                .hasSize(inDurableLog ? 1 : 0);
         partition.assertRebuilt();
     }
 }

@@ -1,12 +1,12 @@
 package io.corduroy.broker;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -189,7 +189,8 @@ class RecallTest {
         partition.advance(STALL_MS);
         idle.release(1, false, List.of());
         slow.credit(1, 0);
-        release(Stream.concat(pushedAhead.stream().skip(1), slow.takeDeliveries().stream()).toList());
+        release(Stream.concat(pushedAhead.stream().skip(1), slow.takeDeliveries().stream())
+                .toList());
 
         idle.release(1, true, failed);
         idle.credit(1, 1);

@@ -1,6 +1,5 @@
 package io.corduroy.broker.consume;
 
-import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.connection.AttachedClients;
@@ -23,6 +22,7 @@ import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
 import io.corduroy.protocol.frame.ClientFrame.FetchPiece;
 import io.corduroy.protocol.frame.ClientFrame.Release;
@@ -285,7 +285,10 @@ public final class Deliveries {
 
     /** Protocol version 1 does not mark a repeated release, but sends it before Resumed and responds to recalls after that. */
     private static boolean isRepeatedByVersion1(AttachedClient client) {
-        return client.link.protocolVersion() < ProtocolVersion.V2 && client.resuming && client.reattached && !client.wasGivenUp;
+        return client.link.protocolVersion() < ProtocolVersion.V2
+                && client.resuming
+                && client.reattached
+                && !client.wasGivenUp;
     }
 
     /** Deliveries that the application saw go back and count; former ones have counted when they were taken back. */

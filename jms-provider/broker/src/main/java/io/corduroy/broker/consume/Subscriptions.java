@@ -239,7 +239,9 @@ public final class Subscriptions {
             AttachedClient client, OpenConsumer command, Destination destination) {
         Consumer stale = client.stale.get(command.consumerId());
         SubscriptionDelivery delivery = stale == null ? null : stale.delivery();
-        if (delivery == null || delivery.subscription().isDeleted() || delivery.subscription().isEnding()) {
+        if (delivery == null
+                || delivery.subscription().isDeleted()
+                || delivery.subscription().isEnding()) {
             return null;
         }
         Subscription subscription = delivery.subscription();

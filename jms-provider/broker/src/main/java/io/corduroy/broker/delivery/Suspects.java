@@ -46,7 +46,10 @@ final class Suspects {
 
     /** Protocol version 1 does not report what is processed, so a suspect waits until the application asks for a message. */
     boolean needsRequest(Consumer consumer, int lane, long sequence) {
-        return isSuspect(lane, sequence) && consumer.isVersion1() && consumer.heldCount() == 0 && !consumer.isRequesting();
+        return isSuspect(lane, sequence)
+                && consumer.isVersion1()
+                && consumer.heldCount() == 0
+                && !consumer.isRequesting();
     }
 
     private boolean isSuspect(int lane, long sequence) {

@@ -551,6 +551,11 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     // Outbox
 
     @Override
+    public int partitionNumber() {
+        return number;
+    }
+
+    @Override
     public void send(int to, PeerMessage message) {
         monitor.peers.send(to, number, message);
     }
