@@ -48,6 +48,10 @@ final class OpenBatch {
         return recordCount++;
     }
 
+    int recordCount() {
+        return recordCount;
+    }
+
     boolean isEmpty() {
         return recordCount == 0;
     }

@@ -150,6 +150,26 @@ public final class PartitionLog {
         return tail.batchFor(nowMs, recordBytes).baseTimestampMs();
     }
 
+    /**
+     * Ensures that the next records go into one batch, which is written, replicated and recovered whole or not at all.
+     * Append them before taking a flush.
+     *
+     * @param recordCount at most 65,535
+     * @param totalBytes their lengths plus 4 bytes each; at most {@link LogConfig#maxRecordBytes()}
+     * @return the base timestamp of that batch
+     * @throws LogFullException if there is no room for them
+     */
+    public long reserve(long nowMs, int recordCount, int totalBytes) {
+        requireAppendable();
+        if (recordCount > BatchFormat.MAX_RECORDS) {
+            throw new IllegalArgumentException(recordCount + " records do not fit into one batch");
+        }
+        if (tail.batchFor(nowMs, totalBytes).recordCount() + recordCount > BatchFormat.MAX_RECORDS) {
+            tail.seal();
+        }
+        return tail.batchFor(nowMs, totalBytes).baseTimestampMs();
+    }
+
     private void requireAppendable() {
         requireUsable();
         if (!tail.hasBegunEpoch() || !isCaughtUp()) {

@@ -22,6 +22,7 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.KeptCommand;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.Map;
 import java.util.Optional;
@@ -84,7 +85,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             if (client.attaching
                     && !(command instanceof ClientFrame.Send)
                     && !(command instanceof ClientFrame.SendPiece)) {
-                client.deferred.add(command); // it came on the heels of Attach
+                client.deferred.add(KeptCommand.copyOf(command)); // it came on the heels of Attach
             } else {
                 refuse(client, command, ErrorCode.PROTOCOL, "attach to partition " + partition + " first");
             }
@@ -323,5 +324,10 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     @Override
     public void onAdmin(ClientFrame.Admin command) {
         administration.onAdmin(client(), command);
+    }
+
+    @Override
+    public void onAppend(ClientFrame.Append command) {
+        sends.onAppend(client(), command);
     }
 }

@@ -4,6 +4,7 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.log.Admission;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
@@ -47,7 +48,9 @@ public final class DeferredCommands {
     }
 
     private boolean needsRoom(Command command) {
-        return journal.isStuck() || ((command instanceof Send || command instanceof SendPiece) && isBusy());
+        return journal.isStuck()
+                || ((command instanceof Send || command instanceof SendPiece || command instanceof ClientFrame.Append)
+                        && isBusy());
     }
 
     public void add(AttachedClient client, Command command) {

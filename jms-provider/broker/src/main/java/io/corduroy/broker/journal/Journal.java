@@ -171,6 +171,27 @@ public final class Journal {
         }
     }
 
+    /**
+     * Ensures that the next records share one log batch, and returns its base timestamp.
+     *
+     * @throws LogFullException if there is no room for them
+     */
+    public long reserve(int recordCount, int totalBytes) {
+        requireNotStuck(log);
+        return log.reserve(nowMs, recordCount, totalBytes);
+    }
+
+    /** Appends a further record after {@link #reserve}. The first record sets the durability of their batch. */
+    public void appendReserved(ByteBuffer head, ByteBuffer body) {
+        log.append(nowMs, head, body, Durability.WRITTEN);
+        appendedRecords++;
+    }
+
+    /** The position after the last appended record. */
+    public long endPosition() {
+        return log.endPosition();
+    }
+
     /** Appends a message to the transient log: it is applied at the end of this turn. */
     public void appendTransientMessage(Send send, long transaction, boolean repeated, boolean hasDuplicateId) {
         appendMessage(transientLog, send, transaction, repeated, hasDuplicateId, Durability.WRITTEN);

@@ -107,6 +107,18 @@ public final class MemoryLimits {
         return refusal == null && send.transaction() != 0 ? admitToTransaction(sendsBefore, hasDuplicateId) : refusal;
     }
 
+    /** A batch of messages for one lane. */
+    public @Nullable String admitBatch(Destination destination, int laneNumber, int count) {
+        String refusal = admitToLane(destination, laneNumber);
+        if (refusal == null) {
+            MemoryPool index = pool(Limit.MESSAGE_INDEX);
+            index.charge((count - 1L) * ENTRY_BYTES);
+            index.expect(
+                    (count - 1L) * (ENTRY_BYTES + destination.subscriptions().size() / 4));
+        }
+        return refusal;
+    }
+
     private @Nullable String admitToLane(Destination destination, int number) {
         Lane lane = destination.laneIfPresent(number);
         if (lane == null && Footprint.laneCount(destination) > 0) { // the first one was charged with the destination

@@ -46,6 +46,11 @@ public final class RecordType {
     public static final int ACCESS_POLICY = 60;
     public static final int CLIENT_OWNER = 61;
     public static final int SUBSCRIPTION_OWNER = 62;
+    public static final int BATCH_APPENDED = 70;
+    public static final int GROUP_GENERATION = 71;
+    public static final int GROUP_OFFSETS = 72;
+    public static final int GROUP_OFFSETS_DELETED = 73;
+    public static final int GROUP_DELETED = 74;
 
     private RecordType() {}
 }

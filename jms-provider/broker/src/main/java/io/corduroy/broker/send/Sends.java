@@ -23,6 +23,7 @@ import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenProducer;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
@@ -52,6 +53,7 @@ public final class Sends {
     private final NumberMap<ProducerProgress> sides = new NumberMap<>();
     private final Confirmations confirmations;
     private final LargeSends large;
+    private final Appends appends;
 
     public Sends(
             int partition,
@@ -72,6 +74,7 @@ public final class Sends {
         this.placement = placement;
         this.transactions = transactions;
         this.quotas = new Quotas(state, journal);
+        this.appends = new Appends(partition, config, state, journal, deletions, quotas, limits);
         this.large = new LargeSends(partition, config, journal, clients, limits);
         this.confirmations = new Confirmations((side, first, last) -> {
             AttachedClient client = clients.find(side.producer.client().instance());
@@ -111,6 +114,10 @@ public final class Sends {
 
     void forget(long producer) {
         sides.remove(producer);
+    }
+
+    public void onAppend(AttachedClient client, ClientFrame.Append command) {
+        appends.onAppend(client, command);
     }
 
     public void onSendPiece(AttachedClient client, SendPiece command) {

@@ -45,6 +45,7 @@ public final class PartitionState {
     int level = ClusterLevel.L1;
     private final DispatchHistory dispatchHistory = new DispatchHistory(this);
     private final AccessState access = new AccessState(this);
+    private final AppendedBatches batches = new AppendedBatches(this);
 
     /**
      * An empty state.
@@ -105,7 +106,11 @@ public final class PartitionState {
         for (int i = 0; i < batch.recordCount(); i++) {
             ByteBuffer record = batch.record(i);
             try {
-                apply(batch, i, record);
+                if (record.hasRemaining() && record.get(0) == RecordType.BATCH_APPENDED) {
+                    i += batches.apply(batch, i, record);
+                } else {
+                    apply(batch, i, record);
+                }
             } catch (MalformedRecordException e) {
                 throw new IllegalStateException(
                         "record " + i + " of the batch at position " + batch.position() + ": " + e.getMessage()
@@ -242,6 +247,11 @@ public final class PartitionState {
     /** Wildcard and virtual topics. */
     public TopicRoutes routes() {
         return lanes.routes;
+    }
+
+    /** Batches appended to streams, and their producers. */
+    public AppendedBatches batches() {
+        return batches;
     }
 
     /** The access policy and ownership. */

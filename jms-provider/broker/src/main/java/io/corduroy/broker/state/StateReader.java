@@ -103,6 +103,7 @@ public final class StateReader {
             case StateWriter.CLIENT_OWNER -> state.access().applyClientOwner(in);
             case StateWriter.SUBSCRIPTION_OWNER -> state.access().applySubscriptionOwner(in);
             case StateWriter.BRANCH_OWNER -> state.access().readBranchOwner(in);
+            case StateWriter.PRODUCER_STATE -> state.batches().producers().read(in);
             case StateWriter.SLOT -> slot(in);
             case StateWriter.PAGE -> currentLane().restore(true, in);
             case StateWriter.CHUNK -> currentLane().restore(false, in);

@@ -66,6 +66,7 @@ import java.util.Set;
  * 37 EPOCH_ENDING -
  * 60 ACCESS_POLICY, 61 CLIENT_OWNER, 62 SUBSCRIPTION_OWNER as their records
  * 63 BRANCH_OWNER branch user:s
+ * 70 PRODUCER_STATE destination producerId epoch usedMs batches { baseSequence count baseOffset }; oldest first
  * </pre>
  *
  * <p>A checkpoint, which nobody compares, has these instead of ENTRIES, RETAINED and PROGRESS for lanes that are
@@ -141,6 +142,7 @@ final class StateWriter extends ItemWriter {
     static final int CLIENT_OWNER = 61;
     static final int SUBSCRIPTION_OWNER = 62;
     static final int BRANCH_OWNER = 63;
+    static final int PRODUCER_STATE = 70;
 
     private static final int COUNTS_PER_ITEM = 4_096;
     private static final int PIECES_PER_ITEM = 4_096;
@@ -181,6 +183,7 @@ final class StateWriter extends ItemWriter {
         state.largeMessages(false).forEach(this::large);
         state.duplicates.durable.forEach(this::duplicates);
         state.access().write(this);
+        state.batches().producers().write(this);
         begin(END, 0);
         parts.add(SnapshotPart.of(takeEntries()));
         return new StateSnapshot(parts);

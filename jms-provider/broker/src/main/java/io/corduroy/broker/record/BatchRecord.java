@@ -1,0 +1,44 @@
+package io.corduroy.broker.record;
+
+import java.nio.ByteBuffer;
+
+/**
+ * A BATCH_APPENDED record. Its MESSAGE records follow in the same log batch, so they commit together.
+ *
+ * <pre>
+ * destination count producerId:z producerEpoch:z baseSequence:z maxProducers
+ * </pre>
+ *
+ * @param producerId negative if the batch is not idempotent
+ * @param maxProducers the leader's limit for producer states, recorded so that all replicas evict alike
+ */
+public record BatchRecord(
+        int destination, int count, long producerId, int producerEpoch, int baseSequence, int maxProducers) {
+    public static final int MAX_BYTES = 1 + 6 * Varints.MAX_BYTES;
+
+    /** Reads the fields after the type. */
+    public static BatchRecord read(ByteBuffer in) {
+        return new BatchRecord(
+                Varints.getInt(in),
+                Varints.getInt(in),
+                Varints.getZigzag(in),
+                (int) Varints.getZigzag(in),
+                (int) Varints.getZigzag(in),
+                Varints.getInt(in));
+    }
+
+    public ByteBuffer encode() {
+        ByteBuffer out = ByteBuffer.allocate(MAX_BYTES).put((byte) RecordType.BATCH_APPENDED);
+        Varints.put(out, destination);
+        Varints.put(out, count);
+        Varints.putZigzag(out, producerId);
+        Varints.putZigzag(out, producerEpoch);
+        Varints.putZigzag(out, baseSequence);
+        Varints.put(out, maxProducers);
+        return out.flip();
+    }
+
+    public boolean isIdempotent() {
+        return producerId >= 0;
+    }
+}

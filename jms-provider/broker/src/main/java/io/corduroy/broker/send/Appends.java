@@ -1,0 +1,253 @@
+package io.corduroy.broker.send;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.Quotas;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.limit.MemoryLimits;
+import io.corduroy.broker.port.LogKind;
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.record.BatchRecord;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.AppendedBatches;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.ProducerStates;
+import io.corduroy.log.LogFullException;
+import io.corduroy.protocol.AppendStatus;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame.Append;
+import io.corduroy.protocol.frame.ClientFrame.Send;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.MalformedMessageException;
+import io.corduroy.protocol.message.MessageBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Checks batches for streams, appends each within one log batch, and responds when it is applied. */
+final class Appends {
+    /** A log batch holds 65,535 records, and one is the {@link BatchRecord}. */
+    private static final int MAX_MESSAGES = 65_534;
+
+    /** Bounds a message's length prefix and record head, without its group ID. */
+    private static final int MESSAGE_OVERHEAD_BYTES = 40;
+
+    private static final int MIN_PRODUCERS = 1_000;
+
+    private final int partition;
+    private final PartitionSettings config;
+    private final PartitionState state;
+    private final Journal journal;
+    private final Deletions deletions;
+    private final Quotas quotas;
+    private final MemoryLimits limits;
+    private final int maxProducers;
+    private final ArrayDeque<Request> unapplied = new ArrayDeque<>();
+
+    private record Request(AttachedClient.LinkSide link, long id, Destination stream) {}
+
+    private record Refusal(ErrorCode code, String text) {}
+
+    /** What a pass over a batch's messages found. */
+    private static final class Contents {
+        final List<String> groupIds = new ArrayList<>();
+        long logBytes = BatchRecord.MAX_BYTES;
+        int longestBytes;
+
+        @Nullable
+        String invalid;
+    }
+
+    Appends(
+            int partition,
+            PartitionSettings config,
+            PartitionState state,
+            Journal journal,
+            Deletions deletions,
+            Quotas quotas,
+            MemoryLimits limits) {
+        this.partition = partition;
+        this.config = config;
+        this.state = state;
+        this.journal = journal;
+        this.deletions = deletions;
+        this.quotas = quotas;
+        this.limits = limits;
+        long fitting = config.memoryBytes() / 32 / ProducerStates.STATE_BYTES;
+        this.maxProducers = (int) Math.min(Integer.MAX_VALUE, Math.max(MIN_PRODUCERS, fitting));
+        state.batches().listen(this::onApplied);
+    }
+
+    void onAppend(AttachedClient client, Append append) {
+        Destination stream = state.destination(append.destinationId());
+        if (stream == null || !deletions.admit(stream)) {
+            client.link.failed(
+                    append.requestId(),
+                    ErrorCode.DESTINATION_UNKNOWN,
+                    "destination " + append.destinationId() + " does not exist or was deleted");
+            return;
+        }
+        Request request = new Request(client.link, append.requestId(), stream);
+        Contents contents = inspect(client, append);
+        BatchRecord batch = new BatchRecord(
+                stream.id(),
+                contents.groupIds.size(),
+                append.producerId(),
+                append.producerEpoch(),
+                append.baseSequence(),
+                maxProducers);
+        Refusal refusal = check(client, stream, batch, contents);
+        if (refusal != null) {
+            refuse(request, batch, refusal);
+            return;
+        }
+        String full = admit(stream, batch, append.messages().remaining());
+        if (full != null) {
+            refuse(request, batch, new Refusal(ErrorCode.RESOURCE_EXHAUSTED, full));
+            return;
+        }
+        try {
+            write(stream, batch, append, contents);
+            unapplied.add(request);
+        } catch (LogFullException e) {
+            refuse(request, batch, new Refusal(ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static Contents inspect(AttachedClient client, Append append) {
+        Contents contents = new Contents();
+        MessageBatch messages = new MessageBatch(append.messages());
+        EncodedMessage view = new EncodedMessage();
+        try {
+            while (contents.invalid == null && contents.groupIds.size() <= MAX_MESSAGES && messages.next()) {
+                ByteBuffer message = messages.message();
+                String groupId = view.wrap(message).groupId().orElse("");
+                int bytes = message.remaining() + 3 * groupId.length();
+                contents.groupIds.add(groupId);
+                contents.logBytes += bytes + MESSAGE_OVERHEAD_BYTES;
+                contents.longestBytes = Math.max(contents.longestBytes, bytes);
+                contents.invalid = SenderCheck.complaint(client.info, message);
+            }
+        } catch (MalformedMessageException e) {
+            contents.invalid = "message " + contents.groupIds.size() + " of the batch is malformed: " + e.getMessage();
+        }
+        return contents;
+    }
+
+    private @Nullable Refusal check(AttachedClient client, Destination stream, BatchRecord batch, Contents contents) {
+        Optional<String> denial = client.access.sendDenial(state, stream, journal.nowMs());
+        if (denial.isPresent()) {
+            return new Refusal(ErrorCode.NOT_AUTHORIZED, denial.get());
+        }
+        if (stream.isQueue() || !stream.settings().retains() || journal.level() < ClusterLevel.L2) {
+            return new Refusal(ErrorCode.DESTINATION_CONFLICT, stream.name() + " is not a stream");
+        }
+        if (contents.invalid != null) {
+            return new Refusal(ErrorCode.INVALID_ARGUMENT, contents.invalid);
+        }
+        if (batch.count() == 0) {
+            return new Refusal(ErrorCode.INVALID_ARGUMENT, "the batch has no messages");
+        }
+        if (batch.isIdempotent() && (batch.producerEpoch() < 0 || batch.baseSequence() < 0)) {
+            return new Refusal(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "producer epoch " + batch.producerEpoch() + " and sequence " + batch.baseSequence()
+                            + " must be 0 or more");
+        }
+        long longest = Math.min(config.maxMessageBytes(), config.maxBodyBytes());
+        if (contents.longestBytes > longest) {
+            return new Refusal(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "a message has " + contents.longestBytes + " bytes, the limit is " + longest);
+        }
+        if (batch.count() > MAX_MESSAGES || contents.logBytes > journal.maxRecordBytes()) {
+            return new Refusal(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "a batch is limited to " + MAX_MESSAGES + " messages and " + journal.maxRecordBytes()
+                            + " uncompressed bytes; send smaller batches");
+        }
+        return null;
+    }
+
+    /** Returns why there is no room for a batch, or null after charging it. */
+    private @Nullable String admit(Destination stream, BatchRecord batch, int bytes) {
+        if (journal.isFull(LogKind.DURABLE)) {
+            return Sends.DISK_FULL;
+        }
+        if (!state.batches().producers().hasRoomFor(batch, journal.nowMs())) {
+            return tooManyProducers();
+        }
+        String overQuota = quotas.refusal(stream, bytes);
+        return overQuota != null ? overQuota : limits.admitBatch(stream, AppendedBatches.LANE, batch.count());
+    }
+
+    private void write(Destination stream, BatchRecord batch, Append append, Contents contents) {
+        long baseMs = journal.reserve(1 + batch.count(), (int) contents.logBytes);
+        // Producer 0 and this number form the JMSMessageID. It is unique, since each record advances the position.
+        long sequence = journal.endPosition();
+        journal.append(batch.encode(), stream);
+        MessageBatch messages = new MessageBatch(append.messages());
+        for (int i = 0; messages.next(); i++) {
+            Send send = new Send(
+                    partition,
+                    0,
+                    sequence + i,
+                    stream.id(),
+                    0,
+                    true,
+                    false,
+                    AppendedBatches.LANE,
+                    messages.timestampMs(),
+                    0,
+                    0,
+                    contents.groupIds.get(i),
+                    0,
+                    messages.message());
+            journal.appendReserved(journal.write.messageHead(send, 0, false, false, baseMs), send.message());
+            quotas.onAppended(stream, send.message().remaining());
+        }
+    }
+
+    /** A retry of a stored batch is confirmed, whatever holds now; the first attempt may still be unapplied. */
+    private void refuse(Request request, BatchRecord batch, Refusal refusal) {
+        journal.whenApplied(() -> {
+            long offset = state.batches().producers().offsetOf(batch);
+            if (offset >= 0) {
+                respond(request, AppendStatus.DUPLICATE, offset);
+            } else {
+                request.link.failed(request.id, refusal.code, refusal.text);
+            }
+        });
+    }
+
+    private void onApplied(@Nullable AppendStatus status, long baseOffset) {
+        Request request = unapplied.poll();
+        if (request == null) {
+            return; // recovering or following
+        }
+        if (status != null) {
+            respond(request, status, baseOffset);
+        } else if (request.stream.isDeleted()) {
+            request.link.failed(request.id, ErrorCode.DESTINATION_UNKNOWN, request.stream.name() + " was deleted");
+        } else {
+            request.link.failed(request.id, ErrorCode.RESOURCE_EXHAUSTED, tooManyProducers());
+        }
+    }
+
+    private void respond(Request request, AppendStatus status, long baseOffset) {
+        Lane lane = request.stream.laneIfPresent(AppendedBatches.LANE);
+        long startOffset = lane == null ? 0 : Math.min(lane.retainedFrom(), lane.nextSequence());
+        request.link.send(new ServerFrame.Appended(partition, request.id, status, baseOffset, startOffset));
+    }
+
+    private String tooManyProducers() {
+        return "partition " + partition + " has reached its limit of " + maxProducers
+                + " active idempotent producers; reuse producers, or give the broker more heap";
+    }
+}

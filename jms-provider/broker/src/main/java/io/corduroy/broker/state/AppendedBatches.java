@@ -1,0 +1,72 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.broker.record.BatchRecord;
+import io.corduroy.broker.record.MalformedRecordException;
+import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.AppendStatus;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Applies batches of stream messages. Sequences are checked here, so the leader need not track unapplied batches. */
+public final class AppendedBatches {
+    /** The lane and priority of appended messages. */
+    public static final int LANE = 4;
+
+    private final PartitionState state;
+    private final ProducerStates producers = new ProducerStates();
+    private final MessageRecord message = new MessageRecord();
+    private Listener listener = (status, baseOffset) -> {};
+
+    /** Receives the outcome of every batch, in log order. */
+    @FunctionalInterface
+    public interface Listener {
+        /** The status is null if the stream was deleted, or there was no room for the producer's state. */
+        void onApplied(@Nullable AppendStatus status, long baseOffset);
+    }
+
+    AppendedBatches(PartitionState state) {
+        this.state = state;
+    }
+
+    public void listen(Listener newListener) {
+        listener = newListener;
+    }
+
+    public ProducerStates producers() {
+        return producers;
+    }
+
+    /** Applies a BATCH_APPENDED record with its messages, and returns their count. */
+    int apply(RecordBatch records, int index, ByteBuffer record) {
+        BatchRecord batch = BatchRecord.read(record.position(1));
+        if (batch.count() >= records.recordCount() - index) {
+            throw new MalformedRecordException(batch.count() + " appended messages do not fit their log batch");
+        }
+        Destination stream = state.destination(batch.destination());
+        if (stream == null || !producers.hasRoomFor(batch, records.baseTimestampMs())) {
+            listener.onApplied(null, -1);
+            return batch.count();
+        }
+        AppendStatus status = producers.check(batch);
+        listener.onApplied(
+                status,
+                status == AppendStatus.STORED ? store(stream, batch, records, index + 1) : producers.offsetOf(batch));
+        return batch.count();
+    }
+
+    private long store(Destination stream, BatchRecord batch, RecordBatch records, int firstIndex) {
+        long baseOffset = stream.lane(LANE, 0).nextSequence();
+        long position = records.position();
+        long timeMs = records.baseTimestampMs();
+        for (int i = firstIndex; i < firstIndex + batch.count(); i++) {
+            message.read(records.record(i), timeMs);
+            if (!message.groupId().isEmpty()) {
+                stream.onGroup();
+            }
+            state.lanes.enqueue(stream, LANE, position, i, message.recordBytes(), 0, null, message, state.logId);
+        }
+        producers.onStored(batch, baseOffset, timeMs);
+        return baseOffset;
+    }
+}

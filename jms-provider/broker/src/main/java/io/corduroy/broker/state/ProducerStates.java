@@ -1,0 +1,129 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.broker.record.BatchRecord;
+import io.corduroy.broker.record.Varints;
+import io.corduroy.protocol.AppendStatus;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The epoch and last five batches of each idempotent producer, per share (KIP-98). Times are those of log batches. */
+public final class ProducerStates {
+    /** The heap that one state takes, with its copy in a checkpoint. */
+    public static final int STATE_BYTES = 450;
+
+    /** An idle producer is forgotten after this time. */
+    public static final long EXPIRY_MS = 7 * 86_400_000L;
+
+    /** A producer may still retry within this time, so it is not evicted for another. */
+    public static final long PROTECTED_MS = 15 * 60_000L;
+
+    private static final int KEPT_BATCHES = 5;
+
+    /** The least recently used comes first. */
+    private final Map<Key, State> states = new LinkedHashMap<>();
+
+    private record Key(int destination, long producerId) {
+        static Key of(BatchRecord batch) {
+            return new Key(batch.destination(), batch.producerId());
+        }
+    }
+
+    private record Stored(int baseSequence, int count, long baseOffset) {}
+
+    private record State(int epoch, long usedMs, ArrayDeque<Stored> batches) {}
+
+    ProducerStates() {}
+
+    public int size() {
+        return states.size();
+    }
+
+    /** The base offset of the stored batch that a batch repeats, or -1. */
+    public long offsetOf(BatchRecord batch) {
+        State state = states.get(Key.of(batch));
+        if (state != null && state.epoch == batch.producerEpoch()) {
+            for (Stored each : state.batches) {
+                if (each.baseSequence == batch.baseSequence() && each.count == batch.count()) {
+                    return each.baseOffset;
+                }
+            }
+        }
+        return -1;
+    }
+
+    /** Whether a batch needs no new state, or there is room for one. */
+    public boolean hasRoomFor(BatchRecord batch, long nowMs) {
+        return !batch.isIdempotent()
+                || states.size() < batch.maxProducers()
+                || states.containsKey(Key.of(batch))
+                || nowMs - states.values().iterator().next().usedMs >= PROTECTED_MS;
+    }
+
+    AppendStatus check(BatchRecord batch) {
+        if (!batch.isIdempotent()) {
+            return AppendStatus.STORED;
+        }
+        State state = states.get(Key.of(batch));
+        if (state == null) {
+            // Kafka accepts any sequence here, which lets a second batch overtake a rejected first one.
+            return batch.baseSequence() == 0 ? AppendStatus.STORED : AppendStatus.UNKNOWN_PRODUCER;
+        }
+        if (batch.producerEpoch() < state.epoch) {
+            return AppendStatus.STALE_EPOCH;
+        }
+        if (offsetOf(batch) >= 0) {
+            return AppendStatus.DUPLICATE;
+        }
+        Stored last = state.batches.getLast();
+        int expected = batch.producerEpoch() > state.epoch ? 0 : (last.baseSequence + last.count) & Integer.MAX_VALUE;
+        return batch.baseSequence() == expected ? AppendStatus.STORED : AppendStatus.OUT_OF_ORDER;
+    }
+
+    void onStored(BatchRecord batch, long baseOffset, long timeMs) {
+        if (batch.isIdempotent()) {
+            Key key = Key.of(batch);
+            State old = states.remove(key);
+            ArrayDeque<Stored> batches =
+                    old != null && old.epoch == batch.producerEpoch() ? old.batches : new ArrayDeque<>(KEPT_BATCHES);
+            if (batches.size() == KEPT_BATCHES) {
+                batches.remove();
+            }
+            batches.add(new Stored(batch.baseSequence(), batch.count(), baseOffset));
+            states.put(key, new State(batch.producerEpoch(), timeMs, batches));
+        }
+        Iterator<State> oldest = states.values().iterator();
+        while (oldest.hasNext()
+                && timeMs - oldest.next().usedMs >= (states.size() > batch.maxProducers() ? PROTECTED_MS : EXPIRY_MS)) {
+            oldest.remove();
+        }
+    }
+
+    void write(ItemWriter items) {
+        states.forEach((key, state) -> {
+            items.begin(StateWriter.PRODUCER_STATE, 3 * Varints.MAX_BYTES * KEPT_BATCHES);
+            ByteBuffer out = items.out;
+            Varints.put(out, key.destination);
+            Varints.put(out, key.producerId);
+            Varints.put(out, state.epoch);
+            Varints.put(out, state.usedMs);
+            Varints.put(out, state.batches.size());
+            for (Stored each : state.batches) {
+                Varints.put(out, each.baseSequence);
+                Varints.put(out, each.count);
+                Varints.put(out, each.baseOffset);
+            }
+        });
+    }
+
+    void read(ByteBuffer in) {
+        Key key = new Key(Varints.getInt(in), Varints.get(in));
+        State state = new State(Varints.getInt(in), Varints.get(in), new ArrayDeque<>(KEPT_BATCHES));
+        for (int left = Varints.getInt(in); left > 0; left--) {
+            state.batches.add(new Stored(Varints.getInt(in), Varints.getInt(in), Varints.get(in)));
+        }
+        states.put(key, state);
+    }
+}
