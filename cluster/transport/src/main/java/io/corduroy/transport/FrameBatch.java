@@ -21,7 +21,7 @@ import java.util.List;
 final class FrameBatch implements FrameOutput {
 
     /** Below this, copying costs less than one more piece in a gathering write: decisions/0001-netty.md has the figures. */
-    private static final int COPIED_PAYLOAD_BYTES = 8 * 1024;
+    static final int COPIED_PAYLOAD_BYTES = 8 * 1024;
 
     private static final int LEAST_FIELDS_BYTES = 512;
     private static final int MOST_FIELDS_BYTES = 64 * 1024;
@@ -34,8 +34,16 @@ final class FrameBatch implements FrameOutput {
 
     /** For about so many bytes of frames; it grows. */
     FrameBatch(ByteBufAllocator allocator, long expectedBytes) {
-        this.fields =
-                allocator.directBuffer((int) Math.max(LEAST_FIELDS_BYTES, Math.min(MOST_FIELDS_BYTES, expectedBytes)));
+        this(allocator.directBuffer((int) Math.max(LEAST_FIELDS_BYTES, Math.min(MOST_FIELDS_BYTES, expectedBytes))));
+    }
+
+    FrameBatch(ByteBuf fields) {
+        this.fields = fields;
+    }
+
+    /** Leaves out the start of the first frame, which is already written. */
+    void skip(int bytes) {
+        fields.skipBytes(bytes);
     }
 
     /**

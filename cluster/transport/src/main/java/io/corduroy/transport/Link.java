@@ -39,8 +39,21 @@ public interface Link<F> {
     void send(F frame);
 
     /**
+     * Like {@link #send}, but the calling thread writes the frame itself if it can, which saves waking the loop. That needs a
+     * plaintext link opened on {@link Loops#startForDirectWrites}, a small frame and an empty queue. Never blocks.
+     */
+    default void sendNow(F frame) {
+        send(frame);
+    }
+
+    /** Like {@link #send}, but the frame may wait a few milliseconds to share a write with later ones. */
+    default void sendSoon(F frame) {
+        send(frame);
+    }
+
+    /**
      * Runs an action once the frames sent so far have been written to the socket, or the link has closed. A link without a
-     * socket runs it immediately. Call on the link's loop, where the action runs too.
+     * socket runs it immediately. The action runs on the calling thread or on the link's loop.
      */
     default void whenWritten(Runnable action) {
         action.run();

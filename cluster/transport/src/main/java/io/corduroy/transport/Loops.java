@@ -19,11 +19,11 @@ public final class Loops implements AutoCloseable {
     private final List<NettyLoop> loops;
     private final AtomicInteger turn = new AtomicInteger();
 
-    private Loops(EventLoopGroup group) {
+    private Loops(EventLoopGroup group, Sockets sockets) {
         this.group = group;
         List<NettyLoop> found = new ArrayList<>();
         for (EventExecutor executor : group) {
-            found.add(new NettyLoop((EventLoop) executor));
+            found.add(new NettyLoop((EventLoop) executor, sockets));
         }
         this.loops = List.copyOf(found);
     }
@@ -34,11 +34,21 @@ public final class Loops implements AutoCloseable {
      * @param count 1 or more
      */
     public static Loops start(String name, int count) {
+        NettyStart.withoutRecorder();
+        return start(name, count, Sockets.best());
+    }
+
+    /** Starts loops whose outgoing links support {@link Link#sendNow}. */
+    public static Loops startForDirectWrites(String name, int count) {
+        NettyStart.withoutRecorder();
+        return start(name, count, Sockets.NIO);
+    }
+
+    private static Loops start(String name, int count, Sockets sockets) {
         if (count < 1) {
             throw new IllegalArgumentException("a loop count of " + count + ", at least 1 is needed");
         }
-        NettyStart.withoutRecorder();
-        return new Loops(EventLoopGroups.start(Sockets.best(), count, daemonThreads(name)));
+        return new Loops(EventLoopGroups.start(sockets, count, daemonThreads(name)), sockets);
     }
 
     /** One of the loops, each in its turn. */
@@ -72,6 +82,10 @@ public final class Loops implements AutoCloseable {
             }
         }
         throw new IllegalStateException("the event loop belongs to another group");
+    }
+
+    Sockets sockets() {
+        return loops.get(0).sockets();
     }
 
     EventLoopGroup group() {

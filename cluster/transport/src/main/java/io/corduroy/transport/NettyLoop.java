@@ -22,6 +22,7 @@ final class NettyLoop implements Loop {
     private static final Logger LOG = LoggerFactory.getLogger(NettyLoop.class);
 
     private final EventLoop netty;
+    private final Sockets sockets;
     private final Runnable endTurn = this::endTurn;
     private final AtomicInteger timers = new AtomicInteger();
 
@@ -36,7 +37,8 @@ final class NettyLoop implements Loop {
         void onLoopStopping();
     }
 
-    NettyLoop(EventLoop netty) {
+    NettyLoop(EventLoop netty, Sockets sockets) {
+        this.sockets = sockets;
         this.netty = netty;
     }
 
@@ -46,6 +48,10 @@ final class NettyLoop implements Loop {
             return ours;
         }
         throw new IllegalArgumentException("not an event loop created by Loops: " + loop);
+    }
+
+    Sockets sockets() {
+        return sockets;
     }
 
     EventLoop netty() {

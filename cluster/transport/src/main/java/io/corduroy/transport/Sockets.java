@@ -6,7 +6,6 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,20 +14,22 @@ import org.slf4j.LoggerFactory;
  * calls for each message and a wake-up for each task; the JDK's elsewhere.
  */
 enum Sockets {
-    EPOLL(EpollServerSocketChannel.class, EpollSocketChannel.class),
-    NIO(NioServerSocketChannel.class, NioSocketChannel.class);
+    EPOLL(EpollServerSocketChannel.class),
+    NIO(NioServerSocketChannel.class);
 
     private static final Logger LOG = LoggerFactory.getLogger(Sockets.class);
 
     final Class<? extends ServerSocketChannel> listening;
-    final Class<? extends SocketChannel> connecting;
 
-    Sockets(Class<? extends ServerSocketChannel> listening, Class<? extends SocketChannel> connecting) {
+    Sockets(Class<? extends ServerSocketChannel> listening) {
         this.listening = listening;
-        this.connecting = connecting;
     }
 
-    /** What this process uses. */
+    SocketChannel newChannel() {
+        return this == EPOLL ? new EpollSocketChannel() : new DirectWriter.JdkChannel();
+    }
+
+    /** The default of this process. */
     static Sockets best() {
         return Best.SOCKETS;
     }

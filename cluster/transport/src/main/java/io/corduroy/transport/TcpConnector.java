@@ -3,6 +3,7 @@ package io.corduroy.transport;
 import io.corduroy.transport.CloseReason.Kind;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -41,7 +42,7 @@ final class TcpConnector {
         this.peer = link.peer();
         this.bootstrap = new Bootstrap()
                 .group(loop.netty())
-                .channel(Sockets.best().connecting)
+                .channelFactory((ChannelFactory<Channel>) loop.sockets()::newChannel)
                 .option(ChannelOption.TCP_NODELAY, options.tcpNoDelay())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, options.connectTimeoutMs())
                 .handler(new ChannelInitializer<>() {

@@ -124,8 +124,26 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     }
 
     @Override
+    public void sendNow(F frame) {
+        if (!ending) {
+            sender.sendNow(frame);
+        }
+    }
+
+    @Override
+    public void sendSoon(F frame) {
+        if (!ending) {
+            sender.sendSoon(frame);
+        }
+    }
+
+    @Override
     public void whenWritten(Runnable action) {
-        onLoop(() -> sender.whenWritten(action));
+        if (sender.isAllWritten()) {
+            action.run();
+        } else {
+            onLoop(() -> sender.whenWritten(action));
+        }
     }
 
     @Override

@@ -23,6 +23,7 @@ final class TcpSender<F> {
     private static final int BATCH_BYTES = 256 * 1024;
     private static final int BATCHES_PER_TURN = 16; // then the other links of the loop have their turn
     private static final int LENGTH_BYTES = Integer.BYTES;
+    private static final int LINGER_MS = 2;
 
     /** What the link hears of its writing half, on the loop. */
     interface Listener {
@@ -43,9 +44,22 @@ final class TcpSender<F> {
     private final FrameCodec<F> codec;
     private final SendQueue<F> queue;
     private final Listener listener;
+
+    /** The handshake of a shared secret writes to the pipeline, past the queue. */
+    private final boolean authenticatesPeers;
+
     private final AtomicBoolean wakeAsked = new AtomicBoolean();
     private final Runnable onWake = this::onWake;
     private final Runnable flush = this::flush;
+    private final AtomicBoolean lingering = new AtomicBoolean();
+
+    /** Held while a frame is queued or written directly, so that nothing gets between the parts of a frame. */
+    private final Object directLock = new Object();
+
+    private volatile @Nullable DirectWriter direct;
+
+    /** How much of the first queued frame was written directly. */
+    private volatile int headWrittenBytes;
 
     // Owned by the loop.
     private @Nullable ChannelHandlerContext ctx;
@@ -61,16 +75,62 @@ final class TcpSender<F> {
         this.codec = codec;
         this.queue = new SendQueue<>(options.lowWaterMarkBytes(), options.highWaterMarkBytes());
         this.listener = listener;
+        this.authenticatesPeers = options.secret().isPresent();
     }
 
     /** Any thread. */
     void send(F frame) {
-        queue.offer(frame, codec.sizeOf(frame) + LENGTH_BYTES);
+        enqueue(frame);
         if (loop.inLoop()) {
             askFlush();
         } else if (!wakeAsked.get() && wakeAsked.compareAndSet(false, true)) {
             wake();
         }
+    }
+
+    /** Any thread. */
+    void sendNow(F frame) {
+        synchronized (directLock) {
+            DirectWriter writer = direct;
+            if (writer != null && isAllWritten() && codec.sizeOf(frame) <= DirectWriter.MAX_FRAME_BYTES) {
+                if (writer.write(codec, frame)) {
+                    return;
+                }
+                headWrittenBytes = writer.writtenBytes();
+            }
+            send(frame);
+        }
+    }
+
+    /** Any thread. */
+    void sendSoon(F frame) {
+        enqueue(frame);
+        if (!lingering.get() && lingering.compareAndSet(false, true)) {
+            try {
+                loop.schedule(LINGER_MS, () -> {
+                    lingering.set(false);
+                    askFlush();
+                });
+            } catch (RejectedExecutionException e) {
+                LOG.trace("frame dropped: the event loop has stopped", e);
+            }
+        }
+    }
+
+    private void enqueue(F frame) {
+        int bytes = codec.sizeOf(frame) + LENGTH_BYTES;
+        if (loop.sockets() == Sockets.NIO) {
+            synchronized (directLock) {
+                queue.offer(frame, bytes);
+            }
+        } else {
+            queue.offer(frame, bytes);
+        }
+    }
+
+    /** Any thread. */
+    boolean isAllWritten() {
+        return queue.queuedBytes() == 0;
     }
 
     /** Any thread. */
@@ -81,6 +141,7 @@ final class TcpSender<F> {
     /** Begins to write, also what was sent before. */
     void start(ChannelHandlerContext socket) {
         ctx = socket;
+        direct = authenticatesPeers ? null : DirectWriter.of(socket.channel());
         askFlush();
     }
 
@@ -165,6 +226,10 @@ final class TcpSender<F> {
             listener.onSendFailed(new CloseReason(
                     CloseReason.Kind.HANDLER_ERROR, "an outgoing frame could not be encoded: " + e.getMessage()));
             return;
+        }
+        if (headWrittenBytes > 0) {
+            batch.skip(headWrittenBytes);
+            headWrittenBytes = 0;
         }
         write(socket, batch.pieces(), queuedBytes);
     }

@@ -51,7 +51,7 @@ public final class TcpTransport<F> {
                 options.tls().isPresent() ? ReloadingTls.listening(options.tls().get()) : null;
         ChannelFuture bound = new ServerBootstrap()
                 .group(loops.group())
-                .channel(Sockets.best().listening)
+                .channel(loops.sockets().listening)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, options.tcpNoDelay())
                 .childOption(ChannelOption.AUTO_CLOSE, false) // a failed write leaves the input readable

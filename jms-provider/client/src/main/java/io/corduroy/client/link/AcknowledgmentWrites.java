@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntPredicate;
 
-/** Tells sessions when their acknowledgments have left the process. Owned by the connection's loop. */
+/** Tells sessions when their acknowledgments have left the process. Guarded by the engine's lock. */
 final class AcknowledgmentWrites {
     private record Waiter(int partition, Runnable action) {}
 

@@ -18,7 +18,7 @@ public final class ClientLoops {
         synchronized (LOCK) {
             if (loops == null) {
                 int count = Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() / 2));
-                loops = Loops.start("corduroy-client", count);
+                loops = Loops.startForDirectWrites("corduroy-client", count);
             }
             users++;
             return loops.next();

@@ -32,12 +32,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -45,10 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the engine on a loop: application threads put commands into a queue, the loop takes them out in bursts, with one
- * wake-up per burst. What the engine knows is touched on the loop only.
- */
+/** Connects a connection's engine to its links, timers and application threads. */
 public final class ConnectionCore implements EngineOutbox {
 
     /** A server that has said nothing for so many of its heartbeats is dead. */
@@ -74,9 +68,7 @@ public final class ConnectionCore implements EngineOutbox {
     private final Loop loop;
     private final ClientEngine engine;
     private final Observer observer;
-    private final ConcurrentLinkedQueue<Consumer<ClientEngine>> commands = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean drainAsked = new AtomicBoolean();
-    private final Runnable drain = this::drain;
+    private final EngineExecutor executor;
     private final ConcurrentMap<Integer, DeliveryTarget> targets = new ConcurrentHashMap<>();
     private final ConnectionStatus status = new ConnectionStatus();
     private volatile boolean ended;
@@ -85,11 +77,10 @@ public final class ConnectionCore implements EngineOutbox {
     private volatile JmsxProperties.Sender sender = new JmsxProperties.Sender("", false);
     private volatile Limits limits = new Limits(1 << 20, Long.MAX_VALUE, 1 << 20, 1 << 20);
 
-    // Owned by the loop
+    // Guarded by the executor's lock
     private final Map<Integer, EngineLink> links = new HashMap<>();
     private Optional<Cancellable> timer = Optional.empty();
     private final AcknowledgmentWrites acknowledgmentWrites = new AcknowledgmentWrites();
-    private boolean turnEndAsked;
     private boolean closing;
 
     public ConnectionCore(LinkConnector dialer, Loop loop, EngineConfig config, Observer observer) {
@@ -97,6 +88,7 @@ public final class ConnectionCore implements EngineOutbox {
         this.loop = loop;
         this.observer = observer;
         this.engine = new ClientEngine(config, this, new SplittableRandom());
+        this.executor = new EngineExecutor(loop, engine, this::onTurnEnd);
     }
 
     // For application threads
@@ -113,13 +105,16 @@ public final class ConnectionCore implements EngineOutbox {
 
     /** Queues a command for the engine. */
     public void post(Consumer<ClientEngine> command) {
-        commands.add(command);
-        if (!drainAsked.get() && drainAsked.compareAndSet(false, true)) {
-            try {
-                loop.execute(drain);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("the loop has been stopped; the connection is closed", e);
-            }
+        executor.post(command);
+    }
+
+    /**
+     * Like {@link #post}, for a caller that will wait for the result: if the engine is idle, the calling thread runs the command
+     * and writes its frames. The command may call back into any session of the connection.
+     */
+    public void runOrPost(Consumer<ClientEngine> command) {
+        if (ended || !dialer.writesDirectly() || !executor.tryRun(command)) {
+            post(command);
         }
     }
 
@@ -252,34 +247,16 @@ public final class ConnectionCore implements EngineOutbox {
         dialer.close();
     }
 
-    // On the loop
-
-    private void drain() {
-        drainAsked.set(false);
-        for (Consumer<ClientEngine> command = commands.poll(); command != null; command = commands.poll()) {
-            try {
-                command.accept(engine);
-            } catch (RuntimeException | Error e) {
-                LOG.error("a client command failed", e); // later commands belong to other callers
-            }
-        }
-        askForTurnEnd();
-    }
+    // With the executor's lock
 
     /** Runs an action when the acknowledgments made so far for a partition have been written to the socket. */
     public void whenAcknowledgmentsWritten(int partition, Runnable action) {
         acknowledgmentWrites.await(partition, action);
     }
 
-    private void askForTurnEnd() {
-        if (!turnEndAsked) {
-            turnEndAsked = true;
-            loop.atEndOfTurn(() -> {
-                turnEndAsked = false;
-                engine.onTurnEnd();
-                acknowledgmentWrites.onTurnEnd(engine::hasUnsentRequests);
-            });
-        }
+    private void onTurnEnd() {
+        engine.onTurnEnd();
+        acknowledgmentWrites.onTurnEnd(engine::hasUnsentRequests);
     }
 
     /** The clock of the engine: it only compares times. */
@@ -303,15 +280,16 @@ public final class ConnectionCore implements EngineOutbox {
 
         @Override
         public void onOpen(Link<Frame> opened) {
+            executor.enter();
             if (links.get(number) == this) {
                 openedMs = nowMs();
                 engine.onLinkOpened(number);
-                askForTurnEnd();
             }
         }
 
         @Override
         public void onFrame(Link<Frame> from, Frame frame) {
+            executor.enter();
             if (frame instanceof ServerFrame said && links.get(number) == this) {
                 if (said instanceof ServerFrame.Welcome welcome && welcome.timeMs() != 0) {
                     brokerClock = brokerClock.withSample(welcome.timeMs(), nowMs() - openedMs, localClockMs(), nowMs());
@@ -319,7 +297,6 @@ public final class ConnectionCore implements EngineOutbox {
                     brokerClock = brokerClock.withSample(clock.timeMs(), 0, localClockMs(), nowMs());
                 }
                 engine.onFrame(number, said, nowMs());
-                askForTurnEnd();
             }
         }
 
@@ -330,6 +307,7 @@ public final class ConnectionCore implements EngineOutbox {
 
         @Override
         public void onClosed(Link<Frame> closed, CloseReason reason) {
+            executor.enter();
             if (!links.remove(number, this)) {
                 return;
             }
@@ -360,7 +338,11 @@ public final class ConnectionCore implements EngineOutbox {
     public void send(int number, ClientFrame frame) {
         Link<Frame> link = link(number);
         if (link != null) {
-            link.send(frame);
+            if (loop.inLoop()) {
+                link.send(frame);
+            } else {
+                link.sendNow(frame);
+            }
             if (frame instanceof ClientFrame.Acknowledge acknowledge) {
                 acknowledgmentWrites.onSent(acknowledge.partition(), link);
             } else if (frame instanceof ClientFrame.Processing processing) {
@@ -404,7 +386,12 @@ public final class ConnectionCore implements EngineOutbox {
         timer.ifPresent(Cancellable::cancel);
         timer = timeMs == Long.MAX_VALUE
                 ? Optional.empty()
-                : Optional.of(loop.schedule(Times.until(nowMs(), timeMs), () -> engine.onTimer(nowMs())));
+                : Optional.of(loop.schedule(Times.until(nowMs(), timeMs), this::onTimer));
+    }
+
+    private void onTimer() {
+        executor.enter();
+        engine.onTimer(nowMs());
     }
 
     @Override
@@ -468,7 +455,6 @@ public final class ConnectionCore implements EngineOutbox {
         for (Map.Entry<Integer, DeliveryTarget> target : targets.entrySet()) {
             target.getValue().onClosed(failure);
         }
-        askForTurnEnd(); // releases sessions that wait for an acknowledgment to be written
         observer.onConnectionFailed(failure);
         status.onEnded();
     }

@@ -28,6 +28,11 @@ public interface LinkConnector extends AutoCloseable {
     /** Whether the broker stops and starts independently of its clients, which then reconnect and resume their sessions. */
     boolean isRemote();
 
+    /** Whether its links support {@link Link#sendNow}. */
+    default boolean writesDirectly() {
+        return false;
+    }
+
     /** Milliseconds since the epoch. Clients of an embedded broker use its clock, which tests can advance. */
     default long wallClockMs() {
         return System.currentTimeMillis();
@@ -60,6 +65,11 @@ public interface LinkConnector extends AutoCloseable {
                 String host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
                 int port = Integer.parseInt(address.substring(colon + 1));
                 return transport.connect(loop, InetSocketAddress.createUnresolved(host, port), handler);
+            }
+
+            @Override
+            public boolean writesDirectly() {
+                return url.scheme() != BrokerUrl.Scheme.TLS;
             }
 
             @Override

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -172,16 +173,19 @@ final class UnacknowledgedMessages {
         List<LaneRange> ranges = List.of(delivery.range());
         if (!ackSync) {
             boolean awaitsWrite = durable && ownMode == Session.AUTO_ACKNOWLEDGE && core.isRemote();
-            if (awaitsWrite) {
-                gate.beginWrite();
-            }
-            core.post(engine -> {
+            Consumer<ClientEngine> command = engine -> {
                 if (awaitsWrite) {
                     core.whenAcknowledgmentsWritten(delivery.partition(), gate::endWrite);
                 }
                 engine.taken(consumerId, taken);
                 engine.acknowledgeThrough(sessionId, consumerId, false, ranges, Completion.ignored());
-            });
+            };
+            if (awaitsWrite) {
+                gate.beginWrite();
+                core.runOrPost(command);
+            } else {
+                core.post(command);
+            }
             return;
         }
         try {

@@ -81,6 +81,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     /** Partitions that have sent the client away: what it said before it heard of that is for nobody. */
     private final BitSet left = new BitSet();
 
+    private final UnawaitedResponses unawaited = new UnawaitedResponses();
     private final List<Runnable> whenGone = new ArrayList<>();
 
     // Set once: link and pauses by onOpen, before anybody else can know this object; login before it is registered.
@@ -363,6 +364,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         if (quota != null && command instanceof ClientFrame.Send) {
             quota.onSend();
         }
+        unawaited.onCommand(command);
         if (door.loop().inLoop()) {
             door.execute(Objects.requireNonNull(login).instance(), command);
         } else {
@@ -438,7 +440,11 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
         @Override
         public void send(ServerFrame frame) {
-            link().send(frame);
+            if (unawaited.contains(frame)) {
+                link().sendSoon(frame);
+            } else {
+                link().send(frame);
+            }
         }
 
         @Override

@@ -1,0 +1,90 @@
+package io.corduroy.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Timeout(60)
+@SuppressWarnings("try") // a listener is only held open
+class DirectWriteTest {
+    private final Loops serverLoops = Loops.start("direct-server", 1);
+    private final Loops clientLoops = Loops.startForDirectWrites("direct-client", 1);
+    private final Recorder server = new Recorder();
+    private final Recorder client = new Recorder();
+
+    @AfterEach
+    void stop() {
+        clientLoops.close();
+        serverLoops.close();
+    }
+
+    private Wire.Road connect(Wire wire) throws Exception {
+        Wire.Road road = wire.listen(serverLoops, Recorder.PATIENT, link -> server);
+        road.connect(clientLoops.next(), client);
+        server.link().raiseFrameLimit();
+        CompletableFuture.runAsync(() -> {}, server.link().loop()).get();
+        return road;
+    }
+
+    @Test
+    void anInterruptedThreadWritesWhileTheLoopIsBusy() throws Exception {
+        CompletableFuture<Boolean> free = new CompletableFuture<>();
+        try (Wire.Road unused = connect(Wire.TCP)) {
+            Link<Note> link = client.link();
+            link.loop().execute(free::join);
+            Thread.currentThread().interrupt();
+            link.sendNow(Note.of(1));
+            assertThat(Thread.interrupted()).isTrue();
+            link.sendNow(Note.of(2));
+
+            assertThat(server.next().number()).isEqualTo(1);
+            assertThat(server.next().number()).isEqualTo(2);
+        } finally {
+            free.complete(true);
+        }
+    }
+
+    @Test
+    void theLoopFinishesAFrameThatAFullSocketTookInPart() throws Exception {
+        try (Wire.Road unused = connect(Wire.TCP)) {
+            server.link().pauseReading();
+            int sent = 0;
+            while (client.link().isWritable()) {
+                client.link().sendNow(Note.ofBytes(sent++, 8_001));
+            }
+            server.link().resumeReading();
+
+            for (int number = 0; number < sent; number++) {
+                assertThat(server.next()).isEqualTo(Note.ofBytes(number, 8_001));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void allWaysOfSendingKeepTheOrder(Wire wire) throws Exception {
+        Random random = new Random(1);
+        try (Wire.Road unused = connect(wire)) {
+            for (int first = 0; first < 600; first += 3) {
+                int bytes = random.nextInt(12_000);
+                for (int number = first; number < first + 3; number++) {
+                    Note note = Note.ofBytes(number, bytes);
+                    switch (random.nextInt(4)) {
+                        case 0 -> client.link().send(note);
+                        case 1 -> client.link().sendSoon(note);
+                        default -> client.link().sendNow(note);
+                    }
+                }
+                for (int number = first; number < first + 3; number++) {
+                    assertThat(server.next()).isEqualTo(Note.ofBytes(number, bytes));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.corduroy.client.link;
+
+import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.transport.Loop;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs an engine's commands and events one at a time, and each thread's commands in order. The event loop runs queued commands
+ * in bursts. An application thread may run its own command while the engine is idle, but never waits for the engine's lock.
+ */
+final class EngineExecutor {
+    private static final Logger LOG = LoggerFactory.getLogger(EngineExecutor.class);
+
+    private final Loop loop;
+    private final ClientEngine engine;
+    private final Runnable onTurnEnd;
+    private final ConcurrentLinkedQueue<Consumer<ClientEngine>> commands = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean drainAsked = new AtomicBoolean();
+    private final Runnable drain = this::drain;
+    private final Runnable endTurn = this::endTurn;
+
+    /** The loop holds it from its first event of a turn to the end of that turn. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** @param onTurnEnd runs after each burst of commands and events, with the lock held */
+    EngineExecutor(Loop loop, ClientEngine engine, Runnable onTurnEnd) {
+        this.loop = loop;
+        this.engine = engine;
+        this.onTurnEnd = onTurnEnd;
+    }
+
+    void post(Consumer<ClientEngine> command) {
+        commands.add(command);
+        if (!drainAsked.get() && drainAsked.compareAndSet(false, true)) {
+            try {
+                loop.execute(drain);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the loop has been stopped; the connection is closed", e);
+            }
+        }
+    }
+
+    /** Runs a command on the calling thread, as a turn of its own, unless the engine has other work. */
+    boolean tryRun(Consumer<ClientEngine> command) {
+        if (loop.inLoop() || lock.isLocked() || lock.hasQueuedThreads() || !lock.tryLock()) {
+            return false;
+        }
+        try {
+            if (!commands.isEmpty()) {
+                return false;
+            }
+            run(command);
+            run(unused -> onTurnEnd.run());
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Gives the event loop the engine until the end of its turn. */
+    @SuppressWarnings("LockNotBeforeTry") // endTurn unlocks
+    void enter() {
+        if (!lock.isHeldByCurrentThread()) {
+            loop.atEndOfTurn(endTurn);
+            lock.lock();
+        }
+    }
+
+    private void endTurn() {
+        try {
+            onTurnEnd.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void drain() {
+        enter();
+        drainAsked.set(false);
+        for (Consumer<ClientEngine> command = commands.poll(); command != null; command = commands.poll()) {
+            run(command);
+        }
+    }
+
+    private void run(Consumer<ClientEngine> command) {
+        try {
+            command.accept(engine);
+        } catch (RuntimeException | Error e) {
+            LOG.error("a client command failed", e); // later commands belong to other callers
+        }
+    }
+}
