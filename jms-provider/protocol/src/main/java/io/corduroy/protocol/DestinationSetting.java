@@ -148,7 +148,7 @@ public enum DestinationSetting {
             "retention-size",
             "none, or a size such as 10GiB",
             "Maximum bytes of consumed messages to retain; the oldest are removed first. none: only retention-time applies."
-                    + " If both are none, nothing is retained.",
+                    + " If both are none, a stream retains everything, other destinations nothing.",
             settings -> orNone(settings.retentionBytes(), SettingText::formatSizeBytes),
             (text, draft) -> {
                 OptionalLong bytes = noneOr(text, SettingText.parseSizeBytes(text));
@@ -201,6 +201,16 @@ public enum DestinationSetting {
             (text, draft) -> {
                 draft.layout = text;
                 return ShareLayout.isValid(text);
+            }),
+    /** {@link DestinationSettings#stream()}. */
+    STREAM(
+            "stream",
+            "true or false",
+            "Makes a new topic a stream: its messages get offsets and are retained, by default for 7d. Requires cluster level 2.",
+            settings -> String.valueOf(settings.stream()),
+            (text, draft) -> {
+                draft.stream = text.equals("true");
+                return draft.stream || text.equals("false");
             });
 
     /** Puts the value of a text into a draft, or answers false if it is not allowed. */

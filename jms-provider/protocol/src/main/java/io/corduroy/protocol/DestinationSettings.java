@@ -22,10 +22,10 @@ import java.util.Map;
  * @param retentionBytes how many bytes of acknowledged ones are kept at most; 0: no bound by size. Nothing is kept if
  *     both are 0; if both are not, whichever is exceeded first lets the oldest go
  * @param duplicateIds how many identifiers of messages are remembered, to drop a message whose own was there; 0: none
- * @param partitions the number of shares of a queue or stream; other topics, temporary and exclusive queues have ones live on
- *     one
+ * @param partitions the number of shares of a queue or stream; other topics, temporary and exclusive queues have one
  * @param paused whether dispatch to consumers is suspended
  * @param layout the log partition of each share, see {@link ShareLayout}; empty if the name decides
+ * @param stream whether a topic is a stream; fixed at creation
  */
 public record DestinationSettings(
         int maxDeliveries,
@@ -43,7 +43,8 @@ public record DestinationSettings(
         int duplicateIds,
         int partitions,
         boolean paused,
-        String layout) {
+        String layout,
+        boolean stream) {
 
     /** Settings of a destination that is not paused. */
     public DestinationSettings(
@@ -77,7 +78,8 @@ public record DestinationSettings(
                 duplicateIds,
                 partitions,
                 false,
-                "");
+                "",
+                false);
     }
 
     /** What a confirmation of something durable waits for. */
@@ -148,7 +150,7 @@ public record DestinationSettings(
 
     /** Whether acknowledged messages are kept for replay. */
     public boolean retains() {
-        return retentionMs > 0 || retentionBytes > 0;
+        return stream || retentionMs > 0 || retentionBytes > 0;
     }
 
     /** Whether a message that was delivered so often is not to be delivered again. */
@@ -174,6 +176,7 @@ public record DestinationSettings(
         int partitions;
         boolean paused;
         String layout;
+        boolean stream;
 
         Draft(DestinationSettings from) {
             maxDeliveries = from.maxDeliveries;
@@ -192,6 +195,7 @@ public record DestinationSettings(
             partitions = from.partitions;
             paused = from.paused;
             layout = from.layout;
+            stream = from.stream;
         }
 
         DestinationSettings toSettings() {
@@ -211,7 +215,8 @@ public record DestinationSettings(
                     duplicateIds,
                     partitions,
                     paused,
-                    layout);
+                    layout,
+                    stream);
         }
     }
 }

@@ -29,6 +29,8 @@ public final class FrameRules {
     static {
         rule(ClientFrame.OpenDestination.class, FrameRules::openDestination);
         rule(ClientFrame.OpenConsumer.class, FrameRules::openConsumer);
+        rule(ClientFrame.Read.class, (rules, client, frame) -> rules.denialToRead(client, frame.destinationId()));
+        rule(ClientFrame.FindOffset.class, (rules, client, frame) -> rules.denialToRead(client, frame.destinationId()));
         rule(ClientFrame.SendPiece.class, (rules, client, piece) -> rules.sendPiece(client));
         rule(
                 ClientFrame.Unsubscribe.class,
@@ -114,6 +116,14 @@ public final class FrameRules {
         return read(client, Right.CONSUME, destination)
                 .or(() -> subscription(client, delivery.subscription()))
                 .or(() -> targets(client, consumer.redelivery().over(settings).toMap(), settings));
+    }
+
+    /** Why a client may not read a stream by offset. Reading removes nothing, so either right is enough. */
+    public Optional<String> denialToRead(AttachedClient client, int destinationId) {
+        Destination stream = state.destination(destinationId);
+        return stream == null || user(client).has(Right.BROWSE, stream.name())
+                ? Optional.empty()
+                : read(client, Right.CONSUME, stream);
     }
 
     private Permissions user(AttachedClient client) {

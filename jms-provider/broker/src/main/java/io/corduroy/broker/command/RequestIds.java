@@ -50,6 +50,16 @@ public final class RequestIds implements ClientFrame.CommandHandler {
     public void onCredit(ClientFrame.Credit command) {}
 
     @Override
+    public void onRead(ClientFrame.Read command) {
+        id = command.requestId();
+    }
+
+    @Override
+    public void onFindOffset(ClientFrame.FindOffset command) {
+        id = command.requestId();
+    }
+
+    @Override
     public void onDrain(ClientFrame.Drain command) {
         id = command.requestId();
     }

@@ -258,4 +258,24 @@ final class ClientFrameReader {
     static ClientFrame groupCall(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.GroupCall(in.number("partition"), in.longNumber("requestId"), in.payload());
     }
+
+    static ClientFrame read(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.Read(
+                in.number("partition"),
+                in.longNumber("requestId"),
+                in.number("destinationId"),
+                in.number("readerId"),
+                in.signed("offset"),
+                in.number("maxBytes"),
+                in.number("waitMs"),
+                in.string("selector", Limits.TEXT_BYTES));
+    }
+
+    static ClientFrame findOffset(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.FindOffset(
+                in.number("partition"),
+                in.longNumber("requestId"),
+                in.number("destinationId"),
+                in.signed("timestampMs"));
+    }
 }

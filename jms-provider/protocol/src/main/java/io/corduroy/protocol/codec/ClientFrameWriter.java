@@ -117,6 +117,24 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     }
 
     @Override
+    public void onRead(ClientFrame.Read command) {
+        out.number("requestId", command.requestId())
+                .number("destinationId", command.destinationId())
+                .number("readerId", command.readerId())
+                .signed(command.offset())
+                .number("maxBytes", command.maxBytes())
+                .number("waitMs", command.waitMs())
+                .string("selector", command.selector(), Limits.TEXT_BYTES);
+    }
+
+    @Override
+    public void onFindOffset(ClientFrame.FindOffset command) {
+        out.number("requestId", command.requestId())
+                .number("destinationId", command.destinationId())
+                .signed(command.timestampMs());
+    }
+
+    @Override
     public void onDrain(ClientFrame.Drain command) {
         out.number("requestId", command.requestId()).number("consumerId", command.consumerId());
     }

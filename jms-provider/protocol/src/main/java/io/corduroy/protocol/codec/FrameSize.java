@@ -34,6 +34,9 @@ final class FrameSize {
         if (frame instanceof ClientFrame.SendPiece piece) {
             return withPayload(piece.bytes());
         }
+        if (frame instanceof ServerFrame.Fetched fetched) {
+            return withPayload(fetched.messages());
+        }
         if (frame instanceof ServerFrame.Piece piece) {
             return withPayload(piece.bytes());
         }

@@ -39,6 +39,8 @@ enum FrameType {
     PROCESSING(36, Sender.CLIENT, ClientFrameReader::processing),
     APPEND(44, Sender.CLIENT, ClientFrameReader::append),
     GROUP_CALL(45, Sender.CLIENT, ClientFrameReader::groupCall),
+    READ(46, Sender.CLIENT, ClientFrameReader::read),
+    FIND_OFFSET(47, Sender.CLIENT, ClientFrameReader::findOffset),
     WELCOME(64, Sender.SERVER, ServerFrameReader::welcome),
     REFUSED(65, Sender.SERVER, ServerFrameReader::refused),
     IMAGE(66, Sender.SERVER, ServerFrameReader::image),
@@ -61,7 +63,9 @@ enum FrameType {
     CLOCK(83, Sender.SERVER, ServerFrameReader::clock),
     DESTINATION_DELETED(89, Sender.SERVER, ServerFrameReader::destinationDeleted),
     APPENDED(100, Sender.SERVER, ServerFrameReader::appended),
-    GROUP_REPLY(101, Sender.SERVER, ServerFrameReader::groupReply);
+    GROUP_REPLY(101, Sender.SERVER, ServerFrameReader::groupReply),
+    FETCHED(102, Sender.SERVER, ServerFrameReader::fetched),
+    OFFSET_FOUND(103, Sender.SERVER, ServerFrameReader::offsetFound);
 
     /** Which side of a link says it. */
     enum Sender {

@@ -13,6 +13,9 @@ import io.corduroy.transport.MalformedFrameException;
  */
 final class ServerFrameReader {
 
+    /** The lane field of a delivery is {@code lane + SENT_LANE_FACTOR * (sentLane + 1)}. */
+    static final int SENT_LANE_FACTOR = 32;
+
     private ServerFrameReader() {}
 
     static ServerFrame welcome(FieldReader in) throws MalformedFrameException {
@@ -123,7 +126,11 @@ final class ServerFrameReader {
     static ServerFrame deliver(FieldReader in) throws MalformedFrameException {
         int partition = in.number("partition");
         int consumerId = in.number("consumerId");
-        int lane = in.number("lane", LaneRange.LANES - 1);
+        int lanes = in.number("lane", SENT_LANE_FACTOR * (LaneRange.LANES + 1) - 1);
+        int lane = lanes % SENT_LANE_FACTOR;
+        if (lane >= LaneRange.LANES) {
+            throw new MalformedFrameException("lane " + lane + " does not exist");
+        }
         long sequence = in.longNumber("sequence");
         int deliveryCount = in.number("deliveryCount");
         long producer = in.longNumber("producer");
@@ -143,7 +150,8 @@ final class ServerFrameReader {
                 in.longNumber("bodyBytes"),
                 in.number("pieces"),
                 in.origin(),
-                in.payload());
+                in.payload(),
+                lanes / SENT_LANE_FACTOR - 1);
     }
 
     static ServerFrame drained(FieldReader in) throws MalformedFrameException {
@@ -191,5 +199,26 @@ final class ServerFrameReader {
 
     static ServerFrame groupReply(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.GroupReply(in.number("partition"), in.longNumber("requestId"), in.payload());
+    }
+
+    static ServerFrame fetched(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.Fetched(
+                in.number("partition"),
+                in.longNumber("requestId"),
+                in.longNumber("startOffset"),
+                in.longNumber("endOffset"),
+                in.signed("offset"),
+                in.number("count"),
+                in.payload());
+    }
+
+    static ServerFrame offsetFound(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.OffsetFound(
+                in.number("partition"),
+                in.longNumber("requestId"),
+                in.longNumber("startOffset"),
+                in.longNumber("endOffset"),
+                in.signed("offset"),
+                in.signed("timestampMs"));
     }
 }

@@ -114,7 +114,7 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     public void onDeliver(ServerFrame.Deliver frame) {
         out.number("partition", frame.partition())
                 .number("consumerId", frame.consumerId())
-                .octet(frame.lane())
+                .number("lane", frame.lane() + ServerFrameReader.SENT_LANE_FACTOR * (frame.sentLane() + 1L))
                 .number("sequence", frame.sequence())
                 .number("deliveryCount", frame.deliveryCount())
                 .number("producer", frame.producer())
@@ -126,6 +126,25 @@ final class ServerFrameWriter implements ServerFrame.Handler {
                 .number("pieces", frame.pieces())
                 .origin(frame.origin())
                 .payload(frame.message());
+    }
+
+    @Override
+    public void onFetched(ServerFrame.Fetched frame) {
+        request(frame.partition(), frame.requestId())
+                .number("startOffset", frame.startOffset())
+                .number("endOffset", frame.endOffset())
+                .signed(frame.offset())
+                .number("count", frame.count())
+                .payload(frame.messages());
+    }
+
+    @Override
+    public void onOffsetFound(ServerFrame.OffsetFound frame) {
+        request(frame.partition(), frame.requestId())
+                .number("startOffset", frame.startOffset())
+                .number("endOffset", frame.endOffset())
+                .signed(frame.offset())
+                .signed(frame.timestampMs());
     }
 
     @Override

@@ -140,6 +140,16 @@ public sealed interface ClientFrame extends Frame {
 
         void onDrain(Drain command);
 
+        /** Only a handler that speaks protocol version 2 receives it. */
+        default void onRead(Read command) {
+            throw new UnsupportedOperationException("Read");
+        }
+
+        /** Only a handler that speaks protocol version 2 receives it. */
+        default void onFindOffset(FindOffset command) {
+            throw new UnsupportedOperationException("FindOffset");
+        }
+
         void onCloseConsumer(CloseConsumer command);
 
         void onCloseSession(CloseSession command);
@@ -388,7 +398,8 @@ public sealed interface ClientFrame extends Frame {
      * @param redelivery settings that hold over the destination's for what comes back from this consumer, in the form of
      *     {@link io.corduroy.protocol.DestinationSettings}; of those, the ones about deliveries that come back and dead letters.
      *     Empty: the destination's own hold. A server from before there was this field refuses the frame and ends the link,
-     *     rather than deliver otherwise than it was asked to
+     *     rather than deliver otherwise than it was asked to. Since protocol version 2, the key {@code stream.start} gives
+     *     the offset at which a new subscription of a stream begins
      */
     record OpenConsumer(
             int partition,
@@ -895,6 +906,60 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onGroupCall(this);
+        }
+    }
+
+    /**
+     * Reads consecutive messages of a stream partition, without a subscription. The response is {@link ServerFrame.Fetched}.
+     * Since protocol version 2.
+     *
+     * @param readerId a read ends the client's pending read of the same destination and reader
+     * @param maxBytes the limit of the response, which the first message may exceed; 0 returns no message
+     * @param waitMs how long to wait if the offset is the end offset
+     * @param selector empty for all messages
+     */
+    record Read(
+            int partition,
+            long requestId,
+            int destinationId,
+            int readerId,
+            long offset,
+            int maxBytes,
+            int waitMs,
+            String selector)
+            implements Command {
+        /** Reads all messages. */
+        public Read(
+                int partition, long requestId, int destinationId, int readerId, long offset, int maxBytes, int waitMs) {
+            this(partition, requestId, destinationId, readerId, offset, maxBytes, waitMs, "");
+        }
+
+        @Override
+        public int typeNumber() {
+            return 46;
+        }
+
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onRead(this);
+        }
+    }
+
+    /**
+     * Finds the first retained message of a stream partition whose timestamp is at least the given one. The response is
+     * {@link ServerFrame.OffsetFound}. Since protocol version 2.
+     *
+     * @param timestampMs milliseconds since 1970, -1 for the end offset or -2 for the start offset
+     */
+    record FindOffset(int partition, long requestId, int destinationId, long timestampMs) implements Command {
+        @Override
+        public int typeNumber() {
+            return 47;
+        }
+
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onFindOffset(this);
         }
     }
 }

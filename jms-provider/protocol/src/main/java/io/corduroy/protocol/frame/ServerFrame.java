@@ -50,6 +50,10 @@ public sealed interface ServerFrame extends Frame {
 
         void onDrained(Drained frame);
 
+        default void onFetched(Fetched frame) {}
+
+        default void onOffsetFound(OffsetFound frame) {}
+
         void onPiece(Piece frame);
 
         void onConsumerClosed(ConsumerClosed frame);
@@ -365,6 +369,8 @@ public sealed interface ServerFrame extends Frame {
      * @param pieces how many pieces it has; 0 if it is whole
      * @param origin where it was sent to, if it was moved here
      * @param message the bytes that were sent
+     * @param sentLane for a stream, which has one lane: the lane that expresses the message's priority and delivery mode;
+     *     otherwise {@link #NO_STREAM}. Since protocol version 2
      */
     record Deliver(
             int partition,
@@ -380,20 +386,64 @@ public sealed interface ServerFrame extends Frame {
             long bodyBytes,
             int pieces,
             Origin origin,
-            ByteBuffer message)
+            ByteBuffer message,
+            int sentLane)
             implements ServerFrame {
+        /** The {@link #sentLane} of a message that does not come from a stream. */
+        public static final int NO_STREAM = -1;
+
+        /** A delivery that does not come from a stream. */
+        public Deliver(
+                int partition,
+                int consumerId,
+                int lane,
+                long sequence,
+                int deliveryCount,
+                long producer,
+                long producerSequence,
+                long timestampMs,
+                long expirationMs,
+                long deliveryTimeMs,
+                long bodyBytes,
+                int pieces,
+                Origin origin,
+                ByteBuffer message) {
+            this(
+                    partition,
+                    consumerId,
+                    lane,
+                    sequence,
+                    deliveryCount,
+                    producer,
+                    producerSequence,
+                    timestampMs,
+                    expirationMs,
+                    deliveryTimeMs,
+                    bodyBytes,
+                    pieces,
+                    origin,
+                    message,
+                    NO_STREAM);
+        }
+
         @Override
         public int sinceVersion() {
-            return origin.identity().isPresent() ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+            return origin.identity().isPresent() || sentLane != NO_STREAM ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
         }
 
         @Override
         public Frame forVersion(int version) {
-            return version >= sinceVersion() ? this : with(new Origin(origin.destination(), origin.reason()), message);
+            return version >= sinceVersion()
+                    ? this
+                    : with(new Origin(origin.destination(), origin.reason()), message, NO_STREAM);
         }
 
         /** The same delivery with another origin and other message bytes. */
         public Deliver with(Origin newOrigin, ByteBuffer newMessage) {
+            return with(newOrigin, newMessage, sentLane);
+        }
+
+        private Deliver with(Origin newOrigin, ByteBuffer newMessage, int newSentLane) {
             return new Deliver(
                     partition,
                     consumerId,
@@ -408,7 +458,8 @@ public sealed interface ServerFrame extends Frame {
                     bodyBytes,
                     pieces,
                     newOrigin,
-                    newMessage);
+                    newMessage,
+                    newSentLane);
         }
 
         @Override
@@ -579,6 +630,59 @@ public sealed interface ServerFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onGroupReply(this);
+        }
+    }
+
+    /**
+     * The response to {@link ClientFrame.Read}.
+     *
+     * @param startOffset the oldest retained offset
+     * @param endOffset the offset that the next message will get
+     * @param offset the requested offset
+     * @param count how many offsets the response covers; without a selector, each has a message
+     * @param messages entries as {@code StreamCursor} reads them
+     */
+    record Fetched(
+            int partition,
+            long requestId,
+            long startOffset,
+            long endOffset,
+            long offset,
+            int count,
+            ByteBuffer messages)
+            implements ServerFrame {
+        /** Whether the requested offset is no longer retained, or is beyond the end offset. */
+        public boolean isOutOfRange() {
+            return count == 0 && (offset < startOffset || offset > endOffset);
+        }
+
+        @Override
+        public int typeNumber() {
+            return 102;
+        }
+
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onFetched(this);
+        }
+    }
+
+    /**
+     * The response to {@link ClientFrame.FindOffset}.
+     *
+     * @param offset -1 if no message has such a timestamp
+     * @param timestampMs of the message found; -1 if there is none, or the start or end offset was requested
+     */
+    record OffsetFound(int partition, long requestId, long startOffset, long endOffset, long offset, long timestampMs)
+            implements ServerFrame {
+        @Override
+        public int typeNumber() {
+            return 103;
+        }
+
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onOffsetFound(this);
         }
     }
 }

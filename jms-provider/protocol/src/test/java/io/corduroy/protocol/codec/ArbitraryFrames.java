@@ -62,6 +62,8 @@ final class ArbitraryFrames {
     private static Arbitrary<Object> ofField(String name, Class<?> type, Type generic) {
         if (type == boolean.class) {
             return Arbitraries.of(true, false).map(value -> value);
+        } else if (name.equals("sentLane")) {
+            return Arbitraries.integers().between(-1, LaneRange.LANES - 1).map(value -> value);
         } else if (type == int.class) {
             return ints(name).map(value -> value);
         } else if (type == long.class) {

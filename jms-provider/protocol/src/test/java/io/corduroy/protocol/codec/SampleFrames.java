@@ -135,6 +135,24 @@ final class SampleFrames {
                 new ServerFrame.Piece(1, 210, piece),
                 new ServerFrame.ConsumerClosed(1, 30, ErrorCode.DESTINATION_UNKNOWN, "deleted"),
                 new ServerFrame.Recall(1, 30),
+                new ClientFrame.Read(1, 2, 3, 4, 5, 6, 7),
+                new ClientFrame.FindOffset(1, 2, 3, -2),
+                new ServerFrame.Fetched(
+                        1,
+                        2,
+                        3,
+                        6,
+                        5,
+                        1,
+                        ByteBuffer.allocate(30)
+                                .putInt(1)
+                                .put((byte) 0x14)
+                                .putLong(7)
+                                .putLong(8)
+                                .putLong(9)
+                                .put((byte) 0)
+                                .flip()),
+                new ServerFrame.OffsetFound(1, 2, 3, 6, 5, 7),
                 new ServerFrame.DestinationDeleted(1, 7, new DestinationName(DestinationName.Kind.TOPIC, "prices")),
                 new ServerFrame.BranchDecided(1, 217, BranchState.ROLLED_BACK),
                 new ServerFrame.Branches(

@@ -94,6 +94,16 @@ final class FailedPartition implements CommandHandler {
     }
 
     @Override
+    public void onRead(ClientFrame.Read command) {
+        fail(command.requestId());
+    }
+
+    @Override
+    public void onFindOffset(ClientFrame.FindOffset command) {
+        fail(command.requestId());
+    }
+
+    @Override
     public void onDrain(Drain command) {
         fail(command.requestId());
     }
