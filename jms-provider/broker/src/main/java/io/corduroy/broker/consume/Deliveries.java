@@ -196,7 +196,11 @@ public final class Deliveries {
         boolean awaitsOthers = dispatcher.isWithholding(subscription)
                 && sequence < progress.redeliveredBelow()
                 && !clients.isAwaited(client);
-        return awaitsOthers || (client.wasGivenUp && subscription.destination().hasHadGroups());
+        // An acknowledgment from before a rewind must not remove the replayed message.
+        boolean mayBeReplayed = state.replays().wasRewound(subscription) && !clients.isAwaited(client);
+        return awaitsOthers
+                || mayBeReplayed
+                || (client.wasGivenUp && subscription.destination().hasHadGroups());
     }
 
     private static void take(LaneProgress progress, long sequence) {

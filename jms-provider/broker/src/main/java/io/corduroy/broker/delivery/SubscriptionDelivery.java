@@ -514,6 +514,9 @@ public final class SubscriptionDelivery
         }
         boolean durable = subscription.isDurable(lane);
         long sequence = progress.nextAvailable(consumer.scannedTo(lane));
+        if (progress.awaitsReplay(sequence)) {
+            return Step.BLOCKED;
+        }
         if (sequence < 0) {
             if (progress.nextAvailable(0) < 0) {
                 availableLanes &= ~(1 << lane);

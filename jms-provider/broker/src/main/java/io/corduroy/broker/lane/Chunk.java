@@ -352,6 +352,20 @@ final class Chunk extends ChunkSummary {
         marksForWrite(slot).acknowledge(i);
     }
 
+    /** The subscription of a slot needs a retained entry again. */
+    void unacknowledge(int slot, int i) {
+        onChange();
+        if (referencesAreShared) {
+            references = references.clone();
+            referencesAreShared = false;
+        }
+        references[i]++;
+        marksForWrite(slot).unacknowledge(i);
+        if (expirationMs(i) != 0) {
+            lowestExpirationMs = Math.min(lowestExpirationMs, expirationMs(i));
+        }
+    }
+
     /** No slot from here on has marks. */
     int slots() {
         return marks.length;

@@ -2,6 +2,7 @@ package io.corduroy.broker.lane;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,6 +162,17 @@ public final class Lane {
     }
 
     // Retaining
+
+    /** The subscription of a slot needs a retained entry again. */
+    void unacknowledge(int slot, long sequence) {
+        Chunk chunk = Objects.requireNonNull(chunkWith(sequence));
+        int i = (int) (sequence - chunk.firstSequence);
+        if (chunk.references(i) == 1) {
+            totals.retainedCount--;
+            totals.retainedBytes -= chunk.lengthBytes(i);
+        }
+        chunk.unacknowledge(slot, i);
+    }
 
     /** Retains what comes from now on; what is retained already stays. */
     public void retain() {

@@ -18,6 +18,8 @@ public final class LaneProgress {
 
     private long dispatchMark;
     private long redeliveredBelow;
+    private ReplayCursor replay = ReplayCursor.NONE;
+    private boolean suspended;
 
     /**
      * Progress of a subscription that wants what comes from now on.
@@ -64,7 +66,7 @@ public final class LaneProgress {
      * @return false if it is acknowledged, was before the subscription, or is not there
      */
     public boolean isPending(long sequence) {
-        Chunk chunk = sequence < startSequence ? null : lane.chunkWith(sequence);
+        Chunk chunk = sequence < startSequence || replay.isUnmarked(sequence) ? null : lane.chunkWith(sequence);
         if (chunk == null) {
             return false;
         }
@@ -165,8 +167,17 @@ public final class LaneProgress {
     }
 
     private long next(long from, boolean untaken) {
+        if (replay.next() < replay.joinedAt() && from < replay.joinedAt()) {
+            long found = next(from, replay.next(), untaken);
+            return found >= 0 && found < replay.next() ? found : next(replay.joinedAt(), lane.nextSequence(), untaken);
+        }
+        return next(from, lane.nextSequence(), untaken);
+    }
+
+    /** Searches the chunks that start before {@code end}. */
+    private long next(long from, long end, boolean untaken) {
         long sequence = Math.max(Math.max(from, startSequence), lane.firstSequence());
-        while (sequence < lane.nextSequence()) {
+        while (sequence < end) {
             Chunk chunk = lane.chunkFor(slot, sequence);
             if (chunk != null) {
                 int i = nextIn(chunk, (int) Math.max(0, sequence - chunk.firstSequence), untaken);
@@ -251,6 +262,63 @@ public final class LaneProgress {
         redeliveredBelow = Math.max(redeliveredBelow, Math.min(dispatchMark, lane.nextSequence()));
     }
 
+    /** Starts a rewind or fork that visits the entries from a sequence to the present end of the lane. */
+    public void startReplay(long from) {
+        if (from < lane.nextSequence()) {
+            replay = new ReplayCursor(from, lane.nextSequence(), startSequence);
+            startSequence = Math.min(startSequence, from);
+        }
+    }
+
+    /** Moves the replay cursor. Entries from before the subscription become acknowledged ones. */
+    public void advanceReplay(long next) {
+        for (long s = replay.next(); s < Math.min(next, replay.joinedAt()); s++) {
+            onAppended(s, false);
+        }
+        replay = next < replay.end() ? new ReplayCursor(next, replay.end(), replay.joinedAt()) : ReplayCursor.NONE;
+    }
+
+    /**
+     * Makes an entry that the replay cursor has passed pending again.
+     *
+     * @param redelivered whether it, and with it all pending entries before it, will be flagged as redelivered
+     * @return false if it is pending already, or not retained
+     */
+    public boolean unacknowledge(long sequence, boolean redelivered) {
+        if (!lane.isRetained(sequence) || isPending(sequence)) {
+            return false;
+        }
+        lane.unacknowledge(slot, sequence);
+        pendingCount++;
+        lowestAvailable = Math.min(lowestAvailable, sequence);
+        redeliveredBelow = Math.max(redeliveredBelow, redelivered ? sequence + 1 : 0);
+        return true;
+    }
+
+    public ReplayCursor replayCursor() {
+        return replay;
+    }
+
+    /** Sets the replay cursor without touching any entry. */
+    public void restoreReplay(ReplayCursor cursor) {
+        replay = cursor;
+    }
+
+    /** How many entries the replay in progress has yet to visit. */
+    public long replayBacklog() {
+        return replay.end() - replay.next();
+    }
+
+    /** Stops or resumes dispatch while the leader's record that starts a replay is on its way; volatile. */
+    public void suspend(boolean value) {
+        suspended = value;
+    }
+
+    /** Whether dispatch has to wait for a replay, given the next available entry or -1. */
+    public boolean awaitsReplay(long sequence) {
+        return suspended || (replay.isActive() && (sequence < 0 || sequence >= replay.next()));
+    }
+
     /** Restores what a checkpoint says, once the entries are there. */
     public void restore(long start, long mark, long redelivered) {
         startSequence = start;
@@ -276,6 +344,7 @@ public final class LaneProgress {
     public LaneProgress frozen(Lane frozenLane) {
         LaneProgress copy = new LaneProgress(frozenLane, slot, startSequence);
         copy.pendingCount = pendingCount;
+        copy.replay = replay;
         copy.dispatchMark = dispatchMark;
         copy.redeliveredBelow = redeliveredBelow;
         return copy;

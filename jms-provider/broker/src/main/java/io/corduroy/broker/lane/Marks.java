@@ -27,6 +27,11 @@ final class Marks {
         acknowledged = set(acknowledged, i);
     }
 
+    void unacknowledge(int i) {
+        acknowledge(i); // makes the word exist, unshared
+        acknowledged[i >>> 6] &= ~(1L << i);
+    }
+
     /** What is acknowledged now; nothing is taken in it. */
     Marks frozen() {
         Marks copy = new Marks();

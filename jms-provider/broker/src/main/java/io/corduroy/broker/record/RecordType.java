@@ -51,6 +51,9 @@ public final class RecordType {
     public static final int GROUP_OFFSETS = 72;
     public static final int GROUP_OFFSETS_DELETED = 73;
     public static final int GROUP_DELETED = 74;
+    public static final int REPLAY_STARTED = 80;
+    public static final int REPLAY_ADVANCED = 81;
+    public static final int SUBSCRIPTION_CREATED_AT = 82;
 
     private RecordType() {}
 }

@@ -61,6 +61,7 @@ public final class AppendedBatches {
         long timeMs = records.baseTimestampMs();
         for (int i = firstIndex; i < firstIndex + batch.count(); i++) {
             message.read(records.record(i), timeMs);
+            state.traceIndex().onMessage(message, state.logId);
             if (!message.groupId().isEmpty()) {
                 stream.onGroup();
             }

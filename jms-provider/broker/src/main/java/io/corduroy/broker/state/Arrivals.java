@@ -17,7 +17,7 @@ final class Arrivals {
     private final OpenTransactions transactions;
     private final Duplicates duplicates;
     // What is being applied: one of each for all, so that a message costs no object.
-    private final MessageRecord message = new MessageRecord();
+    final MessageRecord message = new MessageRecord();
     private final PieceRecord piece = new PieceRecord();
     private StateListener listener = StateListener.NOBODY;
 

@@ -1,9 +1,16 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.broker.index.RemovedEntries;
+import io.corduroy.broker.record.RelocatedRecord;
+import org.jspecify.annotations.Nullable;
+
 /** Counts which records of one log somebody needs; who needs that of a large message needs its pieces as well. */
 final class NeededRecords {
     private final Liveness liveness;
     private final LargeMessages large;
+    /** Null for the transient log, which is not traced. */
+    @Nullable
+    RemovedEntries removed;
 
     NeededRecords(Liveness liveness) {
         this.liveness = liveness;
@@ -23,6 +30,9 @@ final class NeededRecords {
     /** The entry does not need it any more. */
     void removeEntry(long position, int recordIndex, int destination, int lane, long sequence) {
         large.onEntryGone(position, recordIndex, destination, lane, sequence);
+        if (removed != null) {
+            removed.add(RelocatedRecord.address(position, recordIndex), destination, lane, sequence);
+        }
         liveness.removeLive(position);
     }
 

@@ -8,6 +8,7 @@ import io.corduroy.protocol.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Transactions that are not decided, and how they end: everything of one takes effect at once, or is undone. */
@@ -19,6 +20,7 @@ final class OpenTransactions {
     private final Duplicates duplicates;
     private StateListener listener = StateListener.NOBODY;
 
+    LongConsumer whenEnded = id -> {};
     long nextTransaction = 1;
     final NumberMap<Transaction> open = new NumberMap<>();
     /** Sends to the transient log by transaction: they come ahead of its first record, and are lost with the epoch. */
@@ -192,5 +194,6 @@ final class OpenTransactions {
     private void remember(Transaction transaction, boolean committed) {
         transaction.client().remember(transaction.session(), transaction.number(), committed);
         preparations.onEnded(transaction, committed);
+        whenEnded.accept(transaction.id());
     }
 }

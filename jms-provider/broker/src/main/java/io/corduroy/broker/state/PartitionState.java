@@ -45,6 +45,9 @@ public final class PartitionState {
     int level = ClusterLevel.L1;
     private final DispatchHistory dispatchHistory = new DispatchHistory(this);
     private final AccessState access = new AccessState(this);
+    private final Replays replays = new Replays(this);
+    private final RetentionHorizons horizons = new RetentionHorizons(this);
+    private final TraceIndex traceIndex;
     private final AppendedBatches batches = new AppendedBatches(this);
 
     /**
@@ -78,6 +81,10 @@ public final class PartitionState {
         consumption = new Consumption(lanes, destinations, transactions);
         volatileChanges = new VolatileChanges(lanes, destinations, consumption);
         holders = new Holders(lanes, schedules, destinations, transactions);
+        traceIndex = new TraceIndex(laneMemory.allowedBytes());
+        lanes.records(0).removed = traceIndex.removed();
+        transactions.whenEnded = traceIndex::onTransaction;
+        schedules.whenDue = replays.forks::onDue;
     }
 
     /** From now on the listener is told. */
@@ -103,6 +110,7 @@ public final class PartitionState {
      */
     public void apply(RecordBatch batch) {
         lanes.onApplying(batch.baseTimestampMs());
+        traceIndex.onBatch(batch.position());
         for (int i = 0; i < batch.recordCount(); i++) {
             ByteBuffer record = batch.record(i);
             try {
@@ -130,12 +138,20 @@ public final class PartitionState {
     private void apply(RecordBatch batch, int index, ByteBuffer record) {
         int type = record.hasRemaining() ? record.get(0) : 0;
         switch (type) { // these read their type themselves
-            case RecordType.MESSAGE -> arrivals.applyMessage(batch, index, record, logId);
+            case RecordType.MESSAGE -> {
+                arrivals.applyMessage(batch, index, record, logId);
+                traceIndex.onMessage(arrivals.message, logId);
+            }
             case RecordType.PIECE -> arrivals.applyPiece(false, batch, index, record);
-            case RecordType.RELOCATED -> relocate(false, batch, index, record);
+            case RecordType.RELOCATED -> {
+                relocate(false, batch, index, record);
+                traceIndex.onRelocated(record, logId);
+            }
             default -> {
                 if (type >= 0) { // the others are about replicas, and not for here
-                    applyBody(type, record.position(1));
+                    traceIndex.onRecord(type, record.position(1));
+                    horizons.beforeApply(type, record, batch.baseTimestampMs());
+                    applyBody(type, record);
                 }
             }
         }
@@ -181,6 +197,9 @@ public final class PartitionState {
             case RecordType.BRANCH_PREPARED -> preparations.applyBranchPrepared(record);
             case RecordType.BRANCH_DECIDED -> transactions.applyBranchDecided(record);
             case RecordType.BRANCH_FORGOTTEN -> preparations.branches().applyForgotten(record);
+            case RecordType.REPLAY_STARTED -> replays.applyStarted(record);
+            case RecordType.REPLAY_ADVANCED -> replays.applyAdvanced(record);
+            case RecordType.SUBSCRIPTION_CREATED_AT -> replays.applySubscriptionCreatedAt(record);
             case RecordType.LET_GO -> retention.applyLetGo(record);
             case RecordType.MEASURED -> retention.applyMeasured(record);
             default -> throw new MalformedRecordException("record type " + type + " is not known");
@@ -252,6 +271,21 @@ public final class PartitionState {
     /** Batches appended to streams, and their producers. */
     public AppendedBatches batches() {
         return batches;
+    }
+
+    /** Rewinds and forks. */
+    public Replays replays() {
+        return replays;
+    }
+
+    /** How far back the destinations retain every message. */
+    public RetentionHorizons horizons() {
+        return horizons;
+    }
+
+    /** Where the log mentions a message. */
+    public TraceIndex traceIndex() {
+        return traceIndex;
     }
 
     /** The access policy and ownership. */

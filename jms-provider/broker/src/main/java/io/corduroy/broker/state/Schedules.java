@@ -3,6 +3,7 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
+import java.util.function.BiConsumer;
 
 /** Messages that may not be delivered yet: those of the partition's log, and those of the transient log. */
 final class Schedules {
@@ -12,6 +13,7 @@ final class Schedules {
     private final Lanes lanes;
     private final Schedule durable;
     private final Schedule transientOnes;
+    BiConsumer<Destination, DelayedMessage> whenDue = (destination, message) -> {};
 
     Schedules(Lanes lanes, LaneMemory memory) {
         int pageSize =
@@ -76,6 +78,7 @@ final class Schedules {
             if (destination != null) {
                 destination.addScheduled(transientLog, -1);
                 lanes.enqueue(destination, message);
+                whenDue.accept(destination, message);
             }
             releaseRecord(message);
         }

@@ -104,6 +104,12 @@ public final class StateReader {
             case StateWriter.SUBSCRIPTION_OWNER -> state.access().applySubscriptionOwner(in);
             case StateWriter.BRANCH_OWNER -> state.access().readBranchOwner(in);
             case StateWriter.PRODUCER_STATE -> state.batches().producers().read(in);
+            case StateWriter.REPLAY -> state.replays().readReplay(in);
+            case StateWriter.REWOUND -> state.replays().readRewound(in);
+            case StateWriter.FORKED -> state.replays().forks.read(in);
+            case StateWriter.HORIZON -> state.horizons().read(in);
+            case StateWriter.ZONES -> state.traceIndex().zones().read(in);
+            case StateWriter.REMOVED_ENTRIES -> state.traceIndex().removed().read(in);
             case StateWriter.SLOT -> slot(in);
             case StateWriter.PAGE -> currentLane().restore(true, in);
             case StateWriter.CHUNK -> currentLane().restore(false, in);

@@ -67,6 +67,10 @@ import java.util.Set;
  * 60 ACCESS_POLICY, 61 CLIENT_OWNER, 62 SUBSCRIPTION_OWNER as their records
  * 63 BRANCH_OWNER branch user:s
  * 70 PRODUCER_STATE destination producerId epoch usedMs batches { baseSequence count baseOffset }; oldest first
+ * 80 REPLAY       subscription kind target selector:s count, for each of the ten lanes { next end joinedAt }
+ * 81 REWOUND      subscription
+ * 82 FORKED       source target
+ * 83 HORIZON      destination time
  * </pre>
  *
  * <p>A checkpoint, which nobody compares, has these instead of ENTRIES, RETAINED and PROGRESS for lanes that are
@@ -90,6 +94,8 @@ import java.util.Set;
  * 53 MORE_SENDS     transaction sends { as in TRANSACTION }
  * 54 MORE_ACKNOWLEDGMENTS transaction acknowledgments { as in TRANSACTION }
  * 55 MORE_COUNTS    subscription counts { key count }
+ * 84 ZONES          indexedFrom count { key:4, first position delta, low, high - low, last - first }
+ * 85 REMOVED_ENTRIES count { deltas:z of address, 30 * destination + lane, sequence }
  * </pre>
  */
 final class StateWriter extends ItemWriter {
@@ -143,6 +149,12 @@ final class StateWriter extends ItemWriter {
     static final int SUBSCRIPTION_OWNER = 62;
     static final int BRANCH_OWNER = 63;
     static final int PRODUCER_STATE = 70;
+    static final int REPLAY = 80;
+    static final int REWOUND = 81;
+    static final int FORKED = 82;
+    static final int HORIZON = 83;
+    static final int ZONES = 84;
+    static final int REMOVED_ENTRIES = 85;
 
     private static final int COUNTS_PER_ITEM = 4_096;
     private static final int PIECES_PER_ITEM = 4_096;
@@ -184,6 +196,11 @@ final class StateWriter extends ItemWriter {
         state.duplicates.durable.forEach(this::duplicates);
         state.access().write(this);
         state.batches().producers().write(this);
+        state.replays().write(this);
+        state.horizons().write(this);
+        if (pages && version >= 2) {
+            state.traceIndex().write(this);
+        }
         begin(END, 0);
         parts.add(SnapshotPart.of(takeEntries()));
         return new StateSnapshot(parts);

@@ -81,6 +81,9 @@ public final class RetentionSweep {
 
     /** Lets go of what is too old or too much, or some of it; returns whether there was any. */
     private boolean sweep(Destination destination) {
+        if (!reserveIsLow && state.replays().isPinned(destination)) {
+            return false;
+        }
         DestinationSettings settings = destination.settings();
         long tooOldMs = settings.retentionMs() == 0 ? Long.MIN_VALUE : journal.nowMs() - settings.retentionMs();
         keptBytes = keptBytes < 0 ? keptBytesOf(destination) : keptBytes;

@@ -1,0 +1,73 @@
+package io.corduroy.broker.replay;
+
+import io.corduroy.broker.lane.ReplayCursor;
+import io.corduroy.broker.record.ReplayKind;
+import io.corduroy.broker.record.ReplayRecords;
+import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.state.Replay;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Drives the replays that the log holds to their end, whichever leader started them. Each has one record in flight. */
+final class ReplayRunner {
+    private final LogWork work;
+    private final Map<Replay, Run> runs = new LinkedHashMap<>();
+
+    private static final class Run {
+        final Selection selection;
+        Consumer<Selection> whenEnded = selection -> {};
+        boolean busy;
+
+        Run(Selection selection) {
+            this.selection = selection;
+        }
+    }
+
+    ReplayRunner(LogWork work) {
+        this.work = work;
+    }
+
+    /** Runs an action when a replay is complete or aborted. */
+    void whenEnded(Replay replay, Consumer<Selection> action) {
+        runOf(replay).whenEnded = action;
+    }
+
+    private Run runOf(Replay replay) {
+        return runs.computeIfAbsent(
+                replay, any -> new Run(new Selection(work, replay.subscription(), replay.kind(), replay.selector())));
+    }
+
+    void run() {
+        NumberMap<Replay> running = work.state.replays().running();
+        if (!running.isEmpty() || !runs.isEmpty()) {
+            running.forEach(this::runOf);
+            new LinkedHashMap<>(runs).forEach(this::advance);
+        }
+    }
+
+    private void advance(Replay replay, Run run) {
+        if (run.busy) {
+            return;
+        }
+        if (replay.isComplete() || replay.isAborted()) {
+            runs.remove(replay);
+            run.whenEnded.accept(run.selection);
+            return;
+        }
+        // The end of the wait may lower the redelivery mark, which a rewind raises.
+        if (replay.kind() == ReplayKind.REWIND && work.dispatcher.isWithholding(replay.subscription())) {
+            return;
+        }
+        int lane = replay.nextLane();
+        ReplayCursor cursor = replay.cursor(lane);
+        run.busy = true;
+        run.selection.choose(lane, cursor.next(), cursor.end(), portion -> {
+            if (!replay.isAborted()) {
+                work.journal.append(ReplayRecords.advanced(
+                        replay.subscription().id(), replay.kind(), lane, portion.next(), portion.ranges()));
+            }
+            work.journal.whenApplied(() -> run.busy = false);
+        });
+    }
+}

@@ -1,0 +1,132 @@
+package io.corduroy.broker.replay;
+
+import io.corduroy.broker.delivery.RangeBuilder;
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.record.ReplayKind;
+import io.corduroy.broker.state.SelectorView;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
+import io.corduroy.selector.Selector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the messages that a replay takes from a lane, one record's worth at a time. A dry run uses it too. */
+final class Selection {
+    private static final int CHUNKS_PER_PORTION = 4;
+    private static final int READS_PER_STEP = 512;
+    private static final int BYTES_PER_RANGE = 64;
+
+    private final LogWork work;
+    private final Subscription subscription;
+    private final ReplayKind kind;
+    private final List<Selector> selectors = new ArrayList<>();
+    private final MessageRecord message = new MessageRecord();
+    private final SelectorView view = new SelectorView();
+    private long expiredCount;
+
+    /** The messages chosen below a sequence. */
+    record Portion(long next, List<LaneRange> ranges) {}
+
+    Selection(LogWork work, Subscription subscription, ReplayKind kind, @Nullable Selector selector) {
+        this.work = work;
+        this.subscription = subscription;
+        this.kind = kind;
+        Optional.ofNullable(selector).ifPresent(selectors::add);
+        Optional.ofNullable(subscription.selector()).ifPresent(selectors::add);
+    }
+
+    /** How many messages were left out only because they have expired. */
+    long expiredCount() {
+        return expiredCount;
+    }
+
+    void choose(int lane, long from, long end, Consumer<Portion> then) {
+        work.later(new Pass(lane, from, end, then));
+    }
+
+    private final class Pass implements Runnable {
+        private final int number;
+        private final LaneProgress progress;
+        private final long end;
+        private final Consumer<Portion> then;
+        private final RangeBuilder chosen = new RangeBuilder();
+        private long next;
+        private long afterChosen = -1;
+        private int entriesLeft = CHUNKS_PER_PORTION * work.state.laneMemory().entriesPerChunk();
+        private int rangesLeft = work.journal.maxRecordBytes() / BYTES_PER_RANGE;
+
+        Pass(int number, long from, long end, Consumer<Portion> then) {
+            this.number = number;
+            this.progress = Objects.requireNonNull(subscription.lane(number));
+            this.next = from;
+            this.end = end;
+            this.then = then;
+        }
+
+        @Override
+        public void run() {
+            Lane lane = progress.lane();
+            int reads = 0;
+            for (; entriesLeft > 0 && rangesLeft > 0 && seek(); next++, entriesLeft--) {
+                if (!kind.isFork() && (!lane.isRetained(next) || progress.isPending(next))) {
+                    continue;
+                }
+                if (!selectors.isEmpty()) {
+                    if (reads++ == READS_PER_STEP) {
+                        work.later(this);
+                        return;
+                    }
+                    RecordBatch batch = work.batchAt(lane.positionOf(next), this);
+                    if (batch == null) {
+                        return;
+                    }
+                    if (!matches(lane, batch)) {
+                        continue;
+                    }
+                }
+                take(lane.expirationOf(next));
+            }
+            then.accept(new Portion(next, chosen.build()));
+        }
+
+        /** Skips what a fork cannot take; returns whether an entry is left. */
+        private boolean seek() {
+            if (subscription.isDeleted()) {
+                next = end;
+            } else if (kind.isFork()) {
+                long found = kind == ReplayKind.FORK_PENDING
+                        ? progress.nextPending(next)
+                        : progress.lane().nextLive(next);
+                next = found < 0 ? end : Math.min(found, end);
+            }
+            return next < end;
+        }
+
+        private boolean matches(Lane lane, RecordBatch batch) {
+            message.read(batch.record(lane.recordIndexOf(next)), batch.baseTimestampMs());
+            Origin origin = work.port.origin(subscription.destination(), lane, next, message);
+            return selectors.stream()
+                    .allMatch(each ->
+                            each.matches(view.of(message, work.state.logId()).movedFrom(origin)));
+        }
+
+        /** An expired message would only go to the expiry queue a second time. */
+        private void take(long expirationMs) {
+            if (expirationMs != 0 && expirationMs <= work.journal.nowMs()) {
+                expiredCount++;
+                return;
+            }
+            rangesLeft -= next == afterChosen ? 0 : 1;
+            afterChosen = next + 1;
+            chosen.add(number, next);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.record.MalformedRecordException;
+import io.corduroy.broker.record.Varints;
+import io.corduroy.broker.schedule.DelayedMessage;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+
+/**
+ * Adds entries to a forked queue that refer to the records of its source. A delayed message stays in the source's schedule,
+ * and enters the fork when it is due.
+ */
+final class Forks {
+    private final PartitionState state;
+    /** By source ID, the forks that wait for its delayed messages. A fork is younger than its source, so there is no cycle. */
+    private final NumberMap<NumberMap<Destination>> waiting = new NumberMap<>();
+
+    Forks(PartitionState state) {
+        this.state = state;
+    }
+
+    /** Returns false if the source no longer has the message. */
+    boolean copy(Destination source, int number, long sequence, Destination target) {
+        Lane lane = source.lane(number, 0);
+        if (lane.referencesOf(sequence) == 0) {
+            return false;
+        }
+        long position = lane.positionOf(sequence);
+        int index = lane.recordIndexOf(sequence);
+        long recordBytes = lane.lengthOf(sequence) - state.largeMessages(false).bodyBytesAt(position, index);
+        state.lanes.enqueueUnread(
+                target, number, position, index, (int) Math.max(0, recordBytes), lane.expirationOf(sequence), null);
+        if (lane.moveReasonOf(sequence) != 0) {
+            target.lane(number, 0).setMoveReasonOfLast(lane.moveReasonOf(sequence));
+        }
+        inheritGroups(source, target);
+        return true;
+    }
+
+    private static void inheritGroups(Destination source, Destination target) {
+        if (source.hasHadGroups()) {
+            target.onGroup();
+        }
+    }
+
+    void awaitDelayed(Destination source, Destination target) {
+        if (target.id() <= source.id()) {
+            return;
+        }
+        NumberMap<Destination> targets = waiting.get(source.id());
+        if (targets == null) {
+            targets = new NumberMap<>();
+            waiting.put(source.id(), targets);
+        }
+        targets.put(target.id(), target);
+    }
+
+    /** Passes a message on to the forks that were created after it was scheduled. */
+    void onDue(Destination source, DelayedMessage message) {
+        NumberMap<Destination> targets = waiting.get(source.id());
+        if (targets == null || Lanes.isTransient(message.lane())) {
+            return;
+        }
+        targets.forEach(target -> {
+            if (!target.isDeleted()
+                    && !message.concerns(target.subscriptions().get(0).id())) {
+                state.lanes.enqueue(target, message);
+                inheritGroups(source, target);
+                onDue(target, message);
+            }
+        });
+    }
+
+    void write(ItemWriter writer) {
+        for (long source : waiting.sortedKeys()) {
+            NumberMap<Destination> targets = Objects.requireNonNull(waiting.get(source));
+            targets.forEach(target -> {
+                if (target.isDeleted() || state.destination(source) == null) {
+                    targets.remove(target.id());
+                } else {
+                    writer.begin(StateWriter.FORKED, 0);
+                    Varints.put(writer.out, source);
+                    Varints.put(writer.out, target.id());
+                }
+            });
+            if (targets.isEmpty()) {
+                waiting.remove(source);
+            }
+        }
+    }
+
+    void read(ByteBuffer in) {
+        Destination source = state.destination(Varints.get(in));
+        Destination target = state.destination(Varints.get(in));
+        if (source == null || target == null) {
+            throw new MalformedRecordException("a fork whose source or target does not exist");
+        }
+        awaitDelayed(source, target);
+    }
+}

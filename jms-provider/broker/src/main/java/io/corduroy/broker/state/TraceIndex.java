@@ -1,0 +1,133 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.broker.index.RemovedEntries;
+import io.corduroy.broker.index.Span;
+import io.corduroy.broker.index.ZoneMap;
+import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.record.RecordType;
+import io.corduroy.broker.record.Varints;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.MessageIdentity;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * Says where the log mentions a message, a lane entry or a transaction. Every replica keeps one, and checkpoints hold it.
+ * It depends on the replica's memory and segments, so it is no part of the state hash and applying a record never reads it.
+ */
+public final class TraceIndex {
+    private static final int MIN_ZONES = 64;
+    private static final int MAX_ZONES = 32_768;
+    private static final int LANE_BYTES_PER_ZONE = 512;
+    private static final int ROWS_PER_ITEM = 1_024;
+    private static final int TRANSACTIONS = 0;
+    /** The first messages of all producers share keys, or a producer per message would take a zone per message. */
+    private static final int FIRST_MESSAGES = 16;
+
+    private final ZoneMap zones;
+    private final RemovedEntries removed;
+    private final MessageRecord relocated = new MessageRecord();
+    private long position;
+
+    TraceIndex(long laneMemoryBytes) {
+        int capacity = (int) Math.max(MIN_ZONES, Math.min(MAX_ZONES, laneMemoryBytes / LANE_BYTES_PER_ZONE));
+        zones = new ZoneMap(capacity);
+        removed = new RemovedEntries(capacity / 2);
+    }
+
+    public ZoneMap zones() {
+        return zones;
+    }
+
+    public RemovedEntries removed() {
+        return removed;
+    }
+
+    /** Where a message's records may be. */
+    public List<Span> ofMessage(MessageIdentity id) {
+        return zones.find(keyOf(id.logId(), id.producer(), id.sequence()), numberOf(id.producer(), id.sequence()));
+    }
+
+    /** Where the records may be that say what a subscription did with an entry. */
+    public List<Span> ofEntry(int subscription, int lane, long sequence) {
+        return zones.find(hash(subscription, lane), sequence);
+    }
+
+    /** Where a transaction may begin, be prepared or end. */
+    public List<Span> ofTransaction(long id) {
+        return zones.find(TRANSACTIONS, id);
+    }
+
+    private static int keyOf(long logId, long producer, long sequence) {
+        return hash(logId, sequence < FIRST_MESSAGES ? -1 - sequence : producer);
+    }
+
+    private static long numberOf(long producer, long sequence) {
+        return sequence < FIRST_MESSAGES ? producer : sequence;
+    }
+
+    private static int hash(long owner, long part) {
+        return Long.hashCode(owner * 0x9E3779B97F4A7C15L) + (int) part;
+    }
+
+    void onBatch(long batchPosition) {
+        position = batchPosition;
+        if (zones.size() == 0) {
+            zones.startAt(position);
+        }
+    }
+
+    void onMessage(MessageRecord message, long logId) {
+        MessageIdentity forwarded = message.origin().identity().orElse(null);
+        long producer = forwarded == null ? message.producer() : forwarded.producer();
+        long sequence = forwarded == null ? message.sequence() : forwarded.sequence();
+        long number = numberOf(producer, sequence);
+        zones.add(keyOf(forwarded == null ? logId : forwarded.logId(), producer, sequence), number, number, position);
+    }
+
+    /** Takes the record that follows the head of a relocation. */
+    void onRelocated(ByteBuffer record, long logId) {
+        if (record.hasRemaining() && record.get(record.position()) == RecordType.MESSAGE) {
+            relocated.read(record.slice(), 0);
+            onMessage(relocated, logId);
+        }
+    }
+
+    /** Takes any other record, without its type, and leaves the buffer's position unchanged. */
+    void onRecord(int type, ByteBuffer body) {
+        int start = body.position();
+        if (Settlement.isOne(type)) {
+            Settlement settlement = Settlement.read(type, body);
+            for (LaneRange range : settlement.ranges()) {
+                zones.add(
+                        hash(settlement.subscription(), range.lane()),
+                        range.firstSequence(),
+                        range.lastSequence(),
+                        position);
+            }
+        } else if (type == RecordType.TRANSACTION_BEGUN
+                || type == RecordType.TRANSACTION_PREPARED
+                || type == RecordType.BRANCH_PREPARED) {
+            onTransaction(Varints.get(body));
+        }
+        body.position(start);
+    }
+
+    void onTransaction(long id) {
+        zones.add(TRANSACTIONS, id, id, position);
+    }
+
+    void write(ItemWriter writer) {
+        zones.dropDeleted();
+        for (int from = 0; from == 0 || from < zones.size(); from += ROWS_PER_ITEM) {
+            int count = Math.min(ROWS_PER_ITEM, zones.size() - from);
+            writer.begin(StateWriter.ZONES, count * ZoneMap.ZONE_BYTES);
+            zones.write(writer.out, from, from + count);
+        }
+        for (int from = 0; from < removed.size(); from += ROWS_PER_ITEM) {
+            int count = Math.min(ROWS_PER_ITEM, removed.size() - from);
+            writer.begin(StateWriter.REMOVED_ENTRIES, count * RemovedEntries.ENTRY_BYTES);
+            removed.write(writer.out, from, from + count);
+        }
+    }
+}
