@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -390,6 +391,27 @@ public record ClusterImage(
     /** How many replicas a partition should have, if there are enough nodes. */
     public int replicationFactor() {
         return settings.replicationFactor().orElse(Placement.COPIES);
+    }
+
+    /** The partitions that do not have the replication factor that an administrator set, although there are enough nodes. */
+    public List<Integer> awaitingReplicationFactor() {
+        if (settings.replicationFactor().isEmpty()) {
+            return List.of();
+        }
+        long least = Math.min(
+                replicationFactor(),
+                nodes.values().stream().filter(node -> !node.leaving()).count());
+        return partitions.values().stream()
+                .filter(each ->
+                        each.replicas().size() < least || each.replicas().size() > replicationFactor())
+                .map(Partition::number)
+                .toList();
+    }
+
+    /** The partition counts; empty before the cluster has formed. */
+    public Optional<PartitionCounts> counts() {
+        return settings.counts()
+                .or(() -> partitions.isEmpty() ? Optional.empty() : Optional.of(PartitionCounts.of(partitions.size())));
     }
 
     /** Whether a node is needed for any partition. */

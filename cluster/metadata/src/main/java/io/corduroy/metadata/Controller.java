@@ -57,7 +57,8 @@ public final class Controller {
 
     private record Heard(Report report, Map<Integer, OfReplica> replicas, long atNs) {}
 
-    private record Turn(long epoch, long untilNs) {}
+    /** A nomination, and how many directly before it failed to give the partition a leader. */
+    private record Turn(long epoch, long untilNs, int failures) {}
 
     /** Begins with nothing but the time. */
     public Controller(long beganNs) {
@@ -95,6 +96,7 @@ public final class Controller {
         compareReleases(image.with(facts, image.position()), facts);
         compareListeners(image.with(facts, image.position()), facts);
         compareLeaders(image.with(facts, image.position()), facts);
+        facts.addAll(AddedPartitions.place(image.with(facts, image.position())));
         relocate(image.with(facts, image.position()), facts);
         List<Nomination> nominations = isEverybodyHeard() ? nominate(image.with(facts, image.position())) : List.of();
         if (!nominations.isEmpty()) {
@@ -223,6 +225,7 @@ public final class Controller {
         facts.addAll(moves);
         if (image.rebalancing()
                 && moves.isEmpty()
+                && image.awaitingReplicationFactor().isEmpty()
                 && image.partitions().values().stream().noneMatch(Partition::isMoving)) {
             facts.add(new Rebalancing(false));
         }
@@ -283,7 +286,9 @@ public final class Controller {
             OfReplica replica = from.replicas().get(partition.number());
             epoch = replica == null ? epoch : Math.max(epoch, replica.promisedEpoch());
         }
-        turns.put(partition.number(), new Turn(epoch + 1, nowNs + patienceNs));
+        Turn last = turns.get(partition.number());
+        int failures = last != null && last.epoch() > partition.epoch() && !isLed(partition) ? last.failures() + 1 : 0;
+        turns.put(partition.number(), new Turn(epoch + 1, nowNs + patienceNs, failures));
         vacantSinceNs.remove(partition.number());
         return new Nomination(partition.number(), epoch + 1, node);
     }
@@ -298,14 +303,19 @@ public final class Controller {
         return from == null || (replica != null && replica.leadingEpoch() >= partition.epoch());
     }
 
-    /** Whether a nominee still has its turn. It ends at once when somebody else should lead, but not because a leader has more than its successor, to whom it hands that over. */
+    /**
+     * Whether a nominee still has its turn. In a partition without a leader, the turn ends early when the nominee reports a
+     * better candidate. That shortcut is taken once per replica: the better one may be offline, or may point back.
+     */
     private boolean isUnderWay(Partition partition) {
         Turn turn = turns.get(partition.number());
         return turn != null
                 && turn.epoch() > partition.epoch()
                 && nowNs < turn.untilNs() + (isElected(partition, turn) ? ELECTED_NS : 0)
                 && view.contains(partition.nominee())
-                && (better(partition) < 0 || isLed(partition));
+                && (better(partition) < 0
+                        || isLed(partition)
+                        || turn.failures() >= partition.candidates().size());
     }
 
     /** Whether a majority would have elected the nominee: before that it promises itself nothing. */

@@ -11,7 +11,10 @@ import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.log.SegmentInfo;
 import io.corduroy.metadata.Fact.Founded;
+import io.corduroy.metadata.Fact.Grown;
 import io.corduroy.metadata.Fact.Placed;
+import io.corduroy.metadata.Fact.Rebalancing;
+import io.corduroy.metadata.Fact.ReplicationFactor;
 import io.corduroy.metadata.Fact.Upgraded;
 import io.corduroy.replication.LogHistory;
 import io.corduroy.replication.Membership;
@@ -355,6 +358,9 @@ public final class MetadataReplica {
         lookedNs = nowNs;
         List<Fact> facts = new ArrayList<>(image.id() == 0 ? foundation : List.of());
         proposals.stream().filter(this::isPossible).forEach(facts::add);
+        if (facts.stream().anyMatch(ReplicationFactor.class::isInstance)) {
+            facts.add(new Rebalancing(true)); // adds and removes the replicas
+        }
         proposals.clear();
         controller.onVoters(replica.membership().voters());
         facts.addAll(controller.decide(image.with(facts, image.position()), nowNs));
@@ -363,6 +369,9 @@ public final class MetadataReplica {
 
     /** Whoever has proposed it may not have heard yet that a node has left, or that an older program is back. */
     private boolean isPossible(Fact proposal) {
+        if (proposal instanceof Grown || proposal instanceof ReplicationFactor) {
+            return image.releases().level() >= ClusterSettings.LEVEL;
+        }
         return proposal instanceof Upgraded upgraded
                 ? upgraded.level() <= image.possibleLevel()
                 : Relocation.isPossible(proposal, image);

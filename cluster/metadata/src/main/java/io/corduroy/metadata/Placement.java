@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Which nodes have replicas of which partition when a cluster begins. */
 public final class Placement {
-    /** Copies of each partition, if there are so many nodes. */
+    /** The default replication factor. */
     public static final int COPIES = 3;
 
     private static final int MOST_VOTERS = 5;

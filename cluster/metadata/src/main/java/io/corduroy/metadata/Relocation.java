@@ -56,7 +56,7 @@ final class Relocation {
         }
         Optional<Placed> step = relocation.relieveLeaver();
         if (step.isEmpty() && image.rebalancing()) {
-            step = relocation.addCopy().or(relocation::evenOut);
+            step = relocation.addCopy().or(relocation::dropCopy).or(relocation::evenOut);
         }
         return step.isPresent() || !image.rebalancing() ? step.stream().toList() : relocation.evenOutLeaders();
     }
@@ -157,16 +157,32 @@ final class Relocation {
         return new Placed(partition.number(), replicas);
     }
 
-    /** A cluster that began with one or two nodes has more now. */
+    /** The cluster has more nodes now, or the replication factor was raised. */
     private Optional<Placed> addCopy() {
         return settled().stream()
-                .filter(partition -> partition.replicas().size() < Placement.COPIES
+                .filter(partition -> partition.replicas().size() < image.replicationFactor()
                         && taker(partition).isPresent())
                 .findFirst()
                 .map(partition -> {
                     List<Integer> replicas = new ArrayList<>(partition.replicas());
                     replicas.add(taker(partition).orElseThrow());
                     return new Placed(partition.number(), replicas);
+                });
+    }
+
+    /** The replication factor was lowered. Healthy replicas and the leader are kept if possible. */
+    private Optional<Placed> dropCopy() {
+        int most = image.settings().replicationFactor().orElse(Integer.MAX_VALUE);
+        return settled().stream()
+                .filter(partition -> partition.replicas().size() > most)
+                .findFirst()
+                .map(partition -> {
+                    Comparator<Integer> byValue = Comparator.<Integer, Boolean>comparing(image::isPresent)
+                            .thenComparing(node -> !partition.copies().isCatchingUp(node))
+                            .thenComparing(this::isFit)
+                            .thenComparing(node -> node == partition.leader())
+                            .thenComparing(node -> -copies.getOrDefault(node, 0));
+                    return replace(partition, Collections.min(partition.replicas(), byValue), Optional.empty());
                 });
     }
 

@@ -5,8 +5,10 @@ import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.metadata.Fact.Founded;
+import io.corduroy.metadata.Fact.Grown;
 import io.corduroy.metadata.Fact.Placed;
 import io.corduroy.metadata.Fact.Recovered;
+import io.corduroy.metadata.Fact.Upgraded;
 import io.corduroy.replication.Promise;
 import io.corduroy.replication.RestingReplica;
 import java.io.IOException;
@@ -46,6 +48,12 @@ public final class RestingImage {
      * @return to be saved before anything else is done with the log
      */
     public Promise claim(int self, int partitions, long disk, long afterEpoch) throws IOException {
+        return claim(self, PartitionCounts.of(partitions), disk, afterEpoch);
+    }
+
+    /** The same for a node that may have added partitions. */
+    public Promise claim(int self, PartitionCounts ofNode, long disk, long afterEpoch) throws IOException {
+        PartitionCounts counts = image.settings().counts().map(ofNode::merge).orElse(ofNode);
         long before = replica.history().endPosition();
         Promise promise = replica.claim(self, disk, afterEpoch);
         // Facts from the first one on would tell a new node that it belongs to the cluster that was, and was left
@@ -53,7 +61,11 @@ public final class RestingImage {
         replica.history().forgetBelow(before);
         List<Fact> facts = new ArrayList<>();
         facts.add(image.id() == 0 ? new Founded(disk) : new Recovered(image.id() + 1));
-        for (int partition = 1; partition <= partitions; partition++) {
+        if (counts.hasGrown()) {
+            facts.add(new Upgraded(ClusterSettings.LEVEL));
+            facts.add(new Grown(counts));
+        }
+        for (int partition = 1; partition <= counts.created(); partition++) {
             facts.add(new Placed(partition, List.of(self)));
         }
         for (Fact fact : facts) {

@@ -671,4 +671,9 @@ public final class PartitionEngine {
             log.removeLive(batchPosition);
         }
     }
+
+    /** On the leader of partition 1: how many partitions have the state that an added one needs before it becomes active. */
+    public int preparedPartitionCount() {
+        return policies.preparedPartitionCount();
+    }
 }

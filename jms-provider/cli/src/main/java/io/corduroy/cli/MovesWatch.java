@@ -16,7 +16,12 @@ import java.util.stream.Collectors;
 final class MovesWatch {
     /** What takes longer than its decision. */
     private static final Set<AdminVerb> LASTING = Set.of(
-            AdminVerb.CLUSTER_MOVE, AdminVerb.CLUSTER_REBALANCE, AdminVerb.CLUSTER_JOIN, AdminVerb.CLUSTER_LEAVE);
+            AdminVerb.CLUSTER_MOVE,
+            AdminVerb.CLUSTER_REBALANCE,
+            AdminVerb.CLUSTER_JOIN,
+            AdminVerb.CLUSTER_LEAVE,
+            AdminVerb.CLUSTER_GROW,
+            AdminVerb.CLUSTER_REPLICATION_FACTOR);
 
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(300);
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);

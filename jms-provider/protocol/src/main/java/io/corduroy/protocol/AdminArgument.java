@@ -66,6 +66,10 @@ public enum AdminArgument {
     CLIENT("client", Type.TEXT, "Only connections whose ID, client ID, user or address contains this text."),
     /** Count only. */
     DRY_RUN("dry-run", Type.FLAG, "Show what would be moved and change nothing."),
+    /** How many log partitions. */
+    PARTITION_COUNT("partition-count", Type.COUNT, "Total number of log partitions, including the existing ones."),
+    /** How many replicas. */
+    FACTOR("factor", Type.COUNT, "Number of replicas of each partition."),
     /** Which dead letters. */
     ONLY_TO("only-to", Type.DESTINATION, "Only messages that were originally sent to this queue.");
 

@@ -157,6 +157,14 @@ public enum AdminColumn {
     REASON(
             "reason",
             "empty, paused, no-consumer, no-selector-matches, held, in-transaction, delayed, not-receiving, recovering or flowing."),
+    /** A cluster. */
+    PARTITION_COUNT("partition-count", "Number of active log partitions."),
+    /** A cluster. */
+    HASH_MODULUS(
+            "hash-modulus",
+            "Original number of log partitions, by which names are hashed; the value of node.partitions."),
+    /** A cluster. */
+    REPLICATION_FACTOR("replication-factor", "Replicas of each partition, if there are enough nodes."),
     /** A diagnosis or retry. */
     DETAIL("detail", "Explanation in words."),
     /** A retry. */

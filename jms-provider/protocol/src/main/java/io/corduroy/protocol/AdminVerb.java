@@ -290,6 +290,30 @@ public enum AdminVerb {
             List.of(),
             List.of(),
             List.of(AdminColumn.LEVEL)),
+    /** One row. A standalone server responds too. */
+    CLUSTER_SETTINGS(
+            "cluster.settings",
+            "Show the number of log partitions and the replication factor.",
+            Settings.NONE,
+            List.of(),
+            List.of(),
+            List.of(AdminColumn.PARTITION_COUNT, AdminColumn.HASH_MODULUS, AdminColumn.REPLICATION_FACTOR)),
+    /** A cluster responds when it is decided, a standalone server when it is done. Can be repeated. Returns nothing. */
+    CLUSTER_GROW(
+            "cluster.grow",
+            "Add log partitions to a cluster or standalone server. They cannot be removed.",
+            Settings.NONE,
+            List.of(AdminArgument.PARTITION_COUNT),
+            List.of(),
+            List.of()),
+    /** Starts a rebalance. Returns nothing. */
+    CLUSTER_REPLICATION_FACTOR(
+            "cluster.replication-factor",
+            "Set the number of replicas of every partition.",
+            Settings.NONE,
+            List.of(AdminArgument.FACTOR),
+            List.of(AdminArgument.FEWER),
+            List.of()),
     /** A row for each thing that is under way; none if all is done. */
     CLUSTER_MOVES(
             "cluster.moves",

@@ -40,6 +40,11 @@ final class HeapShares {
                 Math.min(Integer.MAX_VALUE, heapBytes / HEAP_BYTES_PER_CONNECTION));
     }
 
+    /** How many partitions fit into a heap. */
+    static long maxPartitions(long heapBytes) {
+        return heapBytes / MIN_PARTITION_BYTES;
+    }
+
     /** Goes by the value and not by whether it was set, since a generated configuration file sets every default. */
     private static <T extends Comparable<T>> NodeConfig atMost(NodeConfig config, Setting<T> setting, T most) {
         T value = config.get(setting);

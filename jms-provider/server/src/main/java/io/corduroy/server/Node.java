@@ -1,12 +1,7 @@
 package io.corduroy.server;
 
-import io.corduroy.broker.PartitionEngine;
-import io.corduroy.broker.Replication;
-import io.corduroy.log.OpenedLog;
-import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.MetadataImage;
-import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.replication.Release;
@@ -17,6 +12,7 @@ import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.admin.PolicySource;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.cluster.ClusterHealth;
+import io.corduroy.server.cluster.ReplicasAtRest;
 import io.corduroy.server.cluster.Surroundings;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ConfigException;
@@ -26,8 +22,8 @@ import io.corduroy.server.config.LoginSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.GrowingPartitions;
 import io.corduroy.server.link.LinkContext;
-import io.corduroy.server.link.LinkContext.ClusterDoor;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.login.Authenticators;
 import io.corduroy.server.metrics.NodeMetrics;
@@ -35,9 +31,7 @@ import io.corduroy.server.metrics.NodeSnapshot;
 import io.corduroy.server.metrics.PartitionSnapshot;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.Neighbours;
-import io.corduroy.server.partition.PartitionDoor;
 import io.corduroy.server.partition.PartitionRunner;
-import io.corduroy.server.partition.PartitionRunner.PartitionIdentity;
 import io.corduroy.transport.InVmTransport;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -48,16 +42,11 @@ import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.TcpTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -76,7 +65,6 @@ public final class Node implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
     private static final String IN_VM_NAME = "node";
-    private static final long START_TIMEOUT_MS = 60_000;
     private static final int MAX_LOOPS = 16;
     private static final int FEW_PROCESSORS = 2;
     private static final int HEARTBEAT_IN_CLUSTER_MS = 1_000;
@@ -88,7 +76,9 @@ public final class Node implements AutoCloseable {
     private final Storage storage;
     private final Loops loops;
     private final DiskThreads disks;
+    private final NodePartitions host;
     private final List<PartitionRunner> partitions;
+    private final Optional<StandalonePartitions> standalone;
     private final FrontDoor door;
     private final InternalClients internalClients;
     private final AdminService administration;
@@ -116,11 +106,13 @@ public final class Node implements AutoCloseable {
             Storage storage,
             Loops loops,
             DiskThreads disks,
-            List<PartitionRunner> partitions,
+            NodePartitions host,
             Supplier<MetadataImage> image,
             Optional<Cluster> cluster,
-            Authenticator authenticator,
-            NodeAccess access) {
+            Optional<StandalonePartitions> standalone,
+            Authenticator authenticator) {
+        this.host = host;
+        this.standalone = standalone;
         this.cluster = cluster;
         this.topology = new Topology(identity.node(), image, cluster);
         this.config = config;
@@ -131,7 +123,7 @@ public final class Node implements AutoCloseable {
         this.storage = storage;
         this.loops = loops;
         this.disks = disks;
-        this.partitions = List.copyOf(partitions);
+        this.partitions = host.runners();
         this.codec = ProtocolCodec.ofServer(NodeLogs.maxFrameBytes(config));
         this.inVm = new InVmTransport<>(codec, linkOptions(config));
         LinkContext context = new LinkContext(
@@ -139,8 +131,8 @@ public final class Node implements AutoCloseable {
                 codec,
                 image,
                 () -> cluster.flatMap(Cluster::elsewhere),
-                cluster.map(Cluster::desk).orElse(ClusterDoor.NONE),
-                List.<PartitionDoor>copyOf(partitions),
+                cluster.map(Cluster::desk).orElseGet(standalone::orElseThrow),
+                new GrowingPartitions(partitions),
                 authenticator,
                 config.get(Settings.LOGIN_POPULATE_USER_ID),
                 config.get(Settings.MESSAGE_MAX_SIZE),
@@ -151,8 +143,9 @@ public final class Node implements AutoCloseable {
         cluster.ifPresent(others -> others.whenImageChanges(door::tell));
         Loop loop = partitions.get(0).loop();
         this.internalClients = cluster.isPresent()
-                ? new InternalClients(identity.node(), loop, door, Node::newLogId, cluster.get())
-                : new InternalClients(identity.node(), loop, door, Node::newLogId);
+                ? new InternalClients(identity.node(), loop, door, PartitionStart::newLogId, cluster.get())
+                : new InternalClients(identity.node(), loop, door, PartitionStart::newLogId);
+        NodeAccess access = host.neighbours().access();
         access.exempt(config.get(LoginSettings.SUPERUSERS));
         door.limitWith(access);
         this.administration = new AdminService(
@@ -239,36 +232,27 @@ public final class Node implements AutoCloseable {
         DiskThreads disks = DiskThreads.start("corduroy");
         Loops loops = Loops.start("corduroy", loopCount(given));
         try {
-            NodeIdentity identity = NodeIdentity.establish(storage, given);
-            NodeConfig config = HeapShares.fit(
-                    given, identity.partitions(), Runtime.getRuntime().maxMemory());
-            NodeAtRest.requireKind(config, identity, storage);
-            Neighbours neighbours = new Neighbours(identity.partitions(), NodeLogs.backups(config, storage, identity));
-            if (!config.get(Settings.CLUSTER_NODES).isEmpty()) {
-                return startInCluster(config, identity, storage, loops, disks, neighbours, authenticator, release);
+            NodeAtRest.requireKind(given, NodeIdentity.establish(storage, given), storage);
+            NodeIdentity identity = NodeIdentity.read(storage);
+            boolean alone = given.get(Settings.CLUSTER_NODES).isEmpty();
+            NodePartitions host = new NodePartitions(
+                    given, identity, storage, loops, disks, alone ? clockMs : System::currentTimeMillis);
+            if (!alone) {
+                return startInCluster(host.config(), identity, storage, loops, disks, host, authenticator, release);
             }
-            List<PartitionRunner> runners = new ArrayList<>();
-            List<PartitionInfo> infos = new ArrayList<>();
-            for (int number = 1; number <= identity.partitions(); number++) {
-                Loop loop = loops.all().get((number - 1) % loops.all().size());
-                PartitionRunner runner = new PartitionRunner(number, loop, disks, neighbours, clockMs);
-                PartitionIdentity ready = awaitStart(config, number, recover(config, storage, number, runner, clockMs));
-                runners.add(runner);
-                infos.add(new PartitionInfo(number, identity.node(), "", ready.epoch(), ready.logId()));
-            }
-            MetadataImage image = new MetadataImage(1, infos);
+            StandalonePartitions standalone = new StandalonePartitions(identity.node(), host, storage, clockMs);
             return new Node(
-                            config,
+                            host.config(),
                             identity,
                             storage,
                             loops,
                             disks,
-                            runners,
-                            () -> image,
+                            host,
+                            standalone::image,
                             Optional.empty(),
-                            authenticator,
-                            neighbours.access())
-                    .open(neighbours, clockMs);
+                            Optional.of(standalone),
+                            authenticator)
+                    .open(host.neighbours(), clockMs);
         } catch (IOException | RuntimeException | Error e) {
             loops.close();
             disks.close();
@@ -283,19 +267,16 @@ public final class Node implements AutoCloseable {
             Storage storage,
             Loops loops,
             DiskThreads disks,
-            Neighbours neighbours,
+            NodePartitions host,
             Authenticator authenticator,
             Release release)
             throws IOException {
         if (config.dataDirectory().isEmpty()) { // it would forget whom it has elected, and what it has vouched for
             throw new ConfigException("cluster.nodes needs a data directory: an in-memory node cannot hold replicas");
         }
-        List<PartitionRunner> runners = new ArrayList<>();
-        for (int number = 1; number <= identity.partitions(); number++) {
-            Loop loop = loops.all().get((number - 1) % loops.all().size());
-            runners.add(new PartitionRunner(number, loop, disks, neighbours, System::currentTimeMillis));
-        }
-        PowerMark power = new PowerMark(storage, NodeAtRest.replicas(storage, identity, config));
+        Neighbours neighbours = host.neighbours();
+        PowerMark power = new PowerMark(
+                storage, new ReplicasAtRest(storage, identity.node(), neighbours::counts, NodeLogs.durableLog(config)));
         power.look();
         boolean countsOnPower = config.get(Settings.LOG_DURABILITY) == Durability.REPLICATED;
         if (countsOnPower) {
@@ -304,45 +285,33 @@ public final class Node implements AutoCloseable {
         Cluster cluster = new Cluster(
                 config,
                 identity.node(),
-                runners,
+                host.runners(),
                 neighbours,
                 disks,
                 storage,
-                Node::openReplica,
-                Surroundings.real(config, loops, release));
+                (atStart, directory, runner, replication) ->
+                        PartitionStart.openReplica(host.config(), directory, runner, replication),
+                Surroundings.real(config, loops, release),
+                Optional.of(host));
         Node node = new Node(
                 config,
                 identity,
                 storage,
                 loops,
                 disks,
-                runners,
+                host,
                 cluster::image,
                 Optional.of(cluster),
-                authenticator,
-                neighbours.access());
+                Optional.empty(),
+                authenticator);
         if (countsOnPower) {
             node.power = Optional.of(power);
-            for (PartitionRunner runner : runners) {
-                CompletableFuture<Void> unused = // it never fails, and reports by itself
-                        runner.whenFailed().thenRun(() -> disks.background().submit(power::breakOff));
-            }
+            CompletableFuture<Void> unused = // it never fails, and reports by itself
+                    host.whenAnyFailed().thenRun(() -> disks.background().submit(power::breakOff));
         } else {
             power.begin(false);
         }
         return node.open(neighbours, System::currentTimeMillis);
-    }
-
-    private static Cluster.Opened openReplica(
-            NodeConfig config, Storage storage, PartitionRunner runner, Replication replication) throws IOException {
-        int number = runner.number();
-        OpenedLog opened = open(config, storage, number);
-        OpenedLog transients = PartitionLog.open(NodeLogs.transients(storage, number), NodeLogs.transientLog(config));
-        transients.replay(batch -> {});
-        return new Cluster.Opened(
-                opened,
-                new PartitionEngine(
-                        number, NodeLogs.broker(config), opened.log(), transients.log(), runner, replication));
     }
 
     /** Nodes, leaders and replicas as this node knows them. */
@@ -358,6 +327,7 @@ public final class Node implements AutoCloseable {
     private Node open(Neighbours neighbours, LongSupplier clockMs) throws IOException {
         door.serve(administration, clockMs);
         neighbours.forwardWith(internalClients);
+        standalone.ifPresent(own -> own.open(door::tell));
         inVm.listen(IN_VM_NAME, loops, door::acceptInVm);
         startMetrics();
         if (config.get(Settings.METRICS_JMX_ADMINISTRATION)) {
@@ -409,43 +379,6 @@ public final class Node implements AutoCloseable {
         return listeners.address("kafka").map(ListenAddress::toString);
     }
 
-    private static CompletableFuture<PartitionIdentity> recover(
-            NodeConfig config, Storage storage, int number, PartitionRunner runner, LongSupplier clockMs)
-            throws IOException {
-        long startNs = System.nanoTime();
-        OpenedLog opened = open(config, storage, number);
-        OpenedLog transients = PartitionLog.open(NodeLogs.transients(storage, number), NodeLogs.transientLog(config));
-        transients.replay(batch -> {});
-        PartitionEngine engine =
-                new PartitionEngine(number, NodeLogs.broker(config), opened.log(), transients.log(), runner);
-        engine.recover(opened, newLogId(), clockMs.getAsLong());
-        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-        runner.onRecovered(tookMs);
-        LOG.info(
-                "partition recovered: partition={} directory={} endPosition={} ms={}",
-                number,
-                storage.location(),
-                opened.log().endPosition(),
-                tookMs);
-        return runner.start(engine, opened.log());
-    }
-
-    private static OpenedLog open(NodeConfig config, Storage storage, int number) throws IOException {
-        OpenedLog opened = config.get(Settings.CLUSTER_NODES).isEmpty()
-                ? PartitionLog.open(NodeLogs.durable(storage, number), NodeLogs.durableLog(config))
-                : PartitionLog.openReplica(NodeLogs.durable(storage, number), NodeLogs.durableLog(config));
-        opened.cut()
-                .ifPresent(cut -> LOG.warn(
-                        "truncated the torn tail of partition {}: file={} position={} found={} completeBatchesBehind={};"
-                                + " the write was interrupted by a crash or power loss",
-                        number,
-                        cut.file(),
-                        cut.position(),
-                        cut.found(),
-                        cut.completeBatches()));
-        return opened;
-    }
-
     private void startMetrics() throws IOException {
         Optional<String> jmxPlace =
                 config.get(Settings.METRICS_JMX) ? Optional.of(storage.location()) : Optional.empty();
@@ -481,13 +414,13 @@ public final class Node implements AutoCloseable {
                 partition.wakeAt(0);
                 partition.loop().schedule(1, () -> fired.complete(true));
             });
-            await(fired, START_TIMEOUT_MS);
+            PartitionStart.await(fired, PartitionStart.START_TIMEOUT_MS);
         }
     }
 
     /** The number of messages in all partitions. */
     long messageCount() throws IOException {
-        return await(snapshot(), config.get(Settings.NODE_SHUTDOWN_TIMEOUT)).partitions().stream()
+        return PartitionStart.await(snapshot(), config.get(Settings.NODE_SHUTDOWN_TIMEOUT)).partitions().stream()
                 .mapToLong(PartitionSnapshot::messages)
                 .sum();
     }
@@ -531,7 +464,7 @@ public final class Node implements AutoCloseable {
         String scheme = config.get(Settings.TLS_ENABLED) ? "corduroy+ssl" : "corduroy";
         String url = scheme + "://" + new ListenAddress(address.host(), opened.port());
         cluster.ifPresent(others -> others.advertise(advertised(address, opened.port())));
-        LOG.info("listening: url={} node={} partitions={}", url, identity.node(), identity.partitions());
+        LOG.info("listening: url={} node={} partitions={}", url, identity.node(), partitions.size());
         return url;
     }
 
@@ -564,10 +497,7 @@ public final class Node implements AutoCloseable {
      * @return completed with the first partition's reason
      */
     public CompletableFuture<Throwable> whenAllPartitionsFailed() {
-        List<CompletableFuture<Throwable>> failures =
-                partitions.stream().map(PartitionRunner::whenFailed).toList();
-        return CompletableFuture.allOf(failures.toArray(CompletableFuture<?>[]::new))
-                .thenCompose(all -> failures.get(0));
+        return host.whenAllFailed();
     }
 
     /**
@@ -591,6 +521,7 @@ public final class Node implements AutoCloseable {
         if (metrics != null) {
             metrics.close();
         }
+        standalone.ifPresent(own -> own.close(config.get(Settings.NODE_SHUTDOWN_TIMEOUT)));
         cluster.ifPresent(Cluster::leave);
         door.close();
         cluster.ifPresent(Cluster::close);
@@ -598,7 +529,7 @@ public final class Node implements AutoCloseable {
         CompletableFuture<?>[] stopped =
                 partitions.stream().map(PartitionRunner::stop).toArray(CompletableFuture<?>[]::new);
         try {
-            await(CompletableFuture.allOf(stopped), timeoutMs);
+            PartitionStart.await(CompletableFuture.allOf(stopped), timeoutMs);
         } catch (IOException e) {
             LOG.error(
                     "shutdown could not flush all data within {} ms; the next start recovers from the log",
@@ -630,37 +561,6 @@ public final class Node implements AutoCloseable {
                     "fsync of {} failed; after a power loss this node cannot vote until it has caught up",
                     storage.location(),
                     e);
-        }
-    }
-
-    /** A partition begins with a batch of its own, which may have to wait for room. */
-    private static PartitionIdentity awaitStart(
-            NodeConfig config, int number, CompletableFuture<PartitionIdentity> starting) throws IOException {
-        try {
-            return await(starting, START_TIMEOUT_MS);
-        } catch (IOException e) {
-            if (!(e.getCause() instanceof TimeoutException)
-                    || config.dataDirectory().isEmpty()) {
-                throw e;
-            }
-            Path directory = config.dataDirectory().get();
-            throw new IOException(
-                    "partition " + number + " could not write its first batch within " + START_TIMEOUT_MS / 1_000
-                            + " s. The disk of " + directory + " has "
-                            + directory.toFile().getUsableSpace() + " bytes left: if it is full, make room and start"
-                            + " again; nothing is lost",
-                    e);
-        }
-    }
-
-    private static <T> T await(CompletableFuture<T> done, long timeoutMs) throws IOException {
-        try {
-            return done.get(timeoutMs, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("a partition is not responding: " + e, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
         }
     }
 
@@ -700,15 +600,5 @@ public final class Node implements AutoCloseable {
         if (config.dataDirectory().isEmpty()) {
             LOG.info("no data directory: messages are kept in memory and lost on shutdown");
         }
-    }
-
-    /** Random, and not 0, which means none. */
-    private static long newLogId() {
-        SecureRandom random = new SecureRandom();
-        long id = random.nextLong();
-        while (id == 0) {
-            id = random.nextLong(); // 0 means none
-        }
-        return id;
     }
 }

@@ -22,17 +22,18 @@ import java.util.List;
  */
 public final class NodeAtRest implements AutoCloseable {
     private final Storage storage;
-    private final NodeIdentity identity;
+    private NodeIdentity identity;
     private final ReplicasAtRest replicas;
 
     private NodeAtRest(Storage storage, NodeIdentity identity, NodeConfig config) {
         this.storage = storage;
         this.identity = identity;
-        replicas = replicas(storage, identity, config);
+        replicas =
+                new ReplicasAtRest(storage, identity.node(), () -> this.identity.counts(), NodeLogs.durableLog(config));
     }
 
     static ReplicasAtRest replicas(Storage storage, NodeIdentity identity, NodeConfig config) {
-        return new ReplicasAtRest(storage, identity.node(), identity.partitions(), NodeLogs.durableLog(config));
+        return new ReplicasAtRest(storage, identity.node(), identity::counts, NodeLogs.durableLog(config));
     }
 
     /**
@@ -110,6 +111,10 @@ public final class NodeAtRest implements AutoCloseable {
 
     private void takeBest(List<NodeAtRest> others) throws IOException {
         requireOfCluster(others);
+        identity = identity.with(replicas.newestCounts());
+        for (NodeAtRest other : others) { // this node may have been offline when partitions were added
+            identity = identity.with(identity.counts().merge(other.replicas.newestCounts()));
+        }
         identity.as(Kind.UNDECIDED).write(storage);
         replicas.takeBest(others.stream().map(other -> other.replicas).toList());
     }
@@ -128,7 +133,7 @@ public final class NodeAtRest implements AutoCloseable {
                 throw new ConfigException("\"corduroy cluster recover\" was interrupted while it changed "
                         + other.location() + ": run it again for that one, or leave it out");
             }
-            if (other.identity.partitions() != identity.partitions()
+            if (other.identity.counts().hashModulus() != identity.counts().hashModulus()
                     || !ClusterImage.areRelated(id, other.replicas.clusterId())) {
                 throw new ConfigException(
                         other.location() + " belongs to another cluster than " + location() + ": leave it out");

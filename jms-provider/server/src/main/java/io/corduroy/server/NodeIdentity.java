@@ -2,6 +2,7 @@ package io.corduroy.server;
 
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
@@ -19,11 +20,13 @@ import java.util.zip.CRC32C;
  * What a data directory is, in its file {@code node}: lines of {@code key: value}, the format's version first, so that a later
  * or an earlier program knows what it has before it touches a log.
  *
+ * <p>Version 2 adds {@code hash-modulus} and {@code active-partitions}. It is written only once partitions were added.
+ *
  * @param node the node's number
- * @param partitions how many logs there are; destinations are placed by it, so it never changes
+ * @param counts how many logs there are
  * @param kind whose the logs are
  */
-record NodeIdentity(int node, int partitions, Kind kind) {
+record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
 
     /** Logs that one node has written by itself and those that a cluster has may not be taken for each other. */
     enum Kind {
@@ -42,9 +45,11 @@ record NodeIdentity(int node, int partitions, Kind kind) {
     }
 
     static final String FILE = "node";
-    static final int FORMAT_VERSION = 1;
+    static final int FORMAT_VERSION = 2;
 
     private static final String FORMAT_KEY = "corduroy-data-format";
+    private static final String MODULUS_KEY = "hash-modulus";
+    private static final String ACTIVE_KEY = "active-partitions";
     private static final String KIND_KEY = "cluster";
     private static final String CHECKSUM_KEY = "crc32c: ";
     private static final int MAX_FILE_BYTES = 4_096;
@@ -57,7 +62,7 @@ record NodeIdentity(int node, int partitions, Kind kind) {
             boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
             NodeIdentity fresh = new NodeIdentity(
                     config.get(Settings.NODE_ID),
-                    config.get(Settings.NODE_PARTITIONS),
+                    PartitionCounts.of(config.get(Settings.NODE_PARTITIONS)),
                     alone ? Kind.ALONE : Kind.MEMBER);
             fresh.write(storage);
             return fresh;
@@ -67,11 +72,12 @@ record NodeIdentity(int node, int partitions, Kind kind) {
             throw new ConfigException("node.id is " + config.get(Settings.NODE_ID) + ", but " + storage.location()
                     + " belongs to node " + found.node + ": use that ID or another directory");
         }
-        if (config.isSet(Settings.NODE_PARTITIONS) && config.get(Settings.NODE_PARTITIONS) != found.partitions) {
+        if (config.isSet(Settings.NODE_PARTITIONS)
+                && config.get(Settings.NODE_PARTITIONS) != found.counts.hashModulus()) {
             throw new ConfigException("node.partitions is " + config.get(Settings.NODE_PARTITIONS) + ", but "
-                    + storage.location() + " was created with " + found.partitions
-                    + ", which cannot change: it determines destination placement. Remove the setting, or move the"
-                    + " messages to a new directory");
+                    + storage.location() + " was created with " + found.counts.hashModulus()
+                    + ", which cannot change: it determines destination placement. Restore or remove the"
+                    + " setting; to add partitions, run \"corduroy cluster grow\"");
         }
         requireNamed(found.node, config);
         return found;
@@ -100,10 +106,10 @@ record NodeIdentity(int node, int partitions, Kind kind) {
             text = StandardCharsets.ISO_8859_1.decode(bytes.flip()).toString();
         }
         int version = versionOf(text);
-        if (version != FORMAT_VERSION) {
-            throw new ConfigException(
-                    place + ": data format " + version + ", expected " + FORMAT_VERSION + ": this program reads format "
-                            + FORMAT_VERSION + "; use the program that wrote it, or restore the file if it is damaged");
+        if (version < 1 || version > FORMAT_VERSION) {
+            throw new ConfigException(place + ": data format " + version + ", expected 1 to " + FORMAT_VERSION
+                    + ": this program reads format 1 to " + FORMAT_VERSION
+                    + "; use the program that wrote it, or restore the file if it is damaged");
         }
         int sumAt = text.indexOf(CHECKSUM_KEY);
         String facts = sumAt < 0 ? text : text.substring(0, sumAt);
@@ -132,7 +138,18 @@ record NodeIdentity(int node, int partitions, Kind kind) {
                 .findFirst()
                 .orElseThrow(() -> new ConfigException(
                         place + ": " + KIND_KEY + " is " + code + "; use the program that wrote it"));
-        return new NodeIdentity(values.get("node"), values.get("partitions"), kind);
+        int created = values.get("partitions");
+        try {
+            return new NodeIdentity(
+                    values.get("node"),
+                    version == 1
+                            ? PartitionCounts.of(created)
+                            : new PartitionCounts(
+                                    values.getOrDefault(MODULUS_KEY, 0), values.getOrDefault(ACTIVE_KEY, 0), created),
+                    kind);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(place + ": " + e.getMessage() + "; restore the file from a backup", e);
+        }
     }
 
     /** What the first line says; the present version if it says nothing that makes sense, which the checksum will find. */
@@ -164,12 +181,20 @@ record NodeIdentity(int node, int partitions, Kind kind) {
 
     /** The same with logs of another kind. */
     NodeIdentity as(Kind other) {
-        return new NodeIdentity(node, partitions, other);
+        return new NodeIdentity(node, counts, other);
+    }
+
+    NodeIdentity with(PartitionCounts other) {
+        return new NodeIdentity(node, other, kind);
     }
 
     /** Replaces what the directory said; on return it is on the device. */
     void write(Storage storage) throws IOException {
-        String facts = FORMAT_KEY + ": " + FORMAT_VERSION + "\nnode: " + node + "\npartitions: " + partitions + "\n"
+        String facts = FORMAT_KEY + ": " + (counts.hasGrown() ? FORMAT_VERSION : 1) + "\nnode: " + node
+                + "\npartitions: " + counts.created() + "\n"
+                + (counts.hasGrown()
+                        ? MODULUS_KEY + ": " + counts.hashModulus() + "\n" + ACTIVE_KEY + ": " + counts.active() + "\n"
+                        : "")
                 + (kind == Kind.ALONE ? "" : KIND_KEY + ": " + kind.code + "\n");
         String text = facts + checksumLine(facts);
         storage.replace(FILE, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));

@@ -6,6 +6,7 @@ import io.corduroy.log.LogConfig;
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.MemoryStorage;
 import io.corduroy.log.storage.Storage;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.server.NodeIdentity.Kind;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
@@ -54,12 +55,20 @@ final class NodeLogs {
                     ? FileStorage.open(elsewhere.get().resolve(label))
                     : node.directory("backups").directory(label);
         };
+        Backups.Identity standalone = new Backups.Identity() {
+            @Override
+            public void write(Storage directory) throws IOException {
+                write(directory, identity.counts());
+            }
+
+            @Override
+            public void write(Storage directory, PartitionCounts counts) throws IOException {
+                identity.as(Kind.ALONE).with(counts).write(directory);
+            }
+        };
         return config.dataDirectory()
                 .map(directory -> new Backups(
-                        "node " + identity.node(),
-                        place,
-                        identity.as(Kind.ALONE)::write,
-                        config.get(Settings.CLUSTER_COPY_RATE)));
+                        "node " + identity.node(), place, standalone, config.get(Settings.CLUSTER_COPY_RATE)));
     }
 
     static LogConfig durableLog(NodeConfig config) {

@@ -170,12 +170,12 @@ class NodeTest {
     void aDirectoryOfALaterFormatIsRefusedUntouched() throws Exception {
         Node.start(onDisk()).close();
         Path identity = directory.resolve(NodeIdentity.FILE);
-        Files.writeString(identity, Files.readString(identity).replace("format: 1", "format: 2"));
+        Files.writeString(identity, Files.readString(identity).replace("format: 1", "format: 3"));
 
         assertThatThrownBy(() -> Node.start(onDisk()))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("data format 2")
-                .hasMessageContaining("reads format 1");
+                .hasMessageContaining("data format 3")
+                .hasMessageContaining("reads format 1 to 2");
     }
 
     @Test

@@ -21,7 +21,7 @@ public final class VerbRules {
     public static Optional<String> denial(Permissions user, AdminRequest request) {
         Optional<String> denial = switch (request.verb()) {
             case QUEUE_LIST, TOPIC_LIST, SUBSCRIPTION_LIST -> Optional.empty(); // the rows are filtered
-            case CLUSTER_STATUS, CLUSTER_PARTITIONS, CLUSTER_MOVES -> Optional.empty(); // see isOpen
+            case CLUSTER_STATUS, CLUSTER_PARTITIONS, CLUSTER_MOVES, CLUSTER_SETTINGS -> Optional.empty(); // see isOpen
             case QUEUE_PAUSE, QUEUE_RESUME -> user.denial(Right.MANAGE, queue(request));
             case QUEUE_DIAGNOSE ->
                 user.has(Right.MONITOR) ? Optional.empty() : user.denial(Right.MANAGE, queue(request));
@@ -53,6 +53,8 @@ public final class VerbRules {
                     CLUSTER_REBALANCE,
                     CLUSTER_JOIN,
                     CLUSTER_LEAVE,
+                    CLUSTER_GROW,
+                    CLUSTER_REPLICATION_FACTOR,
                     CLUSTER_UPGRADE -> user.denial(Right.ADMIN);
             case ACL_LIST, ACL_GRANT, ACL_REVOKE, ACL_ASSIGN, ACL_UNASSIGN, ACL_LIMIT, ACL_ENABLE, ACL_DISABLE ->
                 user.denial(Right.ADMIN);
@@ -64,6 +66,7 @@ public final class VerbRules {
     public static boolean isOpen(AdminVerb verb) {
         return verb == AdminVerb.CLUSTER_STATUS
                 || verb == AdminVerb.CLUSTER_PARTITIONS
+                || verb == AdminVerb.CLUSTER_SETTINGS
                 || verb == AdminVerb.CLUSTER_MOVES;
     }
 

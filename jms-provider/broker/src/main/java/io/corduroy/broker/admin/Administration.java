@@ -192,6 +192,9 @@ public final class Administration {
                     CLUSTER_JOIN,
                     CLUSTER_LEAVE,
                     CLUSTER_UPGRADE,
+                    CLUSTER_SETTINGS,
+                    CLUSTER_GROW,
+                    CLUSTER_REPLICATION_FACTOR,
                     CLUSTER_MOVES ->
                 throw new Refused(ErrorCode.INVALID_ARGUMENT, "cluster commands must be sent to partition 0");
         }

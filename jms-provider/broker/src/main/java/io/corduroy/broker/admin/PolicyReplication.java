@@ -40,6 +40,7 @@ public final class PolicyReplication {
     private final List<Change> changes = new ArrayList<>();
     private AccessPolicy appended = AccessPolicy.NONE;
     private long offeredVersion;
+    private int offeredPartitionCount;
     private long retryMs = Long.MAX_VALUE;
 
     private record Change(AccessPolicy policy, AttachedClient.LinkSide link, long requestId, long deadlineMs) {}
@@ -96,7 +97,11 @@ public final class PolicyReplication {
     /** Called at the end of each of the leader's turns, before messages are dispatched. */
     public void run() {
         AccessPolicy policy = applied();
-        if (policy.version() != offeredVersion || retryMs <= journal.nowMs()) {
+        int partitionCount = shell.createdPartitionCount();
+        if (policy.version() != offeredVersion
+                || partitionCount != offeredPartitionCount
+                || retryMs <= journal.nowMs()) {
+            offeredPartitionCount = partitionCount;
             offeredVersion = policy.version();
             List<Integer> behind = behind(policy);
             behind.forEach(other -> shell.sendPolicy(other, policy.version(), policy.text()));
@@ -105,6 +110,16 @@ public final class PolicyReplication {
         if (!changes.isEmpty()) {
             changes.removeIf(this::answer);
         }
+    }
+
+    /** On partition 1: the highest partition number up to which all added partitions have the current policy. */
+    public int preparedPartitionCount() {
+        int count = shell.partitionCount();
+        while (count < shell.createdPartitionCount()
+                && confirmed.getOrDefault(count + 1, 0L) >= applied().version()) {
+            count++;
+        }
+        return count;
     }
 
     public long nextDueMs() {
@@ -136,7 +151,7 @@ public final class PolicyReplication {
 
     private List<Integer> behind(AccessPolicy policy) {
         List<Integer> behind = new ArrayList<>();
-        int last = partition == ORIGIN ? shell.partitionCount() : ORIGIN;
+        int last = partition == ORIGIN ? shell.createdPartitionCount() : ORIGIN;
         for (int other = 1; other <= last; other++) {
             if (other != partition && confirmed.getOrDefault(other, 0L) < policy.version()) {
                 behind.add(other);

@@ -504,8 +504,11 @@ final class Links {
         }
     }
 
+    /** An added partition has no known leader until an image lists it. */
     private PartitionInfo info(int partition) {
-        return image.partitions().get(partition - 1);
+        return partition > image.partitions().size()
+                ? new PartitionInfo(partition, UNKNOWN_NODE, "", 0, 0)
+                : image.partitions().get(partition - 1);
     }
 
     /** The link to a partition's leader, opened if it has to be; null if none is known, or it was tried a moment ago. */

@@ -45,7 +45,8 @@ final class BranchRequests {
     List<Xid> list() throws XAException {
         List<Xid> found = new ArrayList<>();
         try {
-            for (int partition : partitions()) {
+            for (int next = 1; exists(next); next++) {
+                int partition = next;
                 for (BranchEntry entry : BranchRequests.<List<BranchEntry>>call(
                         core, (engine, completion) -> engine.recoverBranches(partition, completion))) {
                     found.add(new BranchXid(entry.branch()));
@@ -61,7 +62,8 @@ final class BranchRequests {
     boolean forget(BranchId id) throws XAException {
         boolean known = false;
         try {
-            for (int partition : partitions()) {
+            for (int next = 1; exists(next); next++) {
+                int partition = next;
                 BranchState was = call(core, (engine, completion) -> engine.forgetBranch(partition, id, completion));
                 known |= was != BranchState.UNKNOWN;
             }
@@ -75,7 +77,7 @@ final class BranchRequests {
     BranchState decideAnywhere(BranchId id, boolean commit) throws XAException {
         BranchState outcome = BranchState.UNKNOWN;
         try {
-            for (int partition : partitions()) {
+            for (int partition = 1; exists(partition); partition++) {
                 BranchState there = decide(partition, id, commit);
                 outcome = there == BranchState.UNKNOWN ? outcome : there;
             }
@@ -94,8 +96,11 @@ final class BranchRequests {
         }
     }
 
-    private List<Integer> partitions() throws JMSException {
-        return call(core, (engine, completion) -> completion.onDone(engine.partitions()));
+    /** Checked at each step: the leaders contacted so far may have reported added partitions that the first node did not know. */
+    private boolean exists(int partition) throws JMSException {
+        return BranchRequests.<Boolean>call(
+                core,
+                (engine, completion) -> completion.onDone(engine.partitions().contains(partition)));
     }
 
     /** A transaction manager's thread may be interrupted for reasons of its own: that decides nothing. */

@@ -8,6 +8,7 @@ import io.corduroy.log.OpenedLog;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.Placement;
 import io.corduroy.metadata.Report;
 import io.corduroy.protocol.MetadataImage;
@@ -36,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -68,6 +70,7 @@ public final class Cluster implements AutoCloseable {
     private final ReplicaMonitor monitor;
     private final PartitionZero zero;
     private final ClusterDesk desk;
+    private final ClusterGrowth growth;
     private final DistantLogs distantLogs;
     private final Surroundings.Watch watch;
 
@@ -105,13 +108,33 @@ public final class Cluster implements AutoCloseable {
             Opening opening,
             Surroundings around)
             throws IOException {
+        this(config, node, runners, neighbours, disks, storage, opening, around, Optional.empty());
+    }
+
+    /**
+     * The same for a node that can add partitions.
+     *
+     * @param initial the runners of the partitions that {@code neighbours} counts as created
+     */
+    public Cluster(
+            NodeConfig config,
+            int node,
+            List<PartitionRunner> initial,
+            Neighbours neighbours,
+            DiskThreads disks,
+            Storage storage,
+            Opening opening,
+            Surroundings around,
+            Optional<PartitionHost> host)
+            throws IOException {
         this.node = node;
         incarnation = around.nowMs();
         this.neighbours = neighbours;
-        this.runners = List.copyOf(runners);
+        runners = new CopyOnWriteArrayList<>(initial);
+        int hashModulus = neighbours.counts().hashModulus();
         Map<Integer, ListenAddress> nodes = config.get(Settings.CLUSTER_NODES);
         List<Integer> numbers = List.copyOf(new TreeMap<>(nodes).keySet());
-        NavigableMap<Integer, List<Integer>> placement = Placement.spread(runners.size(), numbers);
+        NavigableMap<Integer, List<Integer>> placement = Placement.spread(hashModulus, numbers);
         ReplicaConfig replication = ReplicaConfig.standard()
                 .withCopying(config.get(Settings.CLUSTER_KEEP_FOR_ABSENT), config.get(Settings.CLUSTER_COPY_RATE));
         ReplicaConfig ofMessages = config.get(Settings.LOG_DURABILITY) == Durability.REPLICATED
@@ -120,7 +143,7 @@ public final class Cluster implements AutoCloseable {
         peerAddress = Objects.requireNonNull(nodes.get(node)).toString();
         release = around.release();
         Hello hello = new Hello(
-                release, 0, config.get(Settings.CLUSTER_NAME), node, runners.size(), incarnation, peerAddress, 0);
+                release, 0, config.get(Settings.CLUSTER_NAME), node, hashModulus, incarnation, peerAddress, 0);
         peers = around.peers(hello, nodes, new Hearing());
         distantLogs = new DistantLogs(neighbours.ownLogs(), peers);
         Loop loop = runners.get(0).loop();
@@ -140,29 +163,30 @@ public final class Cluster implements AutoCloseable {
                 this::report,
                 this::onImage);
         ClusterImage found = zero.found();
+        growth = new ClusterGrowth(runners, neighbours, disks, host, zero::propose);
         desk = new ClusterDesk(
                 () -> image,
                 this::health,
                 zero::propose,
                 task -> runners.get(0).loop().schedule(ClusterDesk.DECISION_TIMEOUT_S * 1_000L, task));
-        replicas = new OwnReplicas(
-                node,
-                runners,
-                storage,
-                disks,
-                (runner, known, files, whenGivenUp) -> new ReplicatedPartition(
-                        node,
-                        ofMessages,
-                        known,
-                        (of, others) -> opening.open(config, storage, of, others),
-                        runner,
-                        disks,
-                        files,
-                        monitor,
-                        around,
-                        this::copying,
-                        zero::reportSoon,
-                        whenGivenUp));
+        replicas = new OwnReplicas(node, runners, storage, disks, (runner, known, files, whenGivenUp) -> {
+            if (runner.number() > hashModulus) {
+                growth.store();
+            }
+            return new ReplicatedPartition(
+                    node,
+                    ofMessages,
+                    known,
+                    (of, others) -> opening.open(config, storage, of, others),
+                    runner,
+                    disks,
+                    files,
+                    monitor,
+                    around,
+                    this::copying,
+                    zero::reportSoon,
+                    whenGivenUp);
+        });
         replicas.openFound(found);
         onImage(zero.image());
         neighbours.speakTo(new Neighbours.Elsewhere() {
@@ -286,6 +310,8 @@ public final class Cluster implements AutoCloseable {
 
     private void onImage(ClusterImage newer) {
         ClusterImage before = image;
+        MetadataImage told = forClients(before);
+        growth.onImage(newer);
         image = newer;
         for (PartitionRunner runner : runners) {
             Partition partition = newer.partitions().get(runner.number());
@@ -294,12 +320,12 @@ public final class Cluster implements AutoCloseable {
         }
         peers.onImage(newer);
         replicas.onImage(newer);
-        desk.onImage(newer);
         noteLevels(before, newer);
         MetadataImage forClients = forClients(newer);
-        if (!forClients.partitions().equals(forClients(before).partitions())) {
+        if (!forClients.partitions().equals(told.partitions())) {
             whenChanged.accept(forClients);
         }
+        desk.onImage(newer);
     }
 
     private static void noteLevels(ClusterImage before, ClusterImage newer) {
@@ -360,15 +386,16 @@ public final class Cluster implements AutoCloseable {
         return forClients(image);
     }
 
-    /** All partitions are in it, known or not: destinations are placed by how many there are. */
+    /** Lists all active partitions, even those that the metadata does not describe yet. */
     private MetadataImage forClients(ClusterImage from) {
+        PartitionCounts counts = neighbours.counts();
         List<PartitionInfo> infos = new ArrayList<>();
-        for (PartitionRunner runner : runners) {
-            Partition partition = from.partitions().get(runner.number());
+        for (int number = 1; number <= counts.active(); number++) {
+            Partition partition = from.partitions().get(number);
             ClusterImage.Node leader = partition == null ? null : from.nodes().get(partition.leader());
             infos.add(
                     partition == null
-                            ? new PartitionInfo(runner.number(), ClusterImage.NOBODY, "", 0, 0)
+                            ? new PartitionInfo(number, ClusterImage.NOBODY, "", 0, 0)
                             : new PartitionInfo(
                                     partition.number(),
                                     partition.leader(),
@@ -376,7 +403,7 @@ public final class Cluster implements AutoCloseable {
                                     partition.epoch(),
                                     partition.logId()));
         }
-        return new MetadataImage(from.position(), infos);
+        return new MetadataImage(from.position(), infos, counts.hashModulus());
     }
 
     /** Tells somebody of every change of {@link #image()}, on a loop, so it must not block. */

@@ -9,6 +9,7 @@ import io.corduroy.metadata.Fact.Leaving;
 import io.corduroy.metadata.Fact.Placed;
 import io.corduroy.metadata.Fact.Rebalancing;
 import io.corduroy.metadata.Fact.Upgraded;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -66,6 +67,11 @@ final class ClusterDesk implements ClusterDoor {
             case CLUSTER_JOIN -> join(asked, known);
             case CLUSTER_LEAVE -> leave(asked, known);
             case CLUSTER_UPGRADE -> upgrade(known);
+            case CLUSTER_SETTINGS ->
+                CompletableFuture.completedFuture(
+                        GrowthRequests.settings(GrowthRequests.counts(known), known.replicationFactor()));
+            case CLUSTER_GROW -> grow(GrowthRequests.grown(asked, known));
+            case CLUSTER_REPLICATION_FACTOR -> setReplicationFactor(GrowthRequests.factor(asked, known));
             default ->
                 throw new InvalidArgumentException(
                         "not a cluster command: " + asked.verb().key());
@@ -149,6 +155,20 @@ final class ClusterDesk implements ClusterDoor {
             Partition placed = newer.partitions().get(number);
             return placed != null && placed.replicas().equals(nodes);
         });
+    }
+
+    private CompletableFuture<List<Map<String, String>>> grow(PartitionCounts wanted) {
+        return decide(
+                new Fact.Grown(wanted),
+                newer -> newer.counts().map(PartitionCounts::created).orElse(0) >= wanted.created());
+    }
+
+    private CompletableFuture<List<Map<String, String>>> setReplicationFactor(int factor) {
+        return decide(
+                new Fact.ReplicationFactor(factor),
+                newer -> newer.settings().replicationFactor().orElse(0) == factor
+                        && (newer.rebalancing()
+                                || newer.awaitingReplicationFactor().isEmpty()));
     }
 
     private CompletableFuture<List<Map<String, String>>> rebalance() {

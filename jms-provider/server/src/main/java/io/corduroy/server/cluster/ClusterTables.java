@@ -122,13 +122,32 @@ final class ClusterTables {
                         ""));
             }
         }
+        known.counts().ifPresent(counts -> rows.addAll(GrowthRequests.moves(counts)));
+        for (Partition partition : known.partitions().values()) {
+            List<Integer> offline = partition.founders().stream()
+                    .filter(node -> !known.isPresent(node))
+                    .toList();
+            if (known.settings().counts().isPresent() && partition.logId() == 0 && !offline.isEmpty()) {
+                rows.add(row(
+                        "the first election of partition " + partition.number() + " waits for node " + numbers(offline)
+                                + ": start it, with an empty directory if its disk is lost",
+                        ""));
+            }
+        }
+        List<Integer> awaiting = known.awaitingReplicationFactor();
+        if (known.rebalancing() && !awaiting.isEmpty()) {
+            rows.add(row(
+                    "replication factor " + known.replicationFactor() + " is pending for partition "
+                            + numbers(awaiting),
+                    ""));
+        }
         if (known.rebalancing()) {
             rows.add(row("rebalancing replicas and leaders", ""));
         }
         return rows;
     }
 
-    private static Map<String, String> row(String move, String progress) {
+    static Map<String, String> row(String move, String progress) {
         return Map.of(AdminColumn.MOVE.key(), move, AdminColumn.PROGRESS.key(), progress);
     }
 

@@ -39,12 +39,13 @@ final class OwnReplicas {
 
     /** Makes a replica of a partition, which is not open yet. */
     interface Making {
-        ReplicatedPartition make(PartitionRunner runner, Partition known, ReplicaFiles files, Runnable whenGivenUp);
+        ReplicatedPartition make(PartitionRunner runner, Partition known, ReplicaFiles files, Runnable whenGivenUp)
+                throws IOException;
     }
 
     OwnReplicas(int node, List<PartitionRunner> runners, Storage storage, DiskThreads disks, Making making) {
         this.node = node;
-        this.runners = List.copyOf(runners);
+        this.runners = runners; // grows with the cluster
         this.storage = storage;
         this.disks = disks;
         this.making = making;

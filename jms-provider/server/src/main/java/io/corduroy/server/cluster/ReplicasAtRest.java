@@ -8,6 +8,7 @@ import io.corduroy.log.ReceivedCopy;
 import io.corduroy.log.storage.LogFile;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.ClusterImage;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.RestingImage;
 import io.corduroy.replication.LogHistory;
 import io.corduroy.replication.Promise;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The replicas on a node's disk while no server uses it. All methods block on the disk, and open logs as a start does: what a crash left torn at an end is cut.
@@ -28,7 +30,7 @@ public final class ReplicasAtRest {
 
     private final Storage storage;
     private final int node;
-    private final int partitions;
+    private final Supplier<PartitionCounts> counts;
     private final LogConfig config;
 
     /**
@@ -52,9 +54,14 @@ public final class ReplicasAtRest {
      * @param partitions how many it has besides partition 0
      */
     public ReplicasAtRest(Storage storage, int node, int partitions, LogConfig config) {
+        this(storage, node, () -> PartitionCounts.of(partitions), config);
+    }
+
+    /** The same for a node whose partition counts may grow. */
+    public ReplicasAtRest(Storage storage, int node, Supplier<PartitionCounts> counts, LogConfig config) {
         this.storage = storage;
         this.node = node;
-        this.partitions = partitions;
+        this.counts = counts;
         this.config = config;
     }
 
@@ -65,7 +72,7 @@ public final class ReplicasAtRest {
 
     /** Whether there is anything. */
     public boolean areAny() throws IOException {
-        for (int partition = 1; partition <= partitions; partition++) {
+        for (int partition = 1; partition <= counts.get().created(); partition++) {
             if (!files(partition).promises().list().isEmpty()) {
                 return true;
             }
@@ -79,13 +86,22 @@ public final class ReplicasAtRest {
 
     /** The number of the cluster that this node knew last, see {@link ClusterImage#id}; 0 if none. */
     public long clusterId() throws IOException {
+        return metadata().id();
+    }
+
+    /** The partition counts, raised to those in this node's metadata. */
+    public PartitionCounts newestCounts() throws IOException {
+        return metadata().settings().counts().map(counts.get()::merge).orElse(counts.get());
+    }
+
+    private ClusterImage metadata() throws IOException {
         if (!areOfCluster()) {
-            return 0;
+            return ClusterImage.EMPTY;
         }
         OpenedLog opened = open(PartitionZero.NUMBER);
         ClusterImage known = new RestingImage(node, opened).image();
         opened.log().close();
-        return known.id();
+        return known;
     }
 
     private OpenedLog open(int partition) throws IOException {
@@ -96,7 +112,7 @@ public final class ReplicasAtRest {
     /** What there is, partition by partition. */
     public List<Copy> look() throws IOException {
         List<Copy> copies = new ArrayList<>();
-        for (int partition = 1; partition <= partitions; partition++) {
+        for (int partition = 1; partition <= counts.get().created(); partition++) {
             copies.add(look(partition));
         }
         return copies;
@@ -125,7 +141,7 @@ public final class ReplicasAtRest {
      * are.
      */
     public void takeBest(List<ReplicasAtRest> others) throws IOException {
-        for (int partition = PartitionZero.NUMBER; partition <= partitions; partition++) {
+        for (int partition = PartitionZero.NUMBER; partition <= counts.get().created(); partition++) {
             ReplicasAtRest best = this;
             Copy most = look(partition);
             for (ReplicasAtRest other : others) {
@@ -157,7 +173,7 @@ public final class ReplicasAtRest {
      * @param newIdentity random names, above 0
      */
     public void claim(LongSupplier newIdentity) throws IOException {
-        for (int partition = 1; partition <= partitions; partition++) {
+        for (int partition = 1; partition <= counts.get().created(); partition++) {
             ReplicaFiles files = files(partition);
             if (files.exist() || !files.promises().list().isEmpty()) {
                 claim(partition, newIdentity);
@@ -166,7 +182,7 @@ public final class ReplicasAtRest {
         PromiseFile promises = new PromiseFile(files(PartitionZero.NUMBER).promises(), newIdentity);
         OpenedLog opened = open(PartitionZero.NUMBER);
         long afterEpoch = afterEpoch(opened, promises);
-        promises.save(new RestingImage(node, opened).claim(node, partitions, newIdentity.getAsLong(), afterEpoch));
+        promises.save(new RestingImage(node, opened).claim(node, counts.get(), newIdentity.getAsLong(), afterEpoch));
         opened.log().close();
     }
 
@@ -186,7 +202,7 @@ public final class ReplicasAtRest {
 
     /** Lets the replicas of messages be others: whoever counted on what they had does not any more, until they have everything. */
     public void renewDisks(LongSupplier newIdentity) throws IOException {
-        for (int partition = 1; partition <= partitions; partition++) {
+        for (int partition = 1; partition <= counts.get().created(); partition++) {
             if (files(partition).exist()) {
                 PromiseFile promises = new PromiseFile(files(partition).promises(), newIdentity);
                 promises.save(
@@ -197,7 +213,7 @@ public final class ReplicasAtRest {
 
     /** Forces whatever the system has not written yet. */
     public void forceAll() throws IOException {
-        for (int partition = 1; partition <= partitions; partition++) {
+        for (int partition = 1; partition <= counts.get().created(); partition++) {
             Storage directory = files(partition).promises();
             for (String name : directory.list()) {
                 try (LogFile file = directory.open(name)) {
@@ -210,7 +226,7 @@ public final class ReplicasAtRest {
 
     /** Lets this node take part in no cluster any more; what it has stays, and is all there is to a node alone. */
     public void forgetCluster() throws IOException {
-        for (int partition = 0; partition <= partitions; partition++) {
+        for (int partition = 0; partition <= counts.get().created(); partition++) {
             Storage directory = files(partition).promises();
             directory.delete(PromiseFile.NAME);
             directory.forceDirectory();

@@ -56,7 +56,7 @@ public final class Settings {
             "node.partitions",
             ValueType.integer(1, 256),
             1,
-            "Number of partitions. Fixed when the data directory is created, because it determines destination placement.");
+            "Initial number of log partitions. Names are hashed by it, so it stays the same after \"corduroy cluster grow\".");
 
     /** Heap per partition. */
     public static final Setting<Long> NODE_PARTITION_MEMORY = Setting.of(

@@ -1,5 +1,6 @@
 package io.corduroy.server.link;
 
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.MetadataImage;
@@ -59,8 +60,15 @@ public record LinkContext(
         CompletionStage<List<Map<String, String>>> administer(AdminRequest asked) throws InvalidArgumentException;
     }
 
-    /** Copies the list. */
+    /** Copies the list, unless it is a {@link GrowingPartitions}. */
     public LinkContext {
-        partitions = List.copyOf(partitions);
+        partitions = partitions instanceof GrowingPartitions ? partitions : List.copyOf(partitions);
+    }
+
+    /** Whether a partition is not active as far as this node knows, but may be so later. */
+    boolean isNotYetActive(int partition) {
+        return partitions instanceof GrowingPartitions
+                && partition <= PartitionCounts.MAX
+                && partition > image.get().partitions().size();
     }
 }

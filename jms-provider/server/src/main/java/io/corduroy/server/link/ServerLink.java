@@ -77,7 +77,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private final LongSupplier clockMs;
     private final long openedMs;
     /** By partition. */
-    private final @Nullable AttachedPort[] attached;
+    private @Nullable AttachedPort[] attached;
     /** Partitions that have sent the client away: what it said before it heard of that is for nobody. */
     private final BitSet left = new BitSet();
 
@@ -344,12 +344,24 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                 && new AdminFrames(admin, context.codec(), Objects.requireNonNull(login), link()).handle(asked)) {
             return;
         }
+        if (command instanceof ClientFrame.Attach attach && context.isNotYetActive(number)) {
+            left.set(number); // the client may have a newer image than this node
+            link().send(new ServerFrame.Failed(
+                    number,
+                    attach.requestId(),
+                    ErrorCode.NOT_LEADER,
+                    "partition " + number + " is not active on this node"));
+            return;
+        }
         if (number < 1 || number > context.partitions().size()) {
             refuseNow(
                     ErrorCode.PROTOCOL,
                     "partition " + number + ": this node has 1 to "
                             + context.partitions().size());
             return;
+        }
+        if (number >= attached.length) {
+            attached = Arrays.copyOf(attached, number + 1);
         }
         PartitionDoor door = door(number);
         if (command instanceof ClientFrame.Attach attach) {

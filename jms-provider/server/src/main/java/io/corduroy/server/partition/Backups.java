@@ -3,6 +3,7 @@ package io.corduroy.server.partition;
 import io.corduroy.log.CopiedFile;
 import io.corduroy.log.ReceivedCopy;
 import io.corduroy.log.storage.Storage;
+import io.corduroy.metadata.PartitionCounts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -36,6 +37,11 @@ public final class Backups {
     public interface Identity {
         /** Writes it into a directory that has everything else. */
         void write(Storage directory) throws IOException;
+
+        /** The same for a backup with the given partitions. */
+        default void write(Storage directory, PartitionCounts counts) throws IOException {
+            write(directory);
+        }
     }
 
     /**
@@ -65,20 +71,27 @@ public final class Backups {
      * @param leaders who leads which partitions at the moment when it is asked
      * @throws IOException if it cannot be written, or a partition is not to be had; what was written is no backup then, and can be deleted
      */
-    synchronized Written write(String label, Supplier<Map<LogHolder, List<Integer>>> leaders) throws IOException {
+    synchronized Written write(
+            String label, Supplier<Map<LogHolder, List<Integer>>> leaders, Supplier<PartitionCounts> counts)
+            throws IOException {
         long startNs = System.nanoTime();
         try (Storage target = place.open(label)) {
             if (!target.list().isEmpty()) {
                 throw new IOException("backup directory " + target.location() + " is not empty; choose another name");
             }
             List<Long> ends;
+            PartitionCounts known;
             try (Moment moment = Moment.hold(leaders)) {
+                known = counts.get();
                 for (int partition : moment.endPositions().keySet()) {
                     write(moment, partition, target.directory("partition-" + partition));
                 }
                 ends = List.copyOf(moment.endPositions().values());
             }
-            identity.write(target); // last: without it nobody takes the rest for a node's directory
+            // Last: without it no server starts on an incomplete backup.
+            identity.write(
+                    target,
+                    new PartitionCounts(known.hashModulus(), Math.min(known.active(), ends.size()), ends.size()));
             LOG.info(
                     "backup complete: directory={} endPositions={} ms={}",
                     target.location(),

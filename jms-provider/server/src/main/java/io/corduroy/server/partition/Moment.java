@@ -49,7 +49,12 @@ final class Moment implements AutoCloseable {
             Moment moment = new Moment(leaders.get());
             boolean held = false;
             try {
-                held = moment.holdAll();
+                // A partition that was added meanwhile may already hold part of a transaction.
+                held = moment.holdAll()
+                        && moment.ends.size()
+                                == leaders.get().values().stream()
+                                        .mapToInt(List::size)
+                                        .sum();
                 obstacle = "the nodes are too busy";
             } catch (ExecutionException | TimeoutException e) {
                 Throwable cause = e.getCause() == null ? e : e.getCause();

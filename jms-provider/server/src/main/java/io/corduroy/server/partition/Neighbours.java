@@ -2,6 +2,7 @@ package io.corduroy.server.partition;
 
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.port.Forwarder;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.access.NodeAccess;
@@ -27,6 +28,7 @@ public final class Neighbours {
     /** Partitions start before the node can forward; their requests wait for this. */
     final CompletableFuture<Forwarder> forwarder = new CompletableFuture<>();
 
+    private volatile PartitionCounts counts;
     private volatile Elsewhere elsewhere = (partition, message) -> false;
 
     /** Reaches partitions that other nodes lead. */
@@ -43,12 +45,13 @@ public final class Neighbours {
     /**
      * Nobody yet.
      *
-     * @param partitions how many there will be, numbered from 1
+     * @param partitions the original partition count
      * @param backups writes what they have; empty without a disk
      */
     public Neighbours(int partitions, Optional<Backups> backups) {
         this.backups = backups;
-        byNumber = new AtomicReferenceArray<>(partitions + 1);
+        counts = PartitionCounts.of(partitions);
+        byNumber = new AtomicReferenceArray<>(Math.max(partitions, PartitionCounts.MAX) + 1);
         ownLogs = new OwnLogs(byNumber::get);
     }
 
@@ -59,11 +62,17 @@ public final class Neighbours {
 
     /** Where a destination lives. */
     int partitionOf(DestinationName destination) {
-        return MetadataImage.partitionOf(destination, byNumber.length() - 1);
+        return MetadataImage.partitionOf(destination, counts.hashModulus());
     }
 
-    int count() {
-        return byNumber.length() - 1;
+    /** The partition counts as this node knows them. */
+    public PartitionCounts counts() {
+        return counts;
+    }
+
+    /** Raises the partition counts. */
+    public synchronized void grow(PartitionCounts newer) {
+        counts = counts.merge(newer);
     }
 
     /** The superusers and limits that the partitions of this node share. */
@@ -94,12 +103,12 @@ public final class Neighbours {
         if (backups.isEmpty()) {
             throw new IOException("cannot back up an in-memory node: it has no data directory");
         }
-        return backups.get().write(label, this::leaders);
+        return backups.get().write(label, this::leaders, this::counts);
     }
 
     private Map<LogHolder, List<Integer>> leaders() {
         Map<LogHolder, List<Integer>> leaders = new LinkedHashMap<>();
-        for (int number = 1; number < byNumber.length(); number++) {
+        for (int number = 1; number <= counts.created(); number++) {
             leaders.computeIfAbsent(elsewhere.leaderOf(number).orElse(ownLogs), leader -> new ArrayList<>())
                     .add(number);
         }

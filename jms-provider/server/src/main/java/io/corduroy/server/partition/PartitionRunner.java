@@ -343,14 +343,24 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     @Override
     public int partitionCount() {
-        return neighbours.count();
+        return neighbours.counts().active();
     }
 
-    /** Gives the access policy, or empty if this node does not lead the partition. Any thread. */
+    @Override
+    public int hashModulus() {
+        return neighbours.counts().hashModulus();
+    }
+
+    @Override
+    public int createdPartitionCount() {
+        return neighbours.counts().created();
+    }
+
+    /** Gives the access policy, or empty if this node does not lead the partition or it is not active yet. Any thread. */
     public void currentPolicy(Consumer<Optional<AccessPolicy>> then) {
         try {
             loop.execute(() -> then.accept(Optional.ofNullable(engine)
-                    .filter(running -> alone || isInOffice())
+                    .filter(running -> number <= partitionCount() && (alone || isInOffice()))
                     .map(running -> running.state().access().policy())));
         } catch (RejectedExecutionException e) {
             then.accept(Optional.empty());

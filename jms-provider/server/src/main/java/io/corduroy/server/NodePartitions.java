@@ -1,0 +1,126 @@
+package io.corduroy.server;
+
+import io.corduroy.log.storage.Storage;
+import io.corduroy.metadata.PartitionCounts;
+import io.corduroy.server.cluster.PartitionHost;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
+import io.corduroy.server.partition.DiskThreads;
+import io.corduroy.server.partition.Neighbours;
+import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.transport.Loop;
+import io.corduroy.transport.Loops;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The runners of a node's partitions, and their count in the {@code node} file. Any thread. */
+final class NodePartitions implements PartitionHost {
+    private static final Logger LOG = LoggerFactory.getLogger(NodePartitions.class);
+
+    private final NodeConfig given;
+    private final Storage storage;
+    private final Loops loops;
+    private final DiskThreads disks;
+    private final LongSupplier clockMs;
+    private final Neighbours neighbours;
+    private final List<PartitionRunner> runners = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Throwable> anyFailed = new CompletableFuture<>();
+    private final CompletableFuture<Throwable> allFailed = new CompletableFuture<>();
+
+    private volatile NodeIdentity identity;
+    private volatile NodeConfig config;
+    private int fittedCount;
+
+    /** Creates a runner for each partition that the directory has. */
+    NodePartitions(
+            NodeConfig given,
+            NodeIdentity identity,
+            Storage storage,
+            Loops loops,
+            DiskThreads disks,
+            LongSupplier clockMs) {
+        this.given = given;
+        this.identity = identity;
+        this.storage = storage;
+        this.loops = loops;
+        this.disks = disks;
+        this.clockMs = clockMs;
+        fittedCount = identity.counts().created();
+        config = HeapShares.fit(given, fittedCount, Runtime.getRuntime().maxMemory());
+        neighbours = new Neighbours(identity.counts().hashModulus(), NodeLogs.backups(config, storage, identity));
+        neighbours.grow(identity.counts());
+        for (int number = 1; number <= identity.counts().created(); number++) {
+            add(number);
+        }
+    }
+
+    @Override
+    public PartitionRunner add(int partition) {
+        Loop loop = loops.all().get((partition - 1) % loops.all().size());
+        PartitionRunner runner = new PartitionRunner(partition, loop, disks, neighbours, clockMs);
+        runners.add(runner);
+        CompletableFuture<Void> unused = runner.whenFailed().thenAccept(this::onFailed);
+        return runner;
+    }
+
+    private void onFailed(Throwable cause) {
+        anyFailed.complete(cause);
+        if (runners.stream()
+                .limit(neighbours.counts().created())
+                .allMatch(runner -> runner.failure().isPresent())) {
+            allFailed.complete(runners.get(0).failure().orElse(cause));
+        }
+    }
+
+    @Override
+    public synchronized void store(PartitionCounts counts) throws IOException {
+        fitHeapTo(counts.created());
+        NodeIdentity newer = identity.with(identity.counts().merge(counts));
+        if (!newer.equals(identity)) {
+            newer.write(storage);
+            identity = newer;
+        }
+    }
+
+    /** Divides the heap anew for the partitions that open from now on. */
+    synchronized void fitHeapTo(int count) {
+        if (count <= fittedCount) {
+            return;
+        }
+        fittedCount = count;
+        config = HeapShares.fit(given, count, Runtime.getRuntime().maxMemory());
+        if (given.get(Settings.NODE_PARTITION_MEMORY) == 0) {
+            LOG.warn(
+                    "open partitions keep their larger memory limits until this node restarts, so the limits of all {} partitions together can exceed the heap",
+                    count);
+        }
+    }
+
+    /** The configuration, with limits that fit the heap. */
+    NodeConfig config() {
+        return config;
+    }
+
+    Neighbours neighbours() {
+        return neighbours;
+    }
+
+    /** A view that also shows partitions added later. */
+    List<PartitionRunner> runners() {
+        return Collections.unmodifiableList(runners);
+    }
+
+    CompletableFuture<Throwable> whenAnyFailed() {
+        return anyFailed.copy();
+    }
+
+    CompletableFuture<Throwable> whenAllFailed() {
+        return allFailed.copy();
+    }
+}

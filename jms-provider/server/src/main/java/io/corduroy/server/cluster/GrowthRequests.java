@@ -1,0 +1,99 @@
+package io.corduroy.server.cluster;
+
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.metadata.ClusterImage;
+import io.corduroy.metadata.ClusterImage.Node;
+import io.corduroy.metadata.ClusterSettings;
+import io.corduroy.metadata.PartitionCounts;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.InvalidArgumentException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Validates requests for more partitions or another replication factor, and describes the current values. */
+public final class GrowthRequests {
+    private GrowthRequests() {}
+
+    /**
+     * The counts after a {@code cluster.grow} request.
+     *
+     * @throws InvalidArgumentException if it asks for fewer partitions, or for too many
+     */
+    public static PartitionCounts grown(AdminRequest request, PartitionCounts counts) throws InvalidArgumentException {
+        long total = request.count(AdminArgument.PARTITION_COUNT).orElseThrow();
+        if (total < counts.created()) {
+            throw new InvalidArgumentException("there are " + counts.created()
+                    + " partitions, and partitions cannot be removed; specify the new total, not the number to add");
+        }
+        if (total > PartitionCounts.MAX) {
+            throw new InvalidArgumentException(
+                    total + " partitions requested; at most " + PartitionCounts.MAX + " are allowed");
+        }
+        return counts.withCreated((int) total);
+    }
+
+    static PartitionCounts grown(AdminRequest request, ClusterImage known) throws InvalidArgumentException {
+        requireLevel("adding partitions", known);
+        PartitionCounts grown = grown(request, counts(known));
+        int needed = Math.min(known.replicationFactor(), known.nodes().size());
+        long online = known.nodes().values().stream().filter(Node::present).count();
+        if (online < needed && !grown.equals(counts(known))) {
+            throw new InvalidArgumentException("a new partition needs " + needed
+                    + " online nodes for its replicas, and " + online + " are online; start the others first");
+        }
+        return grown;
+    }
+
+    static int factor(AdminRequest request, ClusterImage known) throws InvalidArgumentException {
+        requireLevel("changing the replication factor", known);
+        long factor = request.count(AdminArgument.FACTOR).orElseThrow();
+        long available = known.nodes().values().stream()
+                .filter(node -> node.present() && !node.draining() && !node.leaving())
+                .count();
+        if (factor > available) {
+            throw new InvalidArgumentException("replication factor " + factor
+                    + " needs as many nodes that are online and neither drained nor leaving, and there are "
+                    + available);
+        }
+        for (ClusterImage.Partition partition : known.partitions().values()) {
+            if (partition.replicas().size() > factor && !request.flag(AdminArgument.FEWER)) {
+                throw new InvalidArgumentException("partition " + partition.number() + " would have " + factor
+                        + " replicas instead of " + partition.replicas().size()
+                        + (factor < 3 ? " and tolerate no node failure" : "") + "; use --force to proceed");
+            }
+        }
+        return (int) factor;
+    }
+
+    private static void requireLevel(String feature, ClusterImage known) throws InvalidArgumentException {
+        if (known.releases().level() < ClusterSettings.LEVEL) {
+            throw new InvalidArgumentException(ClusterLevel.required(feature, ClusterSettings.LEVEL));
+        }
+    }
+
+    static PartitionCounts counts(ClusterImage known) throws InvalidArgumentException {
+        return known.counts()
+                .orElseThrow(() ->
+                        new InvalidArgumentException("this node has not joined its cluster yet; try again later"));
+    }
+
+    /** The response to {@code cluster.settings}. */
+    public static List<Map<String, String>> settings(PartitionCounts counts, int replicationFactor) {
+        Map<String, String> row = new LinkedHashMap<>();
+        row.put(AdminColumn.PARTITION_COUNT.key(), Integer.toString(counts.active()));
+        row.put(AdminColumn.HASH_MODULUS.key(), Integer.toString(counts.hashModulus()));
+        row.put(AdminColumn.REPLICATION_FACTOR.key(), Integer.toString(replicationFactor));
+        return List.of(row);
+    }
+
+    /** The row of {@code cluster.moves} for partitions that are not active yet, if there are any. */
+    public static List<Map<String, String>> moves(PartitionCounts counts) {
+        return counts.active() == counts.created()
+                ? List.of()
+                : List.of(ClusterTables.row(
+                        "adding partitions: " + counts.active() + " of " + counts.created() + " are active", ""));
+    }
+}

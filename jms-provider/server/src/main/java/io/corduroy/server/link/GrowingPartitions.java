@@ -1,0 +1,25 @@
+package io.corduroy.server.link;
+
+import io.corduroy.server.partition.PartitionDoor;
+import java.util.AbstractList;
+import java.util.List;
+
+/** A read-only view of a node's partitions that also shows those added later. */
+public final class GrowingPartitions extends AbstractList<PartitionDoor> {
+    private final List<? extends PartitionDoor> partitions;
+
+    /** Wraps a list that any thread may read, and that is only appended to. */
+    public GrowingPartitions(List<? extends PartitionDoor> partitions) {
+        this.partitions = partitions;
+    }
+
+    @Override
+    public PartitionDoor get(int index) {
+        return partitions.get(index);
+    }
+
+    @Override
+    public int size() {
+        return partitions.size();
+    }
+}
