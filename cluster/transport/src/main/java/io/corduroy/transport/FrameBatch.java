@@ -60,7 +60,7 @@ final class FrameBatch implements FrameOutput {
             fields.writeInt(0);
             codec.encode(frame, this);
             long length = fields.writerIndex() - start - Integer.BYTES + payloadBytes - payloadBytesBefore;
-            checkLength(length, codec.maxFrameBytes());
+            checkLength(length, codec.maxSentFrameBytes());
             fields.setInt(start, (int) length);
             whole = true;
         } finally {

@@ -8,10 +8,12 @@ import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.DuplicateDetection;
+import io.corduroy.protocol.message.EncodedMessage;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -120,8 +122,15 @@ public final class AttachedClient {
         @Override
         public void send(ServerFrame frame) {
             if (open) {
-                shell.send(instance, FrameVersions.fit(markMoved(frame), protocolVersion));
+                shell.send(instance, FrameVersions.fit(stripOpaque(markMoved(frame)), protocolVersion));
             }
+        }
+
+        /** A client of protocol version 1 rejects a message with a field that it does not know. */
+        private ServerFrame stripOpaque(ServerFrame frame) {
+            return protocolVersion < ProtocolVersion.V2 && frame instanceof ServerFrame.Deliver delivery
+                    ? delivery.with(delivery.origin(), EncodedMessage.withoutOpaque(delivery.message()))
+                    : frame;
         }
 
         private ServerFrame markMoved(ServerFrame frame) {

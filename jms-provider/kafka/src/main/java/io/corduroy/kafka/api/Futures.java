@@ -1,5 +1,6 @@
 package io.corduroy.kafka.api;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,7 +10,14 @@ import java.util.function.Supplier;
 /** Combines the results of a request's parts. */
 public final class Futures {
 
+    private static final int PARALLEL = 16;
+
     private Futures() {}
+
+    /** A completed future. */
+    public static CompletableFuture<Void> done() {
+        return CompletableFuture.allOf();
+    }
 
     /** The results in the order of the parts, once all are complete. */
     public static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {
@@ -21,6 +29,17 @@ public final class Futures {
     public static <I, T> CompletableFuture<List<T>> each(
             Collection<I> items, Function<I, CompletableFuture<T>> action) {
         return all(items.stream().map(action).toList());
+    }
+
+    /** As {@link #each}, with a bounded number of actions in progress. */
+    public static <I, T> CompletableFuture<List<T>> throttled(
+            Collection<I> items, Function<I, CompletableFuture<T>> action) {
+        List<CompletableFuture<T>> parts = new ArrayList<>();
+        for (I item : items) {
+            CompletableFuture<?> earlier = parts.size() < PARALLEL ? done() : parts.get(parts.size() - PARALLEL);
+            parts.add(earlier.thenCompose(result -> action.apply(item)));
+        }
+        return all(parts);
     }
 
     /** Turns an exception of the action into a failed future. */

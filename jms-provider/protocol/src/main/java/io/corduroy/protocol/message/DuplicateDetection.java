@@ -81,6 +81,7 @@ public final class DuplicateDetection {
         message.type().ifPresent(fields::type);
         message.groupId().ifPresent(fields::groupId);
         message.groupSeq().ifPresent(fields::groupSeq);
+        message.opaque().ifPresent(fields::opaque);
         return MessageEncoder.encode(
                 message.hasNullText()
                         ? fields.nullText()

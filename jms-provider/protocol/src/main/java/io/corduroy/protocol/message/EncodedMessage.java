@@ -145,6 +145,41 @@ public final class EncodedMessage {
         return readString(HeaderFlags.GROUP_ID);
     }
 
+    /** The bytes of JMSXGroupID, shared. */
+    public Optional<ByteBuffer> groupIdBytes() {
+        return slice(HeaderFlags.GROUP_ID);
+    }
+
+    /** The data of another protocol, shared; see {@link MessageFields#opaque(ByteBuffer)}. */
+    public Optional<ByteBuffer> opaque() {
+        return slice(HeaderFlags.OPAQUE);
+    }
+
+    /** Whether this is uncompressed bytes or text with no header field but JMSXGroupID. */
+    public boolean isPlain() {
+        int flags = readFlags() & ~HeaderFlags.GROUP_ID;
+        return flags < BODY_TYPES.length && (BODY_TYPES[flags] == BodyType.BYTES || BODY_TYPES[flags] == BodyType.TEXT);
+    }
+
+    /** The message as a client of protocol version 1 can read it: the same buffer unless it has an opaque field. */
+    public static ByteBuffer withoutOpaque(ByteBuffer message) {
+        try {
+            EncodedMessage view = of(message);
+            int flags = view.readFlags();
+            int fieldsAt = view.reader.position();
+            if (!view.seek(HeaderFlags.OPAQUE)) {
+                return message;
+            }
+            ValueWriter out = new ValueWriter(message.remaining());
+            out.writeVarint(flags & ~HeaderFlags.OPAQUE);
+            out.append(message.slice(fieldsAt, view.reader.position() - fieldsAt));
+            out.append(view.body());
+            return out.toBuffer();
+        } catch (MalformedMessageException e) {
+            return message; // its consumer gets the error
+        }
+    }
+
     /** JMSXGroupSeq. */
     public OptionalInt groupSeq() {
         return seek(HeaderFlags.GROUP_SEQ)
@@ -188,6 +223,14 @@ public final class EncodedMessage {
 
     private Optional<String> readString(int field) {
         return seek(field) ? Optional.of(reader.readString()) : Optional.empty();
+    }
+
+    private Optional<ByteBuffer> slice(int field) {
+        if (!seek(field)) {
+            return Optional.empty();
+        }
+        int length = reader.readLength("field");
+        return Optional.of(bytes.slice(reader.position(), length));
     }
 
     private boolean seekProperties() {

@@ -14,8 +14,9 @@ final class HeaderFlags {
     static final int GROUP_SEQ = 1 << 8;
     static final int CORRELATION_ID_BYTES = 1 << 9;
     static final int COMPRESSION = 1 << 10;
+    static final int OPAQUE = 1 << 11;
 
-    static final int ALL = (1 << 11) - 1;
+    static final int ALL = (1 << 12) - 1;
 
     private HeaderFlags() {}
 }

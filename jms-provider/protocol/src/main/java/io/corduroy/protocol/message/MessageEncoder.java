@@ -2,6 +2,7 @@ package io.corduroy.protocol.message;
 
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a message once, as it then stays: on the wire, in the log and at the consumer. */
 @SuppressWarnings("EnumOrdinal") // ordinals are part of the encoding; golden files hold them in place
@@ -27,6 +28,28 @@ public final class MessageEncoder {
         return out.toBuffer();
     }
 
+    /**
+     * Writes the header of a bytes message that has no field but JMSXGroupID, without allocating. The body follows.
+     *
+     * @param groupId UTF-8, or null for none; its position is left alone
+     */
+    public static void putBytesHeader(ByteBuffer out, @Nullable ByteBuffer groupId) {
+        putVarint(out, BodyType.BYTES.ordinal() | (groupId == null ? 0 : HeaderFlags.GROUP_ID));
+        if (groupId != null) {
+            int length = groupId.remaining();
+            putVarint(out, length);
+            out.put(out.position(), groupId, groupId.position(), length).position(out.position() + length);
+        }
+    }
+
+    private static void putVarint(ByteBuffer out, int value) {
+        int rest = value;
+        for (; rest >= 0x80; rest >>>= 7) {
+            out.put((byte) (rest | 0x80));
+        }
+        out.put((byte) rest);
+    }
+
     private static void writeHeader(MessageFields fields, ValueWriter out) {
         out.writeVarint(flagsOf(fields));
         fields.correlationId().ifPresent(out::writeString);
@@ -44,6 +67,10 @@ public final class MessageEncoder {
         if (fields.compression() != 0) {
             out.writeByte(fields.compression());
         }
+        if (fields.opaque().isPresent()) {
+            out.writeVarint(fields.opaque().get().remaining());
+            out.append(fields.opaque().get());
+        }
     }
 
     private static int flagsOf(MessageFields fields) {
@@ -58,6 +85,7 @@ public final class MessageEncoder {
         flags |= fields.groupSeq().isPresent() ? HeaderFlags.GROUP_SEQ : 0;
         flags |= fields.correlationIdBytes() != null ? HeaderFlags.CORRELATION_ID_BYTES : 0;
         flags |= fields.compression() != 0 ? HeaderFlags.COMPRESSION : 0;
+        flags |= fields.opaque().isPresent() ? HeaderFlags.OPAQUE : 0;
         return flags;
     }
 

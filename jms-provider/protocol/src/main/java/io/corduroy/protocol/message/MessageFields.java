@@ -26,6 +26,7 @@ public final class MessageFields {
     private BodyType bodyType = BodyType.NONE;
     private boolean nullText;
     private int compression;
+    private Optional<ByteBuffer> opaque = Optional.empty();
     private List<ByteBuffer> body = List.of();
 
     /** Sets JMSCorrelationID. */
@@ -123,6 +124,16 @@ public final class MessageFields {
         }
         compression = algorithm;
         return this;
+    }
+
+    /** Sets what another protocol's message has and JMS cannot express. The bytes are not copied before encoding. */
+    public MessageFields opaque(ByteBuffer data) {
+        opaque = Optional.of(data);
+        return this;
+    }
+
+    Optional<ByteBuffer> opaque() {
+        return opaque;
     }
 
     Optional<String> correlationId() {

@@ -69,7 +69,7 @@ class HostileMessagePropertyTest {
     @Example
     void refusesFieldsOfALaterVersion() {
         ValueWriter later = new ValueWriter();
-        later.writeVarint(1 << 11);
+        later.writeVarint(1 << 12);
 
         assertThatThrownBy(() -> EncodedMessage.of(later.toBuffer()).validate())
                 .isInstanceOf(MalformedMessageException.class)

@@ -1,0 +1,159 @@
+package io.corduroy.kafka.record;
+
+import io.corduroy.protocol.message.MessageBatch;
+import io.corduroy.protocol.message.MessageEncoder;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.ByteUtils;
+import org.jspecify.annotations.Nullable;
+
+/** Validates and converts the record batches of one Produce request. */
+public final class BatchReader {
+
+    private static final int MAX_HEADERS = 10_000;
+    private static final int MIN_RECORD_BYTES = 7;
+
+    private final Decompression decompression;
+    private final String sender;
+    private long remainingBytes;
+    private ByteBuffer out = ByteBuffer.allocate(0);
+
+    /**
+     * A reader for one request.
+     *
+     * @param maxBytes the limit for all batches together, after decompression
+     * @param sender the value of JMSXUserID; empty for none
+     */
+    public BatchReader(int maxBytes, String sender) {
+        this.decompression = new Decompression(maxBytes);
+        this.sender = sender;
+        this.remainingBytes = 2L * maxBytes; // small records grow when they become messages
+    }
+
+    /**
+     * Converts the records of one partition. The result shares no bytes with them.
+     *
+     * @throws ApiException with the error for this partition
+     */
+    public ProducedBatch read(@Nullable BaseRecords records) {
+        try {
+            MemoryRecords memory = records instanceof MemoryRecords given ? given : MemoryRecords.EMPTY;
+            DefaultRecordBatch batch = onlyBatch(memory);
+            ByteBuffer in = decompression.apply(
+                    batch.compressionType(),
+                    memory.buffer()
+                            .slice()
+                            .position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD)
+                            .slice());
+            int count = batch.countOrNull();
+            require(
+                    count > 0
+                            && count <= in.remaining() / MIN_RECORD_BYTES
+                            && batch.lastOffset() - batch.baseOffset() + 1 == count,
+                    "its record count is wrong");
+            out = ByteBuffer.allocate((int) Math.min(
+                    Math.max(0, remainingBytes), in.remaining() + (long) count * MessageBatch.ENTRY_HEAD_BYTES));
+            long baseTimestampMs = batch.baseTimestamp();
+            for (int i = 0; i < count; i++) {
+                readRecord(in, baseTimestampMs);
+            }
+            require(!in.hasRemaining(), "bytes follow its last record");
+            return batch.hasProducerId()
+                    ? new ProducedBatch(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), out.flip())
+                    : new ProducedBatch(RecordBatch.NO_PRODUCER_ID, 0, 0, out.flip());
+        } catch (ApiException e) {
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            throw new InvalidRecordException("invalid record batch: " + e, e);
+        }
+    }
+
+    private static DefaultRecordBatch onlyBatch(MemoryRecords records) {
+        if (!(records.firstBatch() instanceof DefaultRecordBatch batch)
+                || batch.sizeInBytes() != records.sizeInBytes()) {
+            throw new InvalidRecordException("a partition's records must be exactly one batch of format version 2");
+        }
+        batch.ensureValid();
+        require(!batch.isTransactional() && !batch.isControlBatch(), "Kafka transactions are not supported");
+        require(
+                !batch.hasProducerId() || (batch.baseSequence() >= 0 && batch.producerEpoch() >= 0),
+                "its sequence or epoch is negative");
+        return batch;
+    }
+
+    private void readRecord(ByteBuffer in, long baseTimestampMs) {
+        int length = ByteUtils.readVarint(in);
+        int start = in.position();
+        in.get(); // attributes, unused
+        long timestampMs = baseTimestampMs + ByteUtils.readVarlong(in);
+        if (timestampMs < RecordBatch.NO_TIMESTAMP) {
+            throw Errors.INVALID_TIMESTAMP.exception("timestamp " + timestampMs + " is negative");
+        }
+        ByteUtils.readVarint(in); // the offset delta: the broker assigns offsets
+        ByteBuffer key = readField(in);
+        ByteBuffer value = readField(in);
+        List<Header> headers = readHeaders(in);
+        require(in.position() - start == length, "a record's length is wrong");
+
+        int entryAt = out.position();
+        if (value != null && headers.isEmpty() && sender.isEmpty() && (key == null || RecordToMessage.isGroupId(key))) {
+            out = Buffers.withRoom(out, MessageBatch.ENTRY_HEAD_BYTES + length)
+                    .putLong(timestampMs)
+                    .putInt(0);
+            int messageAt = out.position();
+            MessageEncoder.putBytesHeader(out, key);
+            Buffers.append(out, value);
+            out.putInt(messageAt - Integer.BYTES, out.position() - messageAt);
+        } else {
+            ByteBuffer message = RecordToMessage.encode(new KafkaRecord(key, value, headers), sender);
+            out = Buffers.withRoom(out, MessageBatch.ENTRY_HEAD_BYTES + message.remaining());
+            MessageBatch.put(out, timestampMs, message);
+        }
+        remainingBytes -= out.position() - entryAt;
+        if (remainingBytes < 0) {
+            throw Errors.MESSAGE_TOO_LARGE.exception("the request has too many records; lower max.request.size");
+        }
+    }
+
+    private static List<Header> readHeaders(ByteBuffer in) {
+        int count = ByteUtils.readVarint(in);
+        if (count == 0) {
+            return List.of();
+        }
+        require(count > 0 && count <= MAX_HEADERS, "a record has more than " + MAX_HEADERS + " headers");
+        List<Header> headers = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            ByteBuffer name = readField(in);
+            require(name != null && Buffers.isUtf8(name), "a header's name is not UTF-8");
+            headers.add(new RecordHeader(name, readField(in)));
+        }
+        return headers;
+    }
+
+    private static @Nullable ByteBuffer readField(ByteBuffer in) {
+        int length = ByteUtils.readVarint(in);
+        if (length < 0) {
+            return null;
+        }
+        ByteBuffer field = in.slice(in.position(), length);
+        in.position(in.position() + length);
+        return field;
+    }
+
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new InvalidRecordException("invalid record batch: " + problem);
+        }
+    }
+}
