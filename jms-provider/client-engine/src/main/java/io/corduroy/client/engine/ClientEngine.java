@@ -101,7 +101,13 @@ public final class ClientEngine {
     /** Lets deliveries come: grants credit to all consumers, present and future. */
     public void start() {
         registry.startFlowing();
+        credits.setStopped(false);
         registry.consumers().forEach(consumer -> credits.grant(consumer, true));
+    }
+
+    /** The application has stopped the connection: until {@link #start}, any competitor may have what the broker recalls. */
+    public void stop() {
+        credits.setStopped(true);
     }
 
     /** Says good-bye after everything that was asked before; what was not answered fails. */

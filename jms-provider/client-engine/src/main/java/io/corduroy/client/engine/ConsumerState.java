@@ -61,6 +61,7 @@ final class ConsumerState {
     private final NavigableMap<Integer, Long> lastSeen = new TreeMap<>();
 
     private long granted;
+    private boolean returnedPrefetch;
     private boolean browsed;
     private boolean forgotten;
 
@@ -199,6 +200,11 @@ final class ConsumerState {
         granted = 0;
         window.onReturned(unseenCount);
         window.onRecalled();
+        returnedPrefetch |= unseenCount > 0;
+    }
+
+    boolean hasReturnedPrefetch() {
+        return returnedPrefetch;
     }
 
     /** Whether somebody waits for what arrives. */

@@ -10,6 +10,7 @@ final class Credits {
     private final Wire wire;
     private final Registry registry;
     private final BrokerWaits waits;
+    private boolean stopped;
 
     Credits(Wire wire, Registry registry, BrokerWaits waits) {
         this.waits = waits;
@@ -52,11 +53,17 @@ final class Credits {
         return true;
     }
 
-    /** Credit ahead of the answer to a recall, even none, tells the broker that the consumer has not stalled. */
+    void setStopped(boolean value) {
+        stopped = value;
+    }
+
+    /** Credit ahead of the answer to a recall, even none, tells the broker to keep the messages in order for this consumer. */
     void reportIfBlocked(ConsumerState consumer) {
         boolean blocked = waits.delays(consumer.spec.sessionId())
                 || wire.attachments().stream().anyMatch(Attachment::hasWaiting);
-        if (blocked && wire.isLive(consumer.partition())) {
+        // An application in a long job will continue, and a competitor must not see its messages late (4.1.2).
+        boolean busy = !stopped && consumer.hasReturnedPrefetch();
+        if ((blocked || busy) && wire.isLive(consumer.partition())) {
             wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.id(), 0));
         }
     }

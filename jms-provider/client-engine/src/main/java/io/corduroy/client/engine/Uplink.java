@@ -36,6 +36,9 @@ final class Uplink {
     /** How long an address has to answer while there are others, in the first round; twice as long in each later one. */
     private static final int PATIENCE_MS = 1_000;
 
+    /** Extra time for a node to check a new password: sending a wrong one to the next node too could lock the account. */
+    private static final int LOGIN_MS = 6_000;
+
     private static final int MAX_DOUBLINGS = 5;
 
     /** A first connection that somebody has not answered in time is given up after so many rounds: 7 seconds for each who is silent. */
@@ -119,6 +122,10 @@ final class Uplink {
 
     void onOpened() {
         change(State.GREETING, "link " + link + " is open");
+        if (!everReady && !config.password().isEmpty()) {
+            passOverAtMs = Times.plus(passOverAtMs, LOGIN_MS);
+            wake();
+        }
         links.send(link, hello(clientId));
     }
 

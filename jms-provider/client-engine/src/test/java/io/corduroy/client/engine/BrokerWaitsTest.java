@@ -29,4 +29,19 @@ class BrokerWaitsTest extends EngineFixture {
         assertThat(deniesAStallAfter(10)).as("just after it").isTrue();
         assertThat(deniesAStallAfter(5_000)).as("idle since").isFalse();
     }
+
+    @Test
+    void aLongJobIsNoStallButAStoppedConnectionIs() {
+        connect();
+        openConsumer(1, 10);
+        send("a");
+        broker.run();
+        deniesAStallAfter(5_000); // returns the prefetched message
+
+        assertThat(deniesAStallAfter(60_000)).as("in a long job").isTrue();
+        engine.stop();
+        assertThat(deniesAStallAfter(5_000)).as("stopped").isFalse();
+        engine.start();
+        assertThat(deniesAStallAfter(5_000)).as("started again").isTrue();
+    }
 }

@@ -1,5 +1,7 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.ClientInstanceId;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.BranchId;
@@ -208,5 +210,24 @@ class ConnectionLifeTest extends EngineFixture {
         assertThat(drained.failure().kind()).isEqualTo(Failure.Kind.CLOSED);
         assertThat(broker.received.get(broker.received.size() - 1)).isInstanceOf(ClientFrame.Bye.class);
         assertThat(broker.events).doesNotContain("failed: CLOSED");
+    }
+
+    @Test
+    void aPasswordIsNotSentToTheNextNodeWhileASlowDirectoryChecksIt() {
+        BrokerTwin slow = new BrokerTwin(new EngineConfig(
+                new ClientInstanceId(1, 2), List.of("a:1", "b:2"), "", "ann", "wrong", 10_000, true, "test", 1, 60_000, 10, 1_000));
+        slow.refusal = Optional.of(new ServerFrame.Refused(ErrorCode.AUTHENTICATION_FAILED, "wrong password"));
+        slow.cutBefore = hello -> {
+            slow.nowMs += 3_000;
+            slow.engine.onTimer(slow.nowMs);
+            return false;
+        };
+        Outcome<Nothing> opened = new Outcome<>();
+
+        slow.engine.open(slow.nowMs, opened);
+        slow.run();
+
+        assertThat(slow.connects).containsExactly("a:1");
+        assertThat(opened.failure().code()).isEqualTo(ErrorCode.AUTHENTICATION_FAILED);
     }
 }

@@ -292,6 +292,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         List<CorduroySession> all;
         synchronized (stateLock) {
             started = false;
+            core.post(ClientEngine::stop);
             all = List.copyOf(sessions.values());
             connectionConsumers.all().forEach(CorduroyConnectionConsumer::stop);
         }
