@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
@@ -66,11 +67,24 @@ final class AdminCall implements Callable<Integer> {
             String limit = arguments.get(AdminArgument.LIMIT.key());
             rows = limit == null ? rows : rows.subList(0, Math.min(rows.size(), Integer.parseInt(limit)));
         }
-        output.print(verb.columns(), rows, spec);
+        print(rows);
         if (spec.commandLine().getParseResult().matchedOptionValue(ClusterCheck.OPTION, false)) {
             ClusterCheck.require(rows);
         }
         return ExitCode.OK;
+    }
+
+    /** A table omits the size column unless the server fills it; JSON keeps every field. */
+    private void print(List<Map<String, String>> rows) {
+        String bytes = AdminColumn.BYTES.key();
+        List<String> columns = new ArrayList<>(verb.columns());
+        List<Map<String, String>> shown = new ArrayList<>();
+        rows.forEach(row -> shown.add(new LinkedHashMap<>(row)));
+        if (!output.isJson() && rows.stream().allMatch(row -> row.getOrDefault(bytes, "").isEmpty())) {
+            columns.remove(bytes);
+            shown.forEach(row -> row.remove(bytes));
+        }
+        output.print(columns, shown, spec);
     }
 
     /** Only what was typed: what was not has the broker's default. */

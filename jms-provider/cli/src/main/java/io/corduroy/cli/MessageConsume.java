@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
         name = "consume",
         description = {
             "Consume and print messages.",
-            "Each message is acknowledged only after it has been written completely.",
+            "Each message is acknowledged only after it has been written completely and, on Linux, read from the pipe.",
             "Stops after --count messages, or when none arrives within --wait."
         },
         mixinStandardHelpOptions = true,
@@ -142,7 +142,8 @@ final class MessageConsume implements Callable<Integer> {
             MessageBody.write(message, part -> out.print(interactive ? Printable.lines(part) : part));
             out.println();
         }
-        if (out.checkError()) { // flushes first
+        // checkError flushes first
+        if (out.checkError() || (out instanceof StandardOutput standard && !standard.awaitRead())) {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "cannot write to standard output (closed pipe or full device); message " + message.getJMSMessageID()

@@ -1,8 +1,6 @@
 package io.corduroy.cli;
 
 import java.io.Console;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -14,7 +12,7 @@ final class Terminal {
 
     /** Standard output; {@link PrintWriter#checkError()} reports a closed pipe or a full device. */
     static PrintWriter out() {
-        return new PrintWriter(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+        return new StandardOutput();
     }
 
     static PrintWriter err() {

@@ -193,6 +193,40 @@ class MessageFidelityTest {
     echo "consume=$?"
     "$@" message consume plain --wait 10s --count 1 --output json
     """;
+        String out = inShell(script);
+
+        assertThat(out)
+                .contains(
+                        "line 3 is not UTF-8",
+                        "sent before it: 2",
+                        "send=1",
+                        "consume=1",
+                        "\"type\": \"é\"",
+                        "\"body\": \"Zoë\"");
+        assertThat(stat("plain")).contains("\"messages\": 1,");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void consumeAcknowledgesOnlyWhatTheReaderOfAPipeTook() throws Exception {
+        run("message", "send", "piped", "--text", "body", "--count", "50");
+
+        String out = inShell("\"$@\" message consume piped --body-only --wait 10s | { head -1; sleep 0.3; }");
+
+        assertThat(out).contains("body", "was not acknowledged");
+        assertThat(stat("piped")).contains("\"messages\": 49,");
+    }
+
+    @Test
+    void onlyJsonHasTheEmptySizeColumn() {
+        run("message", "send", "sized", "--text", "body");
+
+        assertThat(run("queue", "stat", "sized").out()).containsIgnoringCase("messages").doesNotContainPattern("(?i)\\sbytes\\s");
+        assertThat(stat("sized")).contains("\"bytes\":");
+    }
+
+    /** Runs a script whose arguments are the command; returns its output and errors. */
+    private static String inShell(String script) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         ProcessBuilder shell = new ProcessBuilder(
                 "/bin/sh",
@@ -207,18 +241,8 @@ class MessageFidelityTest {
         shell.environment().clear();
         shell.environment().put("CORDUROY_URL", url);
 
-        String out = new String(
+        return new String(
                 shell.redirectErrorStream(true).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(out)
-                .contains(
-                        "line 3 is not UTF-8",
-                        "sent before it: 2",
-                        "send=1",
-                        "consume=1",
-                        "\"type\": \"é\"",
-                        "\"body\": \"Zoë\"");
-        assertThat(stat("plain")).contains("\"messages\": 1,");
     }
 
     private static Message receive(String queue) {
