@@ -1,8 +1,8 @@
 package io.corduroy.cli;
 
-import io.corduroy.protocol.AdminColumn;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -80,7 +80,8 @@ final class AdminCall implements Callable<Integer> {
         List<String> columns = new ArrayList<>(verb.columns());
         List<Map<String, String>> shown = new ArrayList<>();
         rows.forEach(row -> shown.add(new LinkedHashMap<>(row)));
-        if (!output.isJson() && rows.stream().allMatch(row -> row.getOrDefault(bytes, "").isEmpty())) {
+        if (!output.isJson()
+                && rows.stream().allMatch(row -> row.getOrDefault(bytes, "").isEmpty())) {
             columns.remove(bytes);
             shown.forEach(row -> row.remove(bytes));
         }

@@ -221,7 +221,9 @@ class MessageFidelityTest {
     void onlyJsonHasTheEmptySizeColumn() {
         run("message", "send", "sized", "--text", "body");
 
-        assertThat(run("queue", "stat", "sized").out()).containsIgnoringCase("messages").doesNotContainPattern("(?i)\\sbytes\\s");
+        assertThat(run("queue", "stat", "sized").out())
+                .containsIgnoringCase("messages")
+                .doesNotContainPattern("(?i)\\sbytes\\s");
         assertThat(stat("sized")).contains("\"bytes\":");
     }
 

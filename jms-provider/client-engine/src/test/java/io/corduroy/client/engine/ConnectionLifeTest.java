@@ -1,13 +1,13 @@
 package io.corduroy.client.engine;
 
-import io.corduroy.protocol.ClientInstanceId;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -215,7 +215,18 @@ class ConnectionLifeTest extends EngineFixture {
     @Test
     void aPasswordIsNotSentToTheNextNodeWhileASlowDirectoryChecksIt() {
         BrokerTwin slow = new BrokerTwin(new EngineConfig(
-                new ClientInstanceId(1, 2), List.of("a:1", "b:2"), "", "ann", "wrong", 10_000, true, "test", 1, 60_000, 10, 1_000));
+                new ClientInstanceId(1, 2),
+                List.of("a:1", "b:2"),
+                "",
+                "ann",
+                "wrong",
+                10_000,
+                true,
+                "test",
+                1,
+                60_000,
+                10,
+                1_000));
         slow.refusal = Optional.of(new ServerFrame.Refused(ErrorCode.AUTHENTICATION_FAILED, "wrong password"));
         slow.cutBefore = hello -> {
             slow.nowMs += 3_000;

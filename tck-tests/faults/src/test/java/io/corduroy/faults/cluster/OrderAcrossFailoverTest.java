@@ -11,13 +11,14 @@ import jakarta.jms.Queue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One consumer drains a backlog while leaders are stopped, then killed. Prints how long each failover delays delivery. */
+/** One consumer drains a backlog while leaders are stopped, then killed. Prints how long each failover delays sends and delivery. */
 @Tag("full")
 class OrderAcrossFailoverTest {
     private static final int ROUNDS = 6;
@@ -28,7 +29,10 @@ class OrderAcrossFailoverTest {
     void orderHoldsAndAPlannedStopFlagsNothing(@TempDir Path directory) throws Exception {
         try (Servers servers = Servers.onLoopback(directory, 3, List.of("-Xmx256m"), "node.partitions=1")) {
             servers.start();
-            try (JMSContext context = new CorduroyConnectionFactory(servers.url() + "?prefetch=8").createContext()) {
+            try (JMSContext context = new CorduroyConnectionFactory(servers.url() + "?prefetch=8").createContext();
+                    JMSContext sender = new CorduroyConnectionFactory(servers.url()).createContext()) {
+                Queue probes = sender.createQueue("probes");
+                sender.createProducer().send(probes, "before");
                 JMSConsumer consumer = context.createConsumer(fill(context));
                 receive(consumer, 0, true);
                 for (int round = 1; round <= ROUNDS; round++) {
@@ -40,9 +44,14 @@ class OrderAcrossFailoverTest {
                     } else {
                         servers.kill(leader);
                     }
+                    CompletableFuture<Long> sentMs = CompletableFuture.supplyAsync(() -> {
+                        sender.createProducer().send(probes, "after");
+                        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs);
+                    });
                     receive(consumer, round * PER_ROUND, planned);
                     System.out.println("failover after " + (planned ? "SIGTERM" : "SIGKILL") + ": " + PER_ROUND
-                            + " messages in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs) + " ms");
+                            + " messages in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs)
+                            + " ms, first confirmed send in " + sentMs.get() + " ms");
                     servers.start(leader);
                     while (!servers.areTogether()) {
                         Thread.sleep(100);
