@@ -60,6 +60,8 @@ public final class Driver {
             case BACKLOG -> new Backlog(provider, workload, conductor);
             case FIRST -> new First(provider, workload, conductor);
             case REQUESTS -> new Requests(factory(provider), workload, conductor);
+            case REPLAY -> new Replay(provider, workload, conductor);
+            case CORRELATION -> new Correlation(factory(provider), workload, conductor);
             case LARGE -> new Large(factory(provider), workload, conductor);
         };
     }

@@ -42,6 +42,9 @@ final class JmsInlet implements Provider.Inlet, MessageListener {
                     session.createQueue(name),
                     workload.shares() == 0 ? null : JmsProvider.SHARE + " = " + JmsProvider.WANTED);
         }
+        if (workload.destination() == Workload.Kind.STREAM) {
+            return session.createConsumer(session.createTopic(name + "?stream.start=earliest"));
+        }
         Topic topic = session.createTopic(name);
         return workload.destination() == Workload.Kind.TOPIC
                 ? session.createConsumer(topic)

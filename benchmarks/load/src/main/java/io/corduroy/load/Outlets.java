@@ -3,6 +3,7 @@ package io.corduroy.load;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.HdrHistogram.Histogram;
 
 /** The producers of a workload, each on a thread of its own. */
 final class Outlets {
@@ -22,6 +23,13 @@ final class Outlets {
             threads.add(new Thread(sender, "producer-" + i));
         }
         threads.forEach(Thread::start);
+    }
+
+    /** The send times of all producers, once all have ended. */
+    Histogram sends() {
+        Histogram all = new Histogram(3);
+        senders.forEach(sender -> all.add(sender.sends()));
+        return all;
     }
 
     /** By producer, the numbers of what the provider has confirmed, once all have ended. */

@@ -1,6 +1,5 @@
 package io.corduroy.load;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -17,8 +16,38 @@ import org.HdrHistogram.Histogram;
  * @param duplicates received again without being marked
  * @param disordered received behind a later one of the same producer
  * @param latencies from when a message was due to when its listener was called, ns
+ * @param sends from when a message was due to when its send returned, ns; empty if the load does not time sends
  */
-public record Result(long received, double seconds, long lost, long duplicates, long disordered, Histogram latencies) {
+public record Result(
+        long received,
+        double seconds,
+        long lost,
+        long duplicates,
+        long disordered,
+        Histogram latencies,
+        Histogram sends) {
+
+    Result(long received, double seconds, long lost, long duplicates, long disordered, Histogram latencies) {
+        this(received, seconds, lost, duplicates, disordered, latencies, new Histogram(3));
+    }
+
+    Result withSends(Histogram timed) {
+        return new Result(received, seconds, lost, duplicates, disordered, latencies, timed);
+    }
+
+    /** This pass followed by another. */
+    Result plus(Result next) {
+        Histogram both = new Histogram(3);
+        both.add(latencies);
+        both.add(next.latencies);
+        return new Result(
+                received + next.received,
+                seconds + next.seconds,
+                lost + next.lost,
+                duplicates + next.duplicates,
+                disordered + next.disordered,
+                both);
+    }
 
     /** Messages per second. */
     public double perSecond() {
@@ -32,13 +61,22 @@ public record Result(long received, double seconds, long lost, long duplicates, 
 
     /** One line, for the process that has asked. */
     String asLine() {
-        ByteBuffer encoded = ByteBuffer.allocate(latencies.getNeededByteBufferCapacity());
-        int length = latencies.encodeIntoCompressedByteBuffer(encoded);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.write(encoded.array(), 0, length);
         return "received=" + received + " seconds=" + seconds + " lost=" + lost + " duplicates=" + duplicates
                 + " disordered=" + disordered + " latencies="
-                + Base64.getEncoder().withoutPadding().encodeToString(bytes.toByteArray());
+                + encode(latencies) + " sends=" + encode(sends);
+    }
+
+    private static String encode(Histogram histogram) {
+        ByteBuffer encoded = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
+        int length = histogram.encodeIntoCompressedByteBuffer(encoded);
+        byte[] bytes = new byte[length];
+        encoded.get(0, bytes);
+        return Base64.getEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    private static Histogram decode(Map<String, String> values, String key) throws DataFormatException {
+        return Histogram.decodeFromCompressedByteBuffer(
+                ByteBuffer.wrap(Base64.getDecoder().decode(values.get(key))), 0);
     }
 
     /** Reads what {@link #asLine} has written. */
@@ -55,8 +93,9 @@ public record Result(long received, double seconds, long lost, long duplicates, 
                     Long.parseLong(values.get("lost")),
                     Long.parseLong(values.get("duplicates")),
                     Long.parseLong(values.get("disordered")),
-                    Histogram.decodeFromCompressedByteBuffer(
-                            ByteBuffer.wrap(Base64.getDecoder().decode(values.get("latencies"))), 0));
+                    decode(values, "latencies"),
+                    // A driver from an older checkout does not time sends.
+                    values.containsKey("sends") ? decode(values, "sends") : new Histogram(3));
         } catch (DataFormatException e) {
             throw new IllegalArgumentException("no result: " + line, e);
         }

@@ -1,6 +1,7 @@
 package io.corduroy.load;
 
 import java.util.concurrent.atomic.AtomicReference;
+import org.HdrHistogram.Histogram;
 
 /** One producer's thread: sends until the time is over or it has sent its share, and counts what was confirmed. */
 final class Sender implements Runnable {
@@ -11,6 +12,7 @@ final class Sender implements Runnable {
     private final Span span;
     private final long messages;
     private final AtomicReference<Exception> failure = new AtomicReference<>();
+    private final Histogram sends = new Histogram(3);
     private volatile long confirmed;
 
     /**
@@ -33,6 +35,11 @@ final class Sender implements Runnable {
         return confirmed;
     }
 
+    /** How long the sends after the warm-up took, in ns; once the thread has ended. */
+    Histogram sends() {
+        return sends;
+    }
+
     @Override
     public void run() {
         try (Provider.Outlet outlet = provider.outlet(workload, number)) {
@@ -43,6 +50,9 @@ final class Sender implements Runnable {
                     next < messages && !span.isOver(dueNs, lastNs);
                     dueNs = pace.await(next)) {
                 send(outlet, new Letter(number, next, dueNs));
+                if (dueNs >= span.fromNs()) {
+                    sends.recordValue(Math.max(0, System.nanoTime() - dueNs));
+                }
                 lastNs = dueNs;
                 next++;
             }

@@ -1,6 +1,7 @@
 package io.corduroy.load;
 
 import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
 
 /** Sends and receives at the same time for a while; what is due after the warm-up counts. */
 final class Steady implements Load {
@@ -22,6 +23,7 @@ final class Steady implements Load {
         Inlets inlets = new Inlets(provider, workload);
         Span span;
         Judge judge;
+        Histogram sends;
         try (inlets) {
             span = Span.of(workload, System.nanoTime() + LEAD_NS);
             inlets.start(span.fromNs());
@@ -33,12 +35,19 @@ final class Steady implements Load {
                 conductor.ask(Conductor.Request.RESTART_SERVER);
             }
             judge = new Judge(workload, outlets.awaitConfirmed());
+            sends = outlets.sends();
+            if (workload.consumers() == 0) {
+                double seconds = (System.nanoTime() - span.fromNs()) / 1e9;
+                conductor.ask(Conductor.Request.END);
+                return new Result(sends.getTotalCount(), seconds, 0, 0, 0, sends, sends);
+            }
             inlets.await(judge.arrivals());
             conductor.ask(Conductor.Request.END);
         }
         long counted = inlets.receivers().stream()
                 .mapToLong(receiver -> receiver.latencies().getTotalCount())
                 .sum();
-        return judge.judge(inlets.receivers(), counted, Math.max(0, inlets.lastNs() - span.fromNs()) / 1e9);
+        return judge.judge(inlets.receivers(), counted, Math.max(0, inlets.lastNs() - span.fromNs()) / 1e9)
+                .withSends(sends);
     }
 }

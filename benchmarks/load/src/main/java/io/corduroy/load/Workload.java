@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * @param destination queue or topic
  * @param destinations how many of them; producers and consumers are spread over them
  * @param producers each with a connection, session and thread of its own
- * @param consumers the same; of a topic each gets everything
+ * @param consumers the same; of a topic each gets everything. With none, confirmed sends are counted
  * @param style how producers send
  * @param window messages per transaction, or at most unconfirmed ones with {@link Style#WINDOW}
  * @param text whether bodies are like those of applications, and can be compressed as those; otherwise zeros
@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
  * @param messages in a backlog, by all producers together
  * @param drained how many destinations of a backlog are drained; 0: all
  * @param cold whether the operating system has to forget its copy of a backlog before
+ * @param filled whether an earlier turn has stored the messages of a replay or a correlation load
  * @param inputProperty in which this provider takes the stream that a large body is read from
  * @param saveProperty in which it takes the stream that a large body is written to
  * @param warmupMs not counted
@@ -48,6 +49,7 @@ public record Workload(
         int messages,
         int drained,
         boolean cold,
+        boolean filled,
         String inputProperty,
         String saveProperty,
         int warmupMs,
@@ -64,7 +66,11 @@ public record Workload(
         /** Requests and replies. */
         REQUESTS,
         /** One message from a file to a file. */
-        LARGE
+        LARGE,
+        /** Reading a stream from its start, repeatedly. */
+        REPLAY,
+        /** A consumer per reply, selected by JMSCorrelationID from behind a backlog. */
+        CORRELATION
     }
 
     /** What kind of destinations. */
@@ -74,7 +80,9 @@ public record Workload(
         /** Each consumer gets it. */
         TOPIC,
         /** A topic with durable subscriptions. */
-        DURABLE
+        DURABLE,
+        /** A retaining topic that consumers read from its start. */
+        STREAM
     }
 
     /** How producers send. */
@@ -109,6 +117,7 @@ public record Workload(
                 0,
                 300_000,
                 0,
+                false,
                 false,
                 "JMS_CORDUROY_InputStream",
                 "JMS_CORDUROY_SaveStream",
@@ -187,6 +196,7 @@ public record Workload(
         options.put("messages", Integer.toString(messages));
         options.put("drained", Integer.toString(drained));
         options.put("cold", Boolean.toString(cold));
+        options.put("filled", Boolean.toString(filled));
         options.put("input-property", inputProperty);
         options.put("save-property", saveProperty);
         options.put("warmup-ms", Integer.toString(warmupMs));
@@ -220,6 +230,7 @@ public record Workload(
                 Integer.parseInt(all.get("messages")),
                 Integer.parseInt(all.get("drained")),
                 Boolean.parseBoolean(all.get("cold")),
+                Boolean.parseBoolean(all.get("filled")),
                 Objects.requireNonNull(all.get("input-property")),
                 Objects.requireNonNull(all.get("save-property")),
                 Integer.parseInt(all.get("warmup-ms")),

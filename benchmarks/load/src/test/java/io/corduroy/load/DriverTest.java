@@ -43,6 +43,8 @@ class DriverTest {
                 "acknowledge-every=7",
                 "persistent=false",
                 "rate=500",
+                "consumers=0",
+                "shape=CORRELATION messages=1500",
                 "producers=2 consumers=4 destinations=8",
                 "destination=TOPIC consumers=3",
                 "destination=DURABLE consumers=3",
@@ -81,6 +83,7 @@ class DriverTest {
         Result result = run("rate=200 producers=2 measure-ms=500");
 
         assertThat(result.received()).isBetween(95L, 101L);
+        assertThat(result.sends().getTotalCount()).isEqualTo(result.received());
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** A consumer and the thread that polls it. Records of a share group are acknowledged by the next poll, which is the default. */
@@ -35,7 +36,9 @@ final class KafkaInlet implements Provider.Inlet, Runnable {
         if (workload.destination() == Workload.Kind.QUEUE) {
             settings.put("group.id", KafkaProvider.SHARE_GROUP);
         } else {
-            settings.put("group.id", "subscription-" + number);
+            if (workload.destination() != Workload.Kind.STREAM) {
+                settings.put("group.id", "subscription-" + number);
+            }
             settings.put("auto.offset.reset", "earliest");
         }
     }
@@ -71,7 +74,13 @@ final class KafkaInlet implements Provider.Inlet, Runnable {
     private void subscribe() {
         try (KafkaConsumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            consumer.subscribe(topics);
+            if (workload.destination() == Workload.Kind.STREAM) {
+                consumer.assign(topics.stream()
+                        .map(topic -> new TopicPartition(topic, 0))
+                        .toList());
+            } else {
+                consumer.subscribe(topics);
+            }
             while (!closed) {
                 take(consumer.poll(POLL));
             }

@@ -31,6 +31,9 @@ final class KafkaOutlet implements Provider.Outlet {
         if (workload.style() == Workload.Style.BLOCKING || workload.window() == 1) {
             settings.put("linger.ms", 0);
         }
+        if (workload.style() == Workload.Style.WINDOW) {
+            settings.put("batch.size", 128 << 10);
+        }
         if (workload.style() == Workload.Style.TRANSACTED) {
             settings.put("transactional.id", "load-" + number);
         }
@@ -47,8 +50,8 @@ final class KafkaOutlet implements Provider.Outlet {
     @Override
     public void send(Letter letter) throws Exception {
         throwFailure();
-        ProducerRecord<byte[], byte[]> made = new ProducerRecord<>(
-                topics[(int) (letter.number() % topics.length)], workload.body(letter));
+        ProducerRecord<byte[], byte[]> made =
+                new ProducerRecord<>(topics[(int) (letter.number() % topics.length)], workload.body(letter));
         switch (workload.style()) {
             case BLOCKING -> producer.send(made).get();
             case WINDOW -> {

@@ -56,7 +56,7 @@ public final class Bench implements Callable<Integer> {
             split = " ",
             paramLabel = "OPTIONS",
             description = "Of all servers' VM, beside those of each one's start script (default: ${DEFAULT-VALUE}).")
-    private List<String> vm = List.of("-Xmx1g");
+    private List<String> vm = List.of("-XX:+UseG1GC", "-Xms1g", "-Xmx2g");
 
     @Option(
             names = "--directory",

@@ -42,6 +42,8 @@ record Contender(
     static final String SETTINGS = "settings: ";
 
     private static final String ARTEMIS = "io.corduroy.contender.ArtemisServer";
+    private static final String KAFKA = "io.corduroy.contender.KafkaServer";
+    private static final String STREAMS = "corduroy-streams";
     private static final int NODES = 3;
     private static final int BETWEEN_NODES = 10;
     private static final Path OUR_SCRIPT = Path.of("..", "..", "jms-provider", "cli", "target", "corduroy");
@@ -64,6 +66,7 @@ record Contender(
                     SecuredSetup.URL_OPTIONS,
                     (index, ports, data, durability) ->
                             corduroy(data, ports.get(0), durability, SecuredSetup.settings(data, ports.get(0)))),
+            corduroy(STREAMS, "", "destinations.defaults.stream=true"),
             corduroy("corduroy-lz4", "?compression=lz4"),
             corduroy("corduroy-zstd", "?compression=zstd"),
             corduroy("corduroy-1-of-4", "", "node.partitions=4"),
@@ -94,24 +97,31 @@ record Contender(
                     List.of("-Xms192m", "-Xss256k", "-XX:MaxGCPauseMillis=5000"),
                     1,
                     started("io.corduroy.contender.OpenMqServer")),
-            new Contender(
-                    "kafka",
-                    "kafka",
-                    "io.corduroy.contender.KafkaProvider",
-                    "127.0.0.1:%d",
-                    "127.0.0.1:%d",
-                    false,
-                    List.of(),
-                    List.of(
-                            "-Xms1G",
-                            "-server",
-                            "-XX:+UseG1GC",
-                            "-XX:MaxGCPauseMillis=20",
-                            "-XX:InitiatingHeapOccupancyPercent=35",
-                            "-XX:+ExplicitGCInvokesConcurrent",
-                            "-Djava.awt.headless=true"),
-                    1,
-                    started("io.corduroy.contender.KafkaServer")));
+            kafka("kafka", started(KAFKA)),
+            kafka(
+                    "kafka-no-fsync",
+                    (index, ports, data, durability) -> started(KAFKA).command(index, ports, data, Durability.OS)));
+
+    private static Contender kafka(String name, StartCommand server) {
+        return new Contender(
+                name,
+                "kafka",
+                "io.corduroy.contender.KafkaProvider",
+                "127.0.0.1:%d",
+                "127.0.0.1:%d",
+                false,
+                List.of(),
+                List.of(
+                        "-Xms1G",
+                        "-server",
+                        "-XX:+UseG1GC",
+                        "-XX:MaxGCPauseMillis=20",
+                        "-XX:InitiatingHeapOccupancyPercent=35",
+                        "-XX:+ExplicitGCInvokesConcurrent",
+                        "-Djava.awt.headless=true"),
+                1,
+                server);
+    }
 
     private static StartCommand started(String server) {
         return (index, ports, data, durability) ->
@@ -258,7 +268,9 @@ record Contender(
 
     /** Whether it knows such a thing at all. */
     boolean can(Scenario scenario) {
-        return (jms || !scenario.needsJms()) && !(isSecured() && scenario.driverStarts());
+        return (jms || !scenario.needsJms())
+                && (!scenario.needsStreams() || !jms || name.startsWith(STREAMS))
+                && !(isSecured() && scenario.driverStarts());
     }
 
     boolean isSecured() {

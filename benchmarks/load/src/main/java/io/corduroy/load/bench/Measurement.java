@@ -29,6 +29,10 @@ record Measurement(
         return result.latencies().getValueAtPercentile(percentile) / 1e3;
     }
 
+    double sendP99() {
+        return result.sends().getTotalCount() == 0 ? Double.NaN : result.sends().getValueAtPercentile(99) / 1e3;
+    }
+
     /** A line of JSON, for whoever wants to look at it otherwise. */
     String asJson() {
         return String.format(
@@ -36,7 +40,7 @@ record Measurement(
                 "{\"scenario\":\"%s\",\"contender\":\"%s\",\"round\":%d,\"perSecond\":%.1f,\"received\":%d,"
                         + "\"p50us\":%.1f,\"p99us\":%.1f,\"p999us\":%.1f,\"maxus\":%.1f,\"lost\":%d,\"duplicates\":%d,"
                         + "\"disordered\":%d,\"serverCpuMs\":%d,\"serverResidentKib\":%d,"
-                        + "\"serverWaits\":%d,\"driverCpuMs\":%d,\"driverResidentKib\":%d,\"driverWaits\":%d,%s%s\"settings\":\"%s\"}",
+                        + "\"serverWaits\":%d,\"driverCpuMs\":%d,\"driverResidentKib\":%d,\"driverWaits\":%d,%s%s%s\"settings\":\"%s\"}",
                 scenario,
                 contender,
                 round,
@@ -55,6 +59,7 @@ record Measurement(
                 driver.cpuMs(),
                 driver.residentKib(),
                 driver.waits(),
+                result.sends().getTotalCount() == 0 ? "" : "\"sendP99us\":" + sendP99() + ",",
                 calls.map(each -> String.format(
                                 "\"forces\":%d,\"writes\":%d,\"submits\":%d,",
                                 each.forces(), each.writes(), each.submits()))

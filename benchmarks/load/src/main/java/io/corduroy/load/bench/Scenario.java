@@ -30,6 +30,30 @@ record Scenario(String name, Durability durability, List<String> options) {
         add("transacted-1", Durability.FSYNC, "style=TRANSACTED", "window=1");
         add("transacted-100", Durability.FSYNC, "style=TRANSACTED", "window=100");
         add("non-persistent", Durability.FSYNC, "persistent=false");
+        add("transacted-100-4x4", Durability.FSYNC, "style=TRANSACTED", "window=100", "producers=4", "consumers=4");
+        add("non-persistent-4x4", Durability.FSYNC, "persistent=false", "producers=4", "consumers=4");
+        add("size-1048576-4x4", Durability.FSYNC, "body-bytes=1048576", "producers=4", "consumers=4");
+        add("produce-100", Durability.FSYNC, "style=WINDOW", "window=100000", "body-bytes=100", "consumers=0");
+        for (boolean cold : new boolean[] {false, true}) {
+            add(
+                    cold ? "replay-100-cold" : "replay-100",
+                    Durability.FSYNC,
+                    "shape=REPLAY",
+                    "destination=STREAM",
+                    "cold=" + cold,
+                    "messages=5000000",
+                    "style=WINDOW",
+                    "window=100000",
+                    "body-bytes=100");
+        }
+        for (int messages : new int[] {10_000, 100_000}) {
+            add(
+                    "correlation-" + messages,
+                    Durability.FSYNC,
+                    "shape=CORRELATION",
+                    "body-bytes=100",
+                    "messages=" + messages);
+        }
         add("fan-out-10", Durability.FSYNC, "destination=TOPIC", "consumers=10");
         add("fan-out-10-durable", Durability.FSYNC, "destination=DURABLE", "consumers=10");
         add("client-acknowledge-1", Durability.FSYNC, "producers=8", "acknowledge-every=1");
@@ -106,11 +130,20 @@ record Scenario(String name, Durability durability, List<String> options) {
         return !killsServer() && options.stream().noneMatch(option -> option.matches("shape=(BACKLOG|FIRST|LARGE)"));
     }
 
+    /** Whether the warm-up stores messages that every turn uses. */
+    boolean fillsOnce() {
+        return needsStreams() || options.contains("shape=CORRELATION");
+    }
+
+    boolean needsStreams() {
+        return options.contains("destination=STREAM");
+    }
+
     /** Whether only a provider of Jakarta Messaging can do it. */
     boolean needsJms() {
         return options.stream()
-                .anyMatch(option ->
-                        option.matches("(shape=(REQUESTS|LARGE)|shares=.*|acknowledge-every=.*|persistent=false)"));
+                .anyMatch(option -> option.matches(
+                        "(shape=(REQUESTS|LARGE|CORRELATION)|shares=.*|acknowledge-every=.*|persistent=false)"));
     }
 
     /** Whether clients have to connect again. */
@@ -120,7 +153,9 @@ record Scenario(String name, Durability durability, List<String> options) {
 
     /** Options of the driver's VM. */
     List<String> driverVm() {
-        return options.contains("shape=LARGE") ? List.of("-Xms128m", "-Xmx128m") : List.of("-Xms1g", "-Xmx1g");
+        return options.contains("shape=LARGE")
+                ? List.of("-Xms128m", "-Xmx128m")
+                : List.of("-XX:+UseG1GC", "-Xms1g", "-Xmx1g");
     }
 
     static Scenario named(String name) {

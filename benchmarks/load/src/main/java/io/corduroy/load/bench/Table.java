@@ -20,6 +20,7 @@ final class Table implements AutoCloseable {
     private static final List<String> WARM_UP_AT_RATE = List.of("measure-ms=500");
 
     private static final List<String> TURN = List.of("warmup-ms=500");
+    private static final List<String> TURN_WHEN_FILLED = List.of("warmup-ms=500", "filled=true");
 
     private final Round round;
     private final Scenario scenario;
@@ -75,7 +76,9 @@ final class Table implements AutoCloseable {
                 return Optional.of(round.run(scenario, contender, number, profiler));
             }
             Sitting sitting = sittings.get(contender.name());
-            return sitting == null ? Optional.empty() : Optional.of(sitting.measure(number, TURN, profiler));
+            return sitting == null
+                    ? Optional.empty()
+                    : Optional.of(sitting.measure(number, scenario.fillsOnce() ? TURN_WHEN_FILLED : TURN, profiler));
         } catch (IOException e) {
             failures.failed(scenario, contender, number, e);
             leave(contender);

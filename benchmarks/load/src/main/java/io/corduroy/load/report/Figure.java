@@ -9,6 +9,7 @@ enum Figure {
     P50("p50", Unit.MICROSECONDS, false, run -> run.number("p50us")),
     P99("p99", Unit.MICROSECONDS, false, run -> run.number("p99us")),
     P999("p99.9", Unit.MICROSECONDS, false, run -> run.number("p999us")),
+    SEND_P99("send p99", Unit.MICROSECONDS, false, run -> run.number("sendP99us")),
     MAXIMUM("maximum", Unit.MICROSECONDS, false, run -> run.number("maxus")),
     SERVER_CPU("server CPU per message", Unit.MICROSECONDS, false, run -> run.perMessage("serverCpuMs") * 1e3),
     CLIENT_CPU("client CPU per message", Unit.MICROSECONDS, false, run -> run.perMessage("driverCpuMs") * 1e3),

@@ -245,7 +245,7 @@ final class Page {
         page.close().close();
     }
 
-    private static String style() {
+    static String style() {
         try (InputStream css = Page.class.getResourceAsStream("report.css")) {
             return new String(Objects.requireNonNull(css, "report.css").readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

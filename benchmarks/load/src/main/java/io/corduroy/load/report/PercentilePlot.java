@@ -66,6 +66,15 @@ final class PercentilePlot {
                 .draw();
     }
 
+    /** The picture as an SVG file. */
+    static String document(Results results, String scenario) {
+        Markup svg = new Markup();
+        svg.open("svg", "xmlns", "http://www.w3.org/2000/svg", "width", WIDTH, "height", HEIGHT);
+        svg.element("style", Page.style());
+        svg.empty("rect", "width", WIDTH, "height", HEIGHT, "style", "fill: var(--ground)");
+        return svg.add(of(results, scenario)).close().toString();
+    }
+
     private static double least(List<Percentiles.Point> all) {
         return all.stream().mapToDouble(Percentiles.Point::valueUs).min().orElseThrow();
     }

@@ -51,6 +51,12 @@ public final class Report implements Callable<Integer> {
             description = "Contender that is compared with the others (default: ${DEFAULT-VALUE}).")
     private String ours = "corduroy";
 
+    @Option(
+            names = "--plot",
+            paramLabel = "SCENARIO",
+            description = "Also write its latency plot, as SCENARIO.svg beside the first file.")
+    private List<String> plots = new ArrayList<>();
+
     @Option(names = "--caveat", paramLabel = "TEXT", description = "What a reader has to know besides.")
     private List<String> caveats = new ArrayList<>();
 
@@ -90,6 +96,14 @@ public final class Report implements Callable<Integer> {
             Path page = out.toString().isEmpty() ? files.get(0).resolveSibling("report.html") : out;
             Files.writeString(page, new Page(results, about(), notes).html());
             console.println(page);
+        }
+        for (String scenario : plots) {
+            if (!results.scenarios().contains(scenario)) {
+                throw new IOException(scenario + " was not measured, only " + results.scenarios());
+            }
+            Path file = files.get(0).resolveSibling(scenario + ".svg");
+            Files.writeString(file, PercentilePlot.document(results, scenario));
+            console.println(file);
         }
         return 0;
     }

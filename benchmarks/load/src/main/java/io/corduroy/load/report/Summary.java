@@ -12,6 +12,7 @@ final class Summary {
             Figure.P50,
             Figure.P99,
             Figure.P999,
+            Figure.SEND_P99,
             Figure.SERVER_CPU,
             Figure.RESIDENT,
             Figure.WRITTEN,
@@ -38,7 +39,7 @@ final class Summary {
     /** Those of which a scenario says something by chance only, such as how many messages come at a fixed rate. */
     private static boolean needsTarget(Ratio ratio) {
         return switch (ratio.figure()) {
-            case P50, P999 -> true;
+            case P50, P999, SEND_P99 -> true;
             case PER_SECOND -> ratio.scenario().matches("rate-.*|first-message|killed");
             case P99, SERVER_CPU, WRITTEN, FORCES -> ratio.scenario().equals("first-message");
             default -> false;

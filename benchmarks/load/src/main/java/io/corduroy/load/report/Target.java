@@ -18,6 +18,8 @@ record Target(Pattern scenarios, Figure figure, Pattern peers, double ratio) {
     private static final String BROKERS = "artemis.*|activemq.*|classic.*";
 
     private static final List<Target> ALL = List.of(
+            new Target(Pattern.compile("blocking-1"), Figure.PER_SECOND, Pattern.compile("artemis-pair"), 1),
+            new Target(Pattern.compile("blocking-32"), Figure.PER_SECOND, Pattern.compile("artemis-pair"), 1.5),
             target("blocking-\\d+", Figure.PER_SECOND, 2),
             target("blocking-\\d+-os", Figure.PER_SECOND, 1.5),
             target("rate-.*", Figure.P99, 0.5),
@@ -26,6 +28,10 @@ record Target(Pattern scenarios, Figure figure, Pattern peers, double ratio) {
             target("transacted-1", Figure.PER_SECOND, 2),
             target("transacted-100", Figure.PER_SECOND, 1.5),
             target("non-persistent", Figure.PER_SECOND, 1.3),
+            target("(transacted-100|non-persistent)-4x4", Figure.PER_SECOND, 3),
+            target("size-1048576-4x4", Figure.PER_SECOND, 1.5),
+            target("size-1048576-4x4|blocking-32", Figure.SEND_P99, 1),
+            new Target(Pattern.compile("(produce|replay)-.*"), Figure.PER_SECOND, Pattern.compile("kafka.*"), 1),
             target("requests-.*", Figure.PER_SECOND, 1.3),
             target("fan-out-.*-durable", Figure.PER_SECOND, 2),
             target("queues-1000", Figure.PER_SECOND, 2),

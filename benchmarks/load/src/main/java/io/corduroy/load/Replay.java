@@ -1,0 +1,55 @@
+package io.corduroy.load;
+
+import java.util.BitSet;
+import java.util.Collections;
+
+/** Reads a stream from its start, again and again. Each pass counts from before its consumer connects to its last message. */
+final class Replay implements Load {
+    private final Provider provider;
+    private final Workload workload;
+    private final Conductor conductor;
+
+    Replay(Provider provider, Workload workload, Conductor conductor) {
+        this.provider = provider;
+        this.workload = workload;
+        this.conductor = conductor;
+    }
+
+    @Override
+    public Result run() throws Exception {
+        int perProducer = workload.messages() / workload.producers();
+        BitSet sent = new BitSet();
+        sent.set(0, perProducer);
+        Judge judge = new Judge(workload, Collections.nCopies(workload.producers(), sent));
+        if (!workload.filled()) {
+            new Outlets(provider, workload, Span.endless(), perProducer).awaitConfirmed();
+            passes(judge, workload.warmupMs());
+        }
+        conductor.ask(Conductor.Request.BEGIN);
+        Result result = passes(judge, workload.measureMs());
+        conductor.ask(Conductor.Request.END);
+        return result;
+    }
+
+    private Result passes(Judge judge, int leastMs) throws Exception {
+        Result total = pass(judge);
+        while (total.isRight() && total.seconds() * 1e3 < leastMs) {
+            total = total.plus(pass(judge));
+        }
+        return total;
+    }
+
+    private Result pass(Judge judge) throws Exception {
+        if (workload.cold() && !Boolean.parseBoolean(conductor.ask(Conductor.Request.DROP_CACHES))) {
+            throw new IllegalStateException("a cold replay needs the right to write /proc/sys/vm/drop_caches");
+        }
+        long fromNs = System.nanoTime();
+        Inlets inlets = new Inlets(provider, workload);
+        try (inlets) {
+            inlets.start(Receiver.GAPS);
+            inlets.await(judge.arrivals());
+        }
+        long arrived = inlets.receivers().stream().mapToLong(Receiver::count).sum();
+        return judge.judge(inlets.receivers(), arrived, (inlets.lastNs() - fromNs) / 1e9);
+    }
+}
