@@ -221,6 +221,7 @@ public final class PartitionEngine {
                 administration,
                 placement,
                 fence,
+                wildcards,
                 rules);
         clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries, subscriptions));
         boolean replicated = !(replication instanceof Alone);

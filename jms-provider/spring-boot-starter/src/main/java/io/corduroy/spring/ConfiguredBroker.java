@@ -69,6 +69,9 @@ final class ConfiguredBroker implements AutoCloseable, MeterBinder {
     <F extends CorduroyConnectionFactory> F configure(F factory) {
         factory.setUrl(url);
         properties.options().forEach(factory::setOption);
+        if (!factory.hasOption("routing")) {
+            factory.setOption("routing", "true");
+        }
         Optional.ofNullable(properties.user()).ifPresent(factory::setUser);
         Optional.ofNullable(properties.password()).ifPresent(factory::setPassword);
         return factory;

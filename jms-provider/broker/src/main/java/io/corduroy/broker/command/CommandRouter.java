@@ -9,6 +9,7 @@ import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.ClusterLevel;
@@ -24,6 +25,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.KeptCommand;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private final Placement placement;
     private final LayoutFence fence;
     private final FrameRules rules;
+    private final WildcardTopics wildcards;
     private @Nullable AttachedClient current;
 
     public CommandRouter(
@@ -62,6 +65,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             Administration administration,
             Placement placement,
             LayoutFence fence,
+            WildcardTopics wildcards,
             FrameRules rules) {
         this.partition = partition;
         this.config = config;
@@ -78,6 +82,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         this.placement = placement;
         this.fence = fence;
         this.rules = rules;
+        this.wildcards = wildcards;
     }
 
     public void route(AttachedClient client, ClientFrame.Command command) {
@@ -153,6 +158,10 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
                     ErrorCode.INVALID_ARGUMENT,
                     "a destination's name has 1 to " + DestinationName.MAX_NAME_LENGTH + " characters, not "
                             + name.name().length());
+            return;
+        }
+        if (TopicPattern.isWildcardTopic(name)) {
+            wildcards.onOpen(client.link, command);
             return;
         }
         fence.ifCurrent(client.link, command, () -> open(client, command));

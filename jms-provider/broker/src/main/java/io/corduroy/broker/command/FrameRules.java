@@ -15,7 +15,10 @@ import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -132,6 +135,9 @@ public final class FrameRules {
 
     private Optional<String> openDestination(AttachedClient client, ClientFrame.OpenDestination command) {
         DestinationName name = command.destination();
+        if (TopicPattern.isWildcardTopic(name)) {
+            return user(client).denial(Right.CONSUME, name);
+        }
         Destination existing = state.destination(name);
         if (existing != null) {
             return client.access.owns(existing)
@@ -174,7 +180,13 @@ public final class FrameRules {
         }
         return read(client, Right.CONSUME, destination)
                 .or(() -> subscription(client, state.subscription(command.subscription())))
+                .or(() -> binding(client, command.subscription()))
                 .or(() -> targets(client, command.redelivery(), destination.settings()));
+    }
+
+    /** A binding has no owner: it belongs to the consumers of its queue. */
+    private Optional<String> binding(AttachedClient client, SubscriptionSpec subscription) {
+        return VirtualQueue.boundBy(subscription).flatMap(bound -> user(client).denial(Right.CONSUME, bound.queue()));
     }
 
     private Optional<String> read(AttachedClient client, Right right, Destination destination) {
@@ -199,7 +211,7 @@ public final class FrameRules {
             return Optional.empty();
         }
         return client.access.isOwner(existing.user())
-                ? read(client, Right.CONSUME, existing.destination())
+                ? read(client, Right.CONSUME, existing.destination()).or(() -> binding(client, existing.spec()))
                 : user(client).deny("subscription \"" + existing.spec().name() + "\" belongs to another user");
     }
 

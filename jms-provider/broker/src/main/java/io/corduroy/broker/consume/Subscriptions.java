@@ -20,6 +20,7 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.CloseConsumer;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Unsubscribe;
+import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.util.List;
@@ -86,6 +87,9 @@ public final class Subscriptions {
         if (spec.kind().isDurable() && !DurableSelectors.fitsLevel(selector, journal.level())) {
             throw new Refused(ErrorCode.INVALID_SELECTOR, DurableSelectors.LEVEL_TOO_LOW);
         }
+        if (journal.level() < ClusterLevel.L2 && VirtualQueue.boundBy(spec).isPresent()) {
+            throw new Refused(ErrorCode.UNSUPPORTED_VERSION, ClusterLevel.required("a virtual topic", ClusterLevel.L2));
+        }
         RedeliveryPolicy redelivery = parse(command.redelivery());
         Consumer before = client.consumers.remove(command.consumerId());
         if (before != null) {
@@ -141,7 +145,9 @@ public final class Subscriptions {
     }
 
     private void recordOwner(AttachedClient client, SubscriptionSpec spec) {
-        if (!client.info.user().isEmpty() && journal.level() >= ClusterLevel.L2) {
+        if (!client.info.user().isEmpty()
+                && journal.level() >= ClusterLevel.L2
+                && VirtualQueue.boundBy(spec).isEmpty()) {
             journal.append(journal.write.subscriptionOwner(spec.clientId(), spec.name(), client.info.user()));
         }
     }

@@ -105,6 +105,7 @@ final class Destinations {
         all.put(destination.id(), destination);
         byName.put(destination.name(), destination);
         retention.onCreated(destination);
+        lanes.routes.onCreated(destination);
         destination.traffic().contributeTo(traffic);
     }
 
@@ -134,6 +135,7 @@ final class Destinations {
         byName.remove(destination.name());
         destination.markDeleted();
         retention.onDeleted(destination);
+        lanes.routes.onDeleted(destination);
         schedules.removeAll(destination);
         duplicates.onDeleted(destination);
         for (Subscription each : List.copyOf(destination.subscriptions())) {

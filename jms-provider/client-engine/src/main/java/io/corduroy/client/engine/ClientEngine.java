@@ -549,4 +549,10 @@ public final class ClientEngine {
     public int protocolVersion() {
         return uplink.isReady() ? uplink.version(0) : 0;
     }
+
+    /** Makes the commit of a session's open transaction fail. */
+    public void setRollbackOnly(int sessionId, Failure reason) {
+        registry.findSession(sessionId)
+                .ifPresent(session -> session.transaction().onDoomed(reason));
+    }
 }

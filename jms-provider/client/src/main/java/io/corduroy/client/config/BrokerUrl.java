@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.LoggerFactory;
 
@@ -56,11 +57,15 @@ public record BrokerUrl(
      * @throws IllegalArgumentException saying what is wrong with it
      */
     public static BrokerUrl parse(String written) {
-        String url = ForeignUrls.toOurs(written).orElse(written);
+        Optional<String> translated = ForeignUrls.toOurs(written);
+        String url = translated.orElse(written);
         int question = url.indexOf('?');
         String place = question < 0 ? url : url.substring(0, question);
         Map<String, String> options = new LinkedHashMap<>();
         Map<String, String> nodeOptions = new LinkedHashMap<>();
+        if (translated.isPresent()) {
+            options.put(RoutingMode.OPTION, "true");
+        }
         for (Map.Entry<String, String> option :
                 query(question < 0 ? "" : url.substring(question + 1)).entrySet()) {
             if (option.getKey().startsWith(NODE_PREFIX) && place.startsWith(EMBEDDED_PREFIX)) {

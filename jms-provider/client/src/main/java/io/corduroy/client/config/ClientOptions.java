@@ -37,6 +37,7 @@ public record ClientOptions(
         long sendTimeoutMs,
         boolean strictPropertyNames,
         boolean keepJvmAlive,
+        RoutingMode routing,
         boolean verifyHostName,
         Map<String, String> tls) {
 
@@ -91,6 +92,7 @@ public record ClientOptions(
                 number(all, "sendTimeoutMs", 0, Integer.MAX_VALUE),
                 flag(all, "strictPropertyNames"),
                 flag(all, "keepJvmAlive"),
+                RoutingMode.of(value(all, RoutingMode.OPTION)),
                 flag(all, "tls.verifyHostName"),
                 Map.copyOf(tls));
     }

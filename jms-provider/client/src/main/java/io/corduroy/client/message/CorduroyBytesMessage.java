@@ -73,6 +73,15 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
     }
 
     /**
+     * Whether the body comes from an application's stream, which can be sent only once.
+     *
+     * @return false for a received body
+     */
+    public boolean hasInputStream() {
+        return input != null;
+    }
+
+    /**
      * Opens the body of a message that has a streamed one. An {@link #INPUT_STREAM} can be read only once.
      *
      * @return the body from its beginning, compressed as the encoding says

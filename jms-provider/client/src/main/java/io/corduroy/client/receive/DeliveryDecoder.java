@@ -7,7 +7,9 @@ import io.corduroy.client.large.LargeBodyFetcher;
 import io.corduroy.client.message.CorduroyMessage;
 import io.corduroy.client.message.MessageDecoder;
 import io.corduroy.client.message.ProviderHeaders;
+import io.corduroy.client.naming.DestinationNames;
 import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
@@ -30,19 +32,21 @@ public final class DeliveryDecoder {
     }
 
     public CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination) throws JMSException {
+        boolean wildcard = delivery.origin().reason().equals(Origin.WILDCARD);
+        String topic = wildcard ? delivery.origin().destination() : "";
         ProviderHeaders headers = new ProviderHeaders(
                 delivery.origin()
                         .identity()
                         .orElseGet(() -> new MessageIdentity(
                                 delivery.logId(), delivery.producer(), delivery.producerSequence())),
-                destination,
+                topic.isEmpty() ? destination : CorduroyDestination.of(DestinationNames.topic(topic)),
                 delivery.persistent(),
                 delivery.priority(),
                 delivery.timestampMs(),
                 delivery.expirationMs(),
                 delivery.deliveryTimeMs(),
                 delivery.deliveryCount(),
-                delivery.origin());
+                wildcard ? Origin.HERE : delivery.origin());
         CorduroyMessage message = decode(delivery, headers);
         message.setStrictPropertyNames(strictPropertyNames);
         return message;

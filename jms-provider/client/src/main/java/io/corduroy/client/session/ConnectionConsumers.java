@@ -6,9 +6,8 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.routing.ConsumerTarget;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import jakarta.jms.JMSException;
 import jakarta.jms.ServerSessionPool;
 import java.util.List;
@@ -33,11 +32,7 @@ final class ConnectionConsumers {
 
     /** Opens one, which waits to be {@linkplain CorduroyConnectionConsumer#open started}. */
     CorduroyConnectionConsumer open(
-            CorduroyDestination destination,
-            SubscriptionSpec subscription,
-            @Nullable String selector,
-            @Nullable ServerSessionPool pool,
-            int maxMessages)
+            CorduroyDestination destination, ConsumerTarget target, @Nullable ServerSessionPool pool, int maxMessages)
             throws JMSException {
         if (pool == null) {
             throw new JMSException("a connection consumer needs a ServerSessionPool");
@@ -45,21 +40,11 @@ final class ConnectionConsumers {
         if (maxMessages < 1) {
             throw new JMSException("maxMessages is " + maxMessages + ": a connection consumer requires at least 1");
         }
-        DestinationName name = destination.destinationName();
         int consumerId = connection.nextConsumerId();
         int sessionId = connection.nextSessionId();
         CorduroyConnectionConsumer consumer = new CorduroyConnectionConsumer(
                 connection, core, options, destination, pool, maxMessages, consumerId, sessionId);
-        ConsumerSpec spec = new ConsumerSpec(
-                consumerId,
-                sessionId,
-                name,
-                subscription,
-                selector == null || selector.isBlank() ? "" : selector,
-                options.exclusive() && name.kind().isQueue() ? Mode.EXCLUSIVE : Mode.SHARED,
-                options.prefetch(),
-                options.prefetchBytes(),
-                options.redelivery());
+        ConsumerSpec spec = target.spec(consumerId, sessionId, options);
         core.register(consumerId, consumer);
         byId.put(consumerId, consumer);
         core.post(engine -> engine.openSession(sessionId));

@@ -8,10 +8,11 @@ import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
-import io.corduroy.client.engine.admin.AdminClient;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.message.ObjectAllowList;
+import io.corduroy.client.routing.ConsumerTarget;
+import io.corduroy.client.routing.NameResolver;
 import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.client.spi.TemporaryFactory;
 import io.corduroy.protocol.AdminVerb;
@@ -58,6 +59,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
     private final TemporaryFactory temporaryFactory;
     private final ConcurrentMap<Integer, CorduroySession> sessions = new ConcurrentHashMap<>();
     private final ConnectionConsumers connectionConsumers;
+    private final NameResolver names;
     private final TemporaryDestinations temporaries;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CloseLatch ending = new CloseLatch();
@@ -80,6 +82,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         this.clientId = setup.clientId().isEmpty() ? null : setup.clientId();
         this.used = setup.options().sharedLink(); // its client identifier is others' too
         this.connectionConsumers = new ConnectionConsumers(this, core, setup.options());
+        this.names = new NameResolver(core, options, client::nextSessionId, client::nextConsumerId);
         this.temporaries = new TemporaryDestinations(core, client.nextTemporaryPrefix());
     }
 
@@ -126,6 +129,14 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
             temporaries.requireConsumable(name);
         }
         return ours;
+    }
+
+    CorduroyDestination consumable(CorduroyDestination given, ConsumerTarget target) throws JMSException {
+        return consumable(target.destinationOr(given));
+    }
+
+    NameResolver names() {
+        return names;
     }
 
     boolean sharesLink() {
@@ -457,7 +468,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
     @Override
     public List<Map<String, String>> administer(AdminVerb verb, Map<String, String> arguments) throws JMSException {
         use();
-        return core.askInterruptibly((engine, completion) -> AdminClient.execute(engine, verb, arguments, completion));
+        return names.administer(verb, arguments);
     }
 
     @Override
@@ -480,9 +491,11 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
             int maxMessages)
             throws JMSException {
         CorduroyDestination ours = consumable(destination);
-        CorduroyConnectionConsumer consumer = core.resolvingAgain(
-                ours.destinationName(),
-                () -> connectionConsumers.open(ours, subscription, selector, pool, maxMessages));
+        CorduroyConnectionConsumer consumer = names.openConsumer(
+                ours,
+                subscription,
+                selector,
+                target -> connectionConsumers.open(consumable(ours, target), target, pool, maxMessages));
         synchronized (stateLock) {
             consumer.open(started);
         }

@@ -17,6 +17,7 @@ import io.corduroy.client.message.MessageDecoder;
 import io.corduroy.client.message.ObjectAllowList;
 import io.corduroy.client.naming.DestinationNames;
 import io.corduroy.client.receive.DeliveryDecoder;
+import io.corduroy.client.routing.NameResolver;
 import io.corduroy.client.spi.MessagingDomain;
 import io.corduroy.client.transaction.TransactionFence;
 import io.corduroy.client.transaction.TransactionName;
@@ -134,6 +135,10 @@ public class CorduroySession extends SessionOverloads {
 
     ObjectAllowList allowList() {
         return allowList;
+    }
+
+    NameResolver names() {
+        return connection.names();
     }
 
     int closeTimeoutMs() {
@@ -488,7 +493,9 @@ public class CorduroySession extends SessionOverloads {
             return new CorduroyProducer(this, sends, null);
         }
         CorduroyDestination ours = CorduroyDestination.ofOurs(destination);
-        find(ours);
+        for (CorduroyDestination target : names().targetsOf(ours)) {
+            find(target);
+        }
         return new CorduroyProducer(this, sends, ours);
     }
 

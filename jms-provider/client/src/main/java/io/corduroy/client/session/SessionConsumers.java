@@ -5,7 +5,7 @@ import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.link.ConnectionCore;
-import io.corduroy.protocol.DestinationName;
+import io.corduroy.client.routing.ConsumerTarget;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import jakarta.jms.Destination;
@@ -44,14 +44,15 @@ final class SessionConsumers {
         session.requireOpen();
         session.requireNoListener();
         CorduroyDestination ours = connection.consumable(destination);
-        return core.resolvingAgain(ours.destinationName(), () -> openOnce(ours, subscription, selector));
+        return connection
+                .names()
+                .openConsumer(
+                        ours, subscription, selector, target -> openOnce(connection.consumable(ours, target), target));
     }
 
-    private CorduroyConsumer openOnce(
-            CorduroyDestination ours, SubscriptionSpec subscription, @Nullable String selector) throws JMSException {
-        DestinationName name = ours.destinationName();
+    private CorduroyConsumer openOnce(CorduroyDestination ours, ConsumerTarget target) throws JMSException {
         int consumerId = connection.nextConsumerId();
-        String condition = selector == null || selector.isBlank() ? "" : selector;
+        String condition = target.selector();
         CorduroyConsumer consumer = new CorduroyConsumer(
                 session,
                 core,
@@ -59,18 +60,9 @@ final class SessionConsumers {
                 consumerId,
                 ours,
                 condition.isEmpty() ? null : condition,
-                subscription,
-                options.prefetch());
-        ConsumerSpec spec = new ConsumerSpec(
-                consumerId,
-                sessionId,
-                name,
-                subscription,
-                condition,
-                options.exclusive() && name.kind().isQueue() ? Mode.EXCLUSIVE : Mode.SHARED,
-                options.prefetch(),
-                options.prefetchBytes(),
-                options.redelivery());
+                target.subscription(),
+                target.prefetch());
+        ConsumerSpec spec = target.spec(consumerId, sessionId, options);
         core.register(consumerId, consumer.queue);
         try {
             core.<Nothing>ask((engine, completion) -> engine.openConsumer(spec, completion));
@@ -82,9 +74,11 @@ final class SessionConsumers {
         return consumer;
     }
 
-    CorduroyBrowser browse(CorduroyDestination of, @Nullable String selector, Mode mode) throws JMSException {
+    CorduroyBrowser browse(CorduroyDestination given, @Nullable String selector, Mode mode) throws JMSException {
+        ConsumerTarget target = connection.names().forBrowser(given, selector);
+        CorduroyDestination of = target.destinationOr(given);
         session.find(of);
-        String stripped = selector == null ? "" : selector.strip();
+        String stripped = target.selector().strip();
         CorduroyBrowser browser =
                 new CorduroyBrowser(session, connection, core, options, of, mode, sessionId, stripped);
         browser.checkSelector();

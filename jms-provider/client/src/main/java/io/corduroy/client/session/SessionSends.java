@@ -34,6 +34,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -143,6 +144,31 @@ public final class SessionSends {
      * @param listener null: returns when the message is confirmed if it is persistent and not transacted
      */
     void send(Message message, CorduroyDestination destination, Terms asked, @Nullable CompletionListener listener)
+            throws JMSException {
+        List<CorduroyDestination> targets = session.names().targetsOf(destination);
+        if (targets.size() == 1) {
+            sendTo(message, targets.get(0), asked, listener);
+            return;
+        }
+        sendLock.lock();
+        boolean inTransaction = transacted;
+        try {
+            requireNotClosing();
+            transacted = true;
+            new CompositeSend(session, targets, target -> sendTo(message, target, asked, null))
+                    .run(message, inTransaction);
+            message.setJMSDestination(destination);
+            if (listener != null) {
+                finish(attend(new Async(listener, message)), Optional.empty());
+            }
+        } finally {
+            transacted = inTransaction;
+            sendLock.unlock();
+        }
+    }
+
+    private void sendTo(
+            Message message, CorduroyDestination destination, Terms asked, @Nullable CompletionListener listener)
             throws JMSException {
         session.fence().onWork();
         CorduroyMessage ours = ForeignMessages.toOurs(message, session.allowList(), options.strictPropertyNames());
@@ -417,10 +443,15 @@ public final class SessionSends {
         }
     }
 
-    private SendCompletion attended(Async async) {
+    private Async attend(Async async) {
         synchronized (underWay) {
             underWay.add(async);
         }
+        return async;
+    }
+
+    private SendCompletion attended(Async async) {
+        attend(async);
         return new SendCompletion() {
             @Override
             public void onConfirmed(ProducerIdentity identity) {

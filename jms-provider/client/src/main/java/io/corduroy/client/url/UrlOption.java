@@ -79,6 +79,12 @@ public record UrlOption(String name, String defaultValue, String description) {
                     "Whether property names must be selector identifiers. Set it to false for names such as "
                             + "content-type."),
             new UrlOption(
+                    "routing",
+                    "",
+                    "Whether wildcards, virtual topics, composite destinations, address::queue and options in destination "
+                            + "names are interpreted. On with a Classic or Artemis URL and in the Spring Boot starter. "
+                            + "Otherwise such names are literal and, unless this is false, draw a warning."),
+            new UrlOption(
                     "largeMessageBytes",
                     "10485760",
                     "A received BytesMessage body above this size is kept in a temporary file."),

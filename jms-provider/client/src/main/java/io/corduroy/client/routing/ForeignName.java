@@ -1,0 +1,117 @@
+package io.corduroy.client.routing;
+
+import io.corduroy.client.naming.DestinationNames;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.routing.VirtualQueue;
+import jakarta.jms.InvalidDestinationException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A parsed name: {@code member[,member…][?options]} or {@code address::queue[?options]}.
+ *
+ * @param written the whole name
+ * @param members distinct, at least one; the queue part of {@code address::queue}
+ * @param address empty unless the name has {@code ::}
+ */
+record ForeignName(DestinationName written, List<DestinationName> members, String address, NameOptions options) {
+    /** Whether a name needs parsing. Called for every send. */
+    static boolean isForeign(DestinationName destination) {
+        String name = destination.name();
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if (c == ',' || c == '?' || c == ':' || c == '*' || c == '>' || c == '#') {
+                return !destination.kind().isTemporary()
+                        && !TopicPattern.isWildcardTopic(destination)
+                        && !name.contains("?stream.")
+                        && (name.contains(",")
+                                || name.contains("?")
+                                || name.contains("::")
+                                || TopicPattern.hasWildcard(name)
+                                || virtualQueue(destination).isPresent());
+            }
+        }
+        return virtualQueue(destination).isPresent();
+    }
+
+    static Optional<VirtualQueue> virtualQueue(DestinationName name) {
+        return name.kind() == DestinationName.Kind.QUEUE ? VirtualQueue.of(name.name()) : Optional.empty();
+    }
+
+    static ForeignName parse(DestinationName written) throws InvalidDestinationException {
+        String[] parts = written.name().split("\\?", 2);
+        NameOptions options = NameOptions.parse(written, parts.length == 2 ? parts[1] : "");
+        if (parts[0].contains("::")) {
+            String[] qualified = parts[0].split("::", -1);
+            if (qualified.length != 2 || qualified[0].isEmpty() || qualified[1].isEmpty() || parts[0].contains(",")) {
+                throw NameProblems.unsupported(written, "expected a single address::queue");
+            }
+            return new ForeignName(
+                    written, List.of(new DestinationName(written.kind(), qualified[1])), qualified[0], options);
+        }
+        Set<DestinationName> members = new LinkedHashSet<>();
+        for (String member : parts[0].split(",", -1)) {
+            if (!member.isBlank()) {
+                members.add(member(written, member.strip()));
+            }
+        }
+        if (members.isEmpty()) {
+            throw NameProblems.unsupported(written, "it names no destination");
+        }
+        return new ForeignName(written, List.copyOf(members), "", options);
+    }
+
+    private static DestinationName member(DestinationName written, String text) throws InvalidDestinationException {
+        if (text.startsWith("temp-queue://") || text.startsWith("temp-topic://") || text.endsWith("://")) {
+            throw NameProblems.unsupported(written, "a member is NAME, queue://NAME or topic://NAME");
+        }
+        boolean queue = text.startsWith("queue://") || (written.kind().isQueue() && !text.startsWith("topic://"));
+        return queue ? DestinationNames.queue(text) : DestinationNames.topic(text);
+    }
+
+    DestinationName first() {
+        return members.get(0);
+    }
+
+    /** The one destination that a consumer reads: a wildcard topic for a pattern or a list of topics. */
+    DestinationName source() throws InvalidDestinationException {
+        if (members.stream()
+                .anyMatch(member -> member.kind().isQueue() != written.kind().isQueue())) {
+            throw NameProblems.unsupported(
+                    written, "a consumer cannot mix queues and topics; create one consumer for each");
+        }
+        if (members.size() == 1 && !isPattern(first())) {
+            return first();
+        }
+        if (members.stream().anyMatch(member -> member.kind() != DestinationName.Kind.TOPIC)) {
+            throw NameProblems.unsupported(
+                    written,
+                    "only permanent topics can be read with a wildcard or a list; create one consumer for each destination");
+        }
+        return wildcardTopic(
+                members.stream().map(DestinationName::name).sorted().collect(Collectors.joining(",")));
+    }
+
+    /** The address as a topic. */
+    DestinationName addressTopic() throws InvalidDestinationException {
+        return TopicPattern.hasWildcard(address) ? wildcardTopic(address) : DestinationNames.topic(address);
+    }
+
+    private DestinationName wildcardTopic(String pattern) throws InvalidDestinationException {
+        try {
+            return TopicPattern.parse(pattern).topic();
+        } catch (InvalidArgumentException e) {
+            throw NameProblems.unsupported(written, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** {@code Consumer.A.VirtualTopic.>} is one queue, despite its wildcard. */
+    static boolean isPattern(DestinationName name) {
+        return TopicPattern.hasWildcard(name.name()) && virtualQueue(name).isEmpty();
+    }
+}

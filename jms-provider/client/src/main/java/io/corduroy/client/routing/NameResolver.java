@@ -1,0 +1,257 @@
+package io.corduroy.client.routing;
+
+import io.corduroy.client.CorduroyDestination;
+import io.corduroy.client.config.ClientOptions;
+import io.corduroy.client.config.RoutingMode;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.admin.AdminClient;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.protocol.routing.VirtualQueue;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what a connection's destination names mean. A destination or durable subscription that is stored under the
+ * literal name takes precedence, so that its messages stay reachable. Thread-safe.
+ */
+public final class NameResolver {
+    private static final int MAX_CACHED = 1_000;
+    private static final String LITERAL =
+            "is taken literally; set the URL option routing=true to interpret it as ActiveMQ Classic"
+                    + " or Artemis does, or routing=false to silence this warning";
+    private static final String STORED =
+            "is taken literally because it is stored under this name; drain and delete it to have the name interpreted";
+
+    private final ConnectionCore core;
+    private final ClientOptions options;
+    private final BrokerCatalog catalog;
+    private final QualifiedNames qualified;
+    private final VirtualBindings bindings;
+    private final Map<DestinationName, List<CorduroyDestination>> producerTargets = new ConcurrentHashMap<>();
+
+    /** Opens a consumer. */
+    public interface Opener<T> {
+        T open(ConsumerTarget target) throws JMSException;
+    }
+
+    public NameResolver(ConnectionCore core, ClientOptions options, IntSupplier sessionIds, IntSupplier consumerIds) {
+        this.core = core;
+        this.options = options;
+        this.catalog = new BrokerCatalog(core);
+        this.qualified = new QualifiedNames(catalog);
+        this.bindings = new VirtualBindings(core, catalog, sessionIds, consumerIds);
+    }
+
+    /** Whether a name is to be interpreted; warns if only the option is missing. */
+    public boolean interprets(DestinationName name) {
+        if (options.routing() == RoutingMode.OFF || !ForeignName.isForeign(name)) {
+            return false;
+        }
+        if (options.routing() == RoutingMode.UNSET) {
+            NameProblems.warn(name, LITERAL);
+        }
+        return options.routing() == RoutingMode.ON;
+    }
+
+    /** The destinations that a send goes to. */
+    public List<CorduroyDestination> targetsOf(CorduroyDestination destination) throws JMSException {
+        DestinationName name = destination.destinationName();
+        if (!interprets(name)) {
+            return List.of(destination);
+        }
+        List<CorduroyDestination> targets = producerTargets.get(name);
+        if (targets == null) {
+            targets = isStoredLiterally(name)
+                    ? List.of(destination)
+                    : resolveTargets(ForeignName.parse(name)).stream()
+                            .map(CorduroyDestination::of)
+                            .toList();
+            if (producerTargets.size() >= MAX_CACHED) {
+                producerTargets.clear();
+            }
+            producerTargets.put(name, targets);
+        }
+        return targets;
+    }
+
+    private List<DestinationName> resolveTargets(ForeignName name) throws JMSException {
+        name.options().checkForProducer(name.written());
+        if (!name.address().isEmpty()) {
+            return List.of(qualified.forProducer(name));
+        }
+        if (name.members().stream().anyMatch(ForeignName::isPattern)) {
+            throw NameProblems.unsupported(
+                    name.written(), "wildcards are for subscribers; send to a destination without one");
+        }
+        for (DestinationName member : name.members()) {
+            bindings.ensure(member);
+        }
+        return name.members();
+    }
+
+    /** Resolves a consumer's destination and opens the consumer. */
+    public <T> T openConsumer(
+            CorduroyDestination destination, SubscriptionSpec subscription, @Nullable String selector, Opener<T> opener)
+            throws JMSException {
+        ConsumerTarget asked = literal(destination, subscription, selector);
+        ConsumerTarget target = resolveConsumer(asked);
+        if (options.routing() == RoutingMode.ON) {
+            bindings.ensure(target.name());
+        }
+        boolean wildcard = TopicPattern.isWildcardTopic(target.name());
+        try {
+            if (wildcard) {
+                catalog.requireRouting(asked.name());
+            }
+            return core.resolvingAgain(target.name(), () -> opener.open(target));
+        } catch (JMSException e) {
+            if (!wildcard
+                    || subscription.kind().isDurable()
+                    || !VirtualBindings.isLasting(e)
+                    || !isStoredLiterally(asked.name())) {
+                throw e;
+            }
+            return core.resolvingAgain(asked.name(), () -> opener.open(asked));
+        }
+    }
+
+    /** Resolves a browser's destination and selector. */
+    public ConsumerTarget forBrowser(CorduroyDestination destination, @Nullable String selector) throws JMSException {
+        ConsumerTarget asked = literal(destination, SubscriptionSpec.OF_QUEUE, selector);
+        if (!interprets(asked.name()) || isStoredLiterally(asked.name())) {
+            return asked;
+        }
+        ConsumerTarget target = interpret(asked);
+        if (TopicPattern.isWildcardTopic(target.name())
+                || target.subscription().kind() != SubscriptionSpec.Kind.QUEUE) {
+            throw NameProblems.unsupported(asked.name(), "a subscription cannot be browsed");
+        }
+        return target;
+    }
+
+    private ConsumerTarget literal(
+            CorduroyDestination destination, SubscriptionSpec subscription, @Nullable String selector) {
+        return new ConsumerTarget(
+                destination.destinationName(),
+                subscription,
+                selector == null || selector.isBlank() ? "" : selector,
+                options.exclusive(),
+                options.prefetch());
+    }
+
+    private ConsumerTarget resolveConsumer(ConsumerTarget asked) throws JMSException {
+        DestinationName name = asked.name();
+        if (!ForeignName.isForeign(name)) {
+            return asked;
+        }
+        boolean interpreted = interprets(name);
+        Optional<DestinationName> source = sourceOf(name);
+        // A durable subscription is replaced, and loses its messages, if it is opened on another topic than before.
+        SubscriptionSpec spec = asked.subscription();
+        List<BrokerCatalog.Stored> stored =
+                spec.kind().isDurable() && !spec.name().isEmpty()
+                        ? catalog.durables(spec.clientId(), spec.name())
+                        : List.of();
+        if (stored.stream().anyMatch(each -> each.topic().equals(name))) {
+            if (interpreted) {
+                NameProblems.warn(name, STORED);
+            }
+            return asked;
+        }
+        boolean createdInterpreted = stored.stream().anyMatch(each -> source.equals(Optional.of(each.topic())));
+        if (!interpreted) {
+            if (createdInterpreted) {
+                throw conflict(
+                        spec,
+                        "would lose its messages if " + name
+                                + " were taken literally; set the URL option routing=true, or unsubscribe first");
+            }
+            return asked;
+        }
+        boolean coversLiteral = source.flatMap(TopicPattern::of)
+                .filter(pattern -> pattern.matches(name.name()))
+                .isPresent();
+        if (!createdInterpreted && !coversLiteral && isStoredLiterally(name)) {
+            return asked;
+        }
+        ConsumerTarget target = interpret(asked);
+        for (BrokerCatalog.Stored each : stored) { // one partition would refuse, after the others have subscribed
+            if (TopicPattern.isWildcardTopic(target.name())
+                    && (each.kind() != spec.kind()
+                            || (each.active() && !each.topic().equals(target.name())))) {
+                throw conflict(spec, "is in use on " + each.topic() + " as " + each.kind());
+            }
+        }
+        return target;
+    }
+
+    private static JMSException conflict(SubscriptionSpec spec, String problem) {
+        return JmsExceptions.of(new Failure(
+                Failure.Kind.REFUSED,
+                ErrorCode.SUBSCRIPTION_CONFLICT,
+                "subscription \"" + spec.name() + "\" " + problem));
+    }
+
+    private static Optional<DestinationName> sourceOf(DestinationName name) {
+        try {
+            ForeignName parsed = ForeignName.parse(name);
+            return Optional.of(parsed.address().isEmpty() ? parsed.source() : parsed.addressTopic());
+        } catch (InvalidDestinationException e) {
+            return Optional.empty(); // it can only be literal
+        }
+    }
+
+    private ConsumerTarget interpret(ConsumerTarget asked) throws JMSException {
+        ForeignName name = ForeignName.parse(asked.name());
+        ConsumerTarget target = name.options().applyTo(asked);
+        if (target.subscription().noLocal()
+                && options.sharedLink()
+                && target.subscription().clientId().isEmpty()) {
+            throw NameProblems.unsupported(asked.name(), "noLocal requires sharedLink=false");
+        }
+        return name.address().isEmpty() ? target.on(name.source()) : qualified.forConsumer(name, target);
+    }
+
+    private boolean isStoredLiterally(DestinationName name) throws JMSException {
+        boolean stored = !sourceOf(name).equals(Optional.of(name)) && catalog.exists(name);
+        if (stored) {
+            NameProblems.warn(name, STORED);
+        }
+        return stored;
+    }
+
+    /** Runs an administrative request. A subscription's topic may be a pattern, and a new consumer queue is bound. */
+    public List<Map<String, String>> administer(AdminVerb verb, Map<String, String> given) throws JMSException {
+        String key = AdminArgument.TOPIC.key();
+        DestinationName topic = new DestinationName(DestinationName.Kind.TOPIC, given.getOrDefault(key, ""));
+        Map<String, String> arguments = new LinkedHashMap<>(given);
+        if (interprets(topic) && !isStoredLiterally(topic)) {
+            sourceOf(topic)
+                    .filter(TopicPattern::isWildcardTopic)
+                    .ifPresent(wildcard -> arguments.put(key, wildcard.name()));
+        }
+        List<Map<String, String>> rows =
+                core.askInterruptibly((engine, completion) -> AdminClient.execute(engine, verb, arguments, completion));
+        Optional<VirtualQueue> virtual = VirtualQueue.of(given.getOrDefault(AdminArgument.NAME.key(), ""));
+        if (verb == AdminVerb.QUEUE_CREATE
+                && virtual.isPresent()
+                && interprets(virtual.get().queue())) {
+            bindings.ensure(virtual.get().queue());
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,80 @@
+package io.corduroy.client.session;
+
+import io.corduroy.client.CorduroyDestination;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.message.CorduroyBytesMessage;
+import io.corduroy.protocol.ErrorCode;
+import jakarta.jms.InvalidDestinationException;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.TransactionRolledBackException;
+import java.util.List;
+
+/** Sends a message to all members of a composite destination or to none: in the session's transaction, or in one of its own. */
+record CompositeSend(CorduroySession session, List<CorduroyDestination> members, Sender sender) {
+    /** Sends to one member, transacted. */
+    interface Sender {
+        void sendTo(CorduroyDestination member) throws JMSException;
+    }
+
+    void run(Message message, boolean inTransaction) throws JMSException {
+        if (message instanceof CorduroyBytesMessage bytes && bytes.hasInputStream()) {
+            throw new JMSException(
+                    "message not sent: an input stream can be read only once, so it cannot go to a composite destination",
+                    ErrorCode.INVALID_ARGUMENT.name());
+        }
+        if (inTransaction) {
+            sendInSessionTransaction();
+            return;
+        }
+        try {
+            sendAndCommit();
+        } catch (InvalidDestinationException e) { // a member was deleted since it was resolved
+            for (CorduroyDestination member : members) {
+                session.core().post(engine -> engine.invalidateDestination(member.destinationName()));
+            }
+            sendAndCommit();
+        }
+    }
+
+    private void sendInSessionTransaction() throws JMSException {
+        sender.sendTo(members.get(0));
+        try {
+            sendTo(members.subList(1, members.size()));
+        } catch (JMSException | RuntimeException e) {
+            Failure partial = new Failure(
+                    Failure.Kind.REFUSED,
+                    ErrorCode.TRANSACTION_ROLLED_BACK,
+                    "a send reached only some members of a composite destination: " + e.getMessage());
+            session.core().post(engine -> engine.setRollbackOnly(session.id(), partial));
+            throw e;
+        }
+    }
+
+    private void sendAndCommit() throws JMSException {
+        try {
+            sendTo(members);
+        } catch (JMSException | RuntimeException e) {
+            try {
+                session.core().<Nothing>ask((engine, completion) -> engine.rollback(session.id(), completion));
+            } catch (JMSException second) {
+                e.addSuppressed(second);
+            }
+            throw e;
+        }
+        try {
+            session.core().<Nothing>ask((engine, completion) -> engine.commit(session.id(), completion));
+        } catch (
+                TransactionRolledBackException
+                        e) { // the application has no transaction: report why the send was rejected
+            throw e.getCause() instanceof JMSException cause ? cause : e;
+        }
+    }
+
+    private void sendTo(List<CorduroyDestination> some) throws JMSException {
+        for (CorduroyDestination member : some) {
+            sender.sendTo(member);
+        }
+    }
+}
