@@ -24,6 +24,7 @@ class BrokerWaitsTest extends EngineFixture {
         transactedSend("a");
         broker.run();
         engine.commit(1, new Outcome<>());
+        engine.stop(); // a started connection keeps its returned messages in any case
 
         assertThat(deniesAStallAfter(5_000)).as("during the commit").isTrue();
         assertThat(deniesAStallAfter(10)).as("just after it").isTrue();
