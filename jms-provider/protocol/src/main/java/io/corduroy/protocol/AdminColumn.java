@@ -17,7 +17,7 @@ public enum AdminColumn {
     /** Delayed. */
     DELAYED("delayed", "Messages waiting for a delivery or redelivery delay."),
     /** Bytes. */
-    BYTES("bytes", "Size of the messages in the log."),
+    BYTES("bytes", "Always empty: the size of a backlog is not tracked. Kept in JSON for compatibility."),
     /** Age. */
     OLDEST_MS("oldest-ms", "Age of the oldest message in milliseconds; empty if there is none."),
     /** Retention. */

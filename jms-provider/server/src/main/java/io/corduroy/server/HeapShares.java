@@ -7,7 +7,7 @@ import io.corduroy.server.config.Settings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Divides the heap among the partitions, and lowers the defaults that would not fit. Other values stay. */
+/** Divides the heap among the partitions, and lowers the defaults that would not fit. Explicit values stay. */
 final class HeapShares {
     private static final Logger LOG = LoggerFactory.getLogger(HeapShares.class);
     private static final long MIB = 1L << 20;
@@ -45,10 +45,18 @@ final class HeapShares {
         return heapBytes / MIN_PARTITION_BYTES;
     }
 
-    /** Goes by the value and not by whether it was set, since a generated configuration file sets every default. */
     private static <T extends Comparable<T>> NodeConfig atMost(NodeConfig config, Setting<T> setting, T most) {
         T value = config.get(setting);
-        if (!value.equals(setting.defaultValue()) || value.compareTo(most) <= 0) {
+        if (value.compareTo(most) <= 0) {
+            return config;
+        }
+        if (config.isSet(setting)) {
+            if (value.equals(setting.defaultValue())) { // probably from a generated configuration file
+                LOG.warn(
+                        "{} is large for this heap; remove the setting to have it lowered to {}",
+                        setting.key(),
+                        setting.type().format(most));
+            }
             return config;
         }
         LOG.info(

@@ -34,4 +34,17 @@ class HeapSharesTest {
 
         assertThatThrownBy(() -> HeapShares.fit(given, 1, 256 * MIB)).hasMessageContaining("32MiB or more");
     }
+
+    @Test
+    void anExplicitDefaultStaysButAGeneratedFileIsFitted() {
+        NodeConfig generated =
+                NodeConfig.parse("generated", NodeConfig.defaults().toYaml());
+        long asked = Settings.LOG_READ_CACHE.defaultValue();
+
+        assertThat(HeapShares.fit(generated.with(Settings.LOG_READ_CACHE, asked), 2, 128 * MIB)
+                        .get(Settings.LOG_READ_CACHE))
+                .isEqualTo(asked);
+        assertThat(HeapShares.fit(generated, 2, 128 * MIB).toYaml())
+                .isEqualTo(HeapShares.fit(NodeConfig.defaults(), 2, 128 * MIB).toYaml());
+    }
 }

@@ -14,6 +14,14 @@ final class ConfigPrinter {
         "# Sizes and durations have units: 64MiB, 10s."
     };
 
+    /** Printed as comments unless set, because an explicit value is not lowered on a small heap. */
+    private static final List<Setting<?>> FITTED_TO_HEAP = List.of(
+            Settings.LOG_TAIL_CACHE,
+            Settings.LOG_READ_CACHE,
+            Settings.LOG_MAX_PENDING,
+            Settings.BACKLOG_MEMORY,
+            Settings.LISTEN_MAX_CONNECTIONS);
+
     private final NodeConfig config;
     private final boolean masked;
     private final StringBuilder out = new StringBuilder();
@@ -66,7 +74,8 @@ final class ConfigPrinter {
             line(depth, setting.name() + Secrets.KEY_SUFFIX + ": " + scalar(file.get()));
         } else {
             String text = textOf(setting);
-            line(depth, setting.name() + ": " + scalar(masked ? Secrets.mask(setting, text) : text));
+            String prefix = FITTED_TO_HEAP.contains(setting) && !config.isSet(setting) ? "# " : "";
+            line(depth, prefix + setting.name() + ": " + scalar(masked ? Secrets.mask(setting, text) : text));
         }
     }
 

@@ -64,7 +64,7 @@ public final class Settings {
             ValueType.bytes(0, 1_024 * GIB),
             0L,
             "Heap per partition, 32MiB or more. 0 divides the maximum heap by the number of partitions.",
-            "The memory limits derive from it. Below 1GiB it also lowers the log caches and buffers that are at their default values.");
+            "The memory limits derive from it. Below 1GiB it also lowers the log caches and buffers that are not set explicitly.");
 
     /** Event loops. */
     public static final Setting<Integer> NODE_LOOPS = Setting.of(
