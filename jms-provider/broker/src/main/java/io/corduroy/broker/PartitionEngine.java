@@ -41,6 +41,7 @@ import io.corduroy.broker.storage.FlushScheduler;
 import io.corduroy.broker.storage.FollowerApplier;
 import io.corduroy.broker.storage.LogMaintenance;
 import io.corduroy.broker.storage.StateRecovery;
+import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.timer.Expiry;
 import io.corduroy.broker.timer.PartitionTimers;
 import io.corduroy.broker.timer.Redelivery;
@@ -96,6 +97,7 @@ public final class PartitionEngine {
     private final InDoubtTransactions inDoubt;
     private final Agreement agreement;
     private final Sends sends;
+    private final StreamReads streams;
     private final RequestLimits limits;
     private final Deliveries deliveries;
     private final CommandRouter router;
@@ -187,6 +189,7 @@ public final class PartitionEngine {
         tables = new AdminTables(partition, state, dispatcher, log);
         TransactionTable transactionTable = new TransactionTable(partition, state, inDoubt);
         FrameRules rules = new FrameRules(config, state, placement, branches);
+        streams = new StreamReads(partition, config, state, journal, log, dispatcher, rules::denialToRead);
         Revocations revocations = new Revocations(partition, journal, clients, deliveries, rules);
         policies = new PolicyReplication(partition, config, state, journal, effects, revocations::onPolicyApplied);
         Administration administration = new Administration(
@@ -213,6 +216,7 @@ public final class PartitionEngine {
                 journal,
                 clients,
                 sends,
+                streams,
                 limits,
                 transactions,
                 branches,
@@ -413,6 +417,7 @@ public final class PartitionEngine {
     /** The client's link takes deliveries again. */
     public void onWritable(ClientInstanceId client) {
         clients.onWritable(client);
+        streams.onWritable(client);
     }
 
     // Turns and time
@@ -451,6 +456,9 @@ public final class PartitionEngine {
                 shell.continueSoon();
             }
         }
+        if (started && streams.run(replication.mayHandOut())) {
+            shell.continueSoon();
+        }
         relocate();
         state.laneMemory().trim();
         flushes.begin();
@@ -473,7 +481,7 @@ public final class PartitionEngine {
 
     /** Asks to be woken when something is due next, unless it will be woken earlier anyway. */
     private void wake() {
-        long dueMs = nextDueMs();
+        long dueMs = Math.min(nextDueMs(), streams.nextDueMs());
         if (started && !journal.isStuck()) {
             dueMs = Math.min(Math.min(dueMs, clockwork.nextDueMs()), dispatcher.nextDueMs());
         }

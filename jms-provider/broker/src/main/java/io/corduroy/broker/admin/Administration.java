@@ -16,6 +16,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.record.StreamSettings;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -296,6 +297,10 @@ public final class Administration {
         if (name.isOutbox() || namesOutbox(settings)) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, Outboxes.RESERVED);
         }
+        Optional<String> problem = StreamSettings.problemOf(name, settings);
+        if (problem.isPresent()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, problem.get());
+        }
         boolean spread =
                 !settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1").equals("1");
         if (spread && name.kind() != DestinationName.Kind.QUEUE) {
@@ -319,6 +324,9 @@ public final class Administration {
         if (journal.level() < ClusterLevel.L2 && "true".equals(recorded.remove(DestinationSetting.PAUSED.key()))) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, ClusterLevel.required("pausing", ClusterLevel.L2));
         }
+        if (journal.level() < ClusterLevel.L2 && "true".equals(recorded.remove(DestinationSetting.STREAM.key()))) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, ClusterLevel.required("a stream", ClusterLevel.L2));
+        }
         return recorded;
     }
 
@@ -327,6 +335,10 @@ public final class Administration {
         Destination destination = destination(asked, AdminArgument.NAME);
         Map<String, String> settings = destination.settings().toMap();
         String partitions = String.valueOf(destination.settings().partitions());
+        Optional<String> problem = StreamSettings.problemOfChange(destination.name(), destination.settings(), changes);
+        if (problem.isPresent()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, problem.get());
+        }
         settings.putAll(changes);
         requireValid(destination.name(), settings);
         boolean sameCount = partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()));

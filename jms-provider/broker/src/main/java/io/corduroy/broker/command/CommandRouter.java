@@ -16,6 +16,7 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.protocol.DestinationName;
@@ -38,6 +39,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private final Journal journal;
     private final AttachedClients clients;
     private final Sends sends;
+    private final StreamReads streams;
     private final RequestLimits limits;
     private final Transactions transactions;
     private final XABranches branches;
@@ -57,6 +59,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             Journal journal,
             AttachedClients clients,
             Sends sends,
+            StreamReads streams,
             RequestLimits limits,
             Transactions transactions,
             XABranches branches,
@@ -73,6 +76,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         this.journal = journal;
         this.clients = clients;
         this.sends = sends;
+        this.streams = streams;
         this.limits = limits;
         this.transactions = transactions;
         this.branches = branches;
@@ -251,6 +255,16 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         if (consumer != null) {
             consumer.onProcessing(command.ranges());
         }
+    }
+
+    @Override
+    public void onRead(ClientFrame.Read command) {
+        streams.onRead(client(), command);
+    }
+
+    @Override
+    public void onFindOffset(ClientFrame.FindOffset command) {
+        streams.onFindOffset(client(), command);
     }
 
     @Override

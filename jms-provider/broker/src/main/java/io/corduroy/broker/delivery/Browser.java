@@ -178,6 +178,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
                             lane.expirationOf(sequence),
                             dispatcher.bodyBytes(number, message),
                             origin,
+                            destination,
                             message));
         }
         return true;

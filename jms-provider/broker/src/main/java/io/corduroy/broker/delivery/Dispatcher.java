@@ -148,6 +148,11 @@ public final class Dispatcher {
         request(lane, position, true).add(waiter);
     }
 
+    /** As above; the batches behind it are read only if {@code onwards}. */
+    public void awaitRead(ReadWaiter waiter, int lane, long position, boolean onwards) {
+        request(lane, position, onwards).add(waiter);
+    }
+
     /**
      * As above, for a lane that will be read on from an entry: has read what it needs next, and tells when the entry is there.
      *

@@ -2,6 +2,7 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
@@ -627,6 +628,7 @@ public final class SubscriptionDelivery
                         progress.lane().expirationOf(sequence),
                         dispatcher.bodyBytes(lane, message),
                         origin,
+                        subscription.destination(),
                         message));
     }
 
@@ -640,6 +642,7 @@ public final class SubscriptionDelivery
             long expirationMs,
             long bodyBytes,
             Origin origin,
+            Destination destination,
             MessageRecord message) {
         return new ServerFrame.Deliver(
                 partition,
@@ -655,7 +658,10 @@ public final class SubscriptionDelivery
                 bodyBytes,
                 message.pieces(),
                 origin,
-                message.message());
+                message.message(),
+                destination.settings().stream()
+                        ? message.priority() + (message.persistent() ? 0 : LaneRange.FIRST_VOLATILE)
+                        : ServerFrame.Deliver.NO_STREAM);
     }
 
     /**

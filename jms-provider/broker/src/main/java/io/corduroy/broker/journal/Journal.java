@@ -8,6 +8,7 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordWriter;
 import io.corduroy.broker.record.RelocatedRecord;
+import io.corduroy.broker.record.StreamSettings;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.log.Admission;
@@ -137,6 +138,7 @@ public final class Journal {
         Map<String, String> settings =
                 config.newDestinations().apply(name).differencesFrom(DestinationSettings.DEFAULTS);
         settings.putAll(given);
+        StreamSettings.complete(name, settings, level());
         if (name.kind() != DestinationName.Kind.QUEUE
                 || "true".equals(settings.get(DestinationSetting.EXCLUSIVE.key()))) {
             settings.remove(DestinationSetting.PARTITIONS.key()); // lives on one, whatever holds for others

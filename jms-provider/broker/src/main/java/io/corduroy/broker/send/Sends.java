@@ -223,7 +223,7 @@ public final class Sends {
         boolean listened = repeated
                 ? state.routes().any(destination, Destination::hasDurableSubscription)
                 : state.routes().any(destination, each -> !each.subscriptions().isEmpty());
-        boolean retained = send.persistent() && destination.settings().retains();
+        boolean retained = isStored(send, destination) && destination.settings().retains();
         if (transaction == 0 && !listened && !retained) {
             large.drop(side);
             confirmations.add(side, send.sequence()); // a topic that nobody listens to
@@ -250,7 +250,7 @@ public final class Sends {
      * a transaction also what nobody durable waits for: it is whole or not at all, and outlives what it outlives.
      */
     private LogKind logFor(ProducerProgress side, Send send, Destination destination) {
-        boolean durable = send.persistent()
+        boolean durable = isStored(send, destination)
                 && (destination.isQueue()
                         || state.routes().any(destination, Destination::keepsPersistentMessages)
                         || send.pieces() > 0
@@ -276,8 +276,8 @@ public final class Sends {
 
     /** A number that an earlier epoch passed over may come for the first time now, unless its place in the order is gone. */
     private boolean isNewDespiteItsNumber(ProducerProgress side, Send send, @Nullable Destination destination) {
-        boolean ordered = send.persistent()
-                && destination != null
+        boolean ordered = destination != null
+                && isStored(send, destination)
                 && (destination.isQueue() || state.routes().any(destination, Destination::keepsPersistentMessages));
         return send.sequence() <= side.durableBefore && !side.producer.has(send.sequence()) && !ordered;
     }
@@ -291,6 +291,11 @@ public final class Sends {
         }
         // Perhaps it is not applied yet: what was appended until now includes it.
         journal.whenApplied(() -> confirmations.add(side, send.sequence()));
+    }
+
+    /** A stream stores NON_PERSISTENT messages too, because their offsets must survive a restart. */
+    private static boolean isStored(Send send, Destination destination) {
+        return send.persistent() || destination.settings().stream();
     }
 
     private record Refusal(ErrorCode code, String text) {}
@@ -324,6 +329,12 @@ public final class Sends {
         long longest = send.isForwarded()
                 ? Math.max(config.maxMessageBytes(), journal.maxRecordBytes() - RECORD_HEAD_BYTES)
                 : Math.min(config.maxMessageBytes(), config.maxBodyBytes());
+        if (send.pieces() > 0 && destination.settings().stream()) {
+            return new Refusal(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    destination.name()
+                            + " is a stream and accepts no large messages, which are sent in chunks; send a smaller body");
+        }
         if (bytes > longest) {
             String text = "the message has " + bytes + " bytes, the limit is " + longest;
             return new Refusal(ErrorCode.MESSAGE_TOO_LARGE, text);
@@ -352,7 +363,7 @@ public final class Sends {
 
     private @Nullable Refusal noMemory(
             AttachedClient client, ProducerProgress side, Send send, Destination destination, boolean hasDuplicateId) {
-        int lane = send.priority();
+        int lane = destination.durableLane(send.priority());
         if (logFor(side, send, destination) == LogKind.TRANSIENT) {
             lane += send.persistent() ? LaneRange.FIRST_PERSISTENT_FOR_NOBODY : LaneRange.FIRST_VOLATILE;
         }

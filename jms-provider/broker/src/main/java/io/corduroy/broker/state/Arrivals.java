@@ -64,7 +64,10 @@ final class Arrivals {
         if (!message.groupId().isEmpty()) {
             destination.onGroup();
         }
-        int lane = message.priority();
+        if (destination.settings().stream() && (message.transaction() != 0 || dueMs() != 0)) {
+            destination.streamIndex().onDeferred(message.timestampMs());
+        }
+        int lane = destination.durableLane(message.priority());
         if (message.transaction() == 0) {
             arrive(destination, lane, position, index, producer.client(), logId);
             return;

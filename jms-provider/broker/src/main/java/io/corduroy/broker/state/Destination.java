@@ -6,6 +6,7 @@ import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.stream.Streams;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ public final class Destination {
     private final Traffic traffic = new Traffic();
     private final LaneMemory laneMemory;
     private DestinationSettings settings;
+    private @Nullable StreamIndex streamIndex;
     private boolean deleted;
     private long durableDelayedCount;
     private long transientDelayedCount;
@@ -111,6 +113,31 @@ public final class Destination {
         return count;
     }
 
+    /** The time index; for streams only. */
+    public StreamIndex streamIndex() {
+        if (streamIndex == null) {
+            streamIndex = new StreamIndex();
+        }
+        return streamIndex;
+    }
+
+    /** The oldest offset that a stream retains, or its end offset. */
+    public long startOffset() {
+        Lane lane = lanes[Streams.LANE];
+        return lane == null ? 0 : Math.min(lane.retainedFrom(), lane.nextSequence());
+    }
+
+    /** The offset that the next message of a stream will get. */
+    public long endOffset() {
+        Lane lane = lanes[Streams.LANE];
+        return lane == null ? 0 : lane.nextSequence();
+    }
+
+    /** The lane for a message in the partition's log. */
+    public int durableLane(int priority) {
+        return settings.stream() ? Streams.LANE : priority;
+    }
+
     /** What happened here since the node started. */
     public Traffic traffic() {
         return traffic;
@@ -126,6 +153,9 @@ public final class Destination {
 
     void markDeleted() {
         deleted = true;
+        if (streamIndex != null) {
+            streamIndex.signal();
+        }
     }
 
     /** Subscriptions in the order of their creation, those that are volatile included. */

@@ -106,6 +106,7 @@ final class Lanes {
                 ? destination.subscriptions().size()
                 : countWanting(destination, laneNumber, sender, message, logId);
         append(destination, laneNumber, position, index, recordBytes, expirationMs, needers);
+        indexTime(destination, message, recordBytes);
         for (Destination wildcard : routes.onArrival(destination)) {
             enqueue(wildcard, laneNumber, position, index, recordBytes, expirationMs, sender, message, logId);
         }
@@ -140,8 +141,17 @@ final class Lanes {
                 message.recordBytes(),
                 message.expirationMs(),
                 needers);
+        indexTime(destination, null, message.recordBytes());
         for (Destination wildcard : routes.onArrival(destination)) {
             enqueue(wildcard, message);
+        }
+    }
+
+    private static void indexTime(Destination destination, @Nullable MessageRecord message, int recordBytes) {
+        if (destination.settings().stream()) {
+            StreamIndex times = destination.streamIndex();
+            long boundMs = message == null ? times.highestDeferredMs() : message.timestampMs();
+            times.onAppended(destination.endOffset() - 1, boundMs, recordBytes, destination.startOffset());
         }
     }
 

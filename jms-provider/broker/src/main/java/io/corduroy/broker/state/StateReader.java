@@ -110,6 +110,8 @@ public final class StateReader {
             case StateWriter.HORIZON -> state.horizons().read(in);
             case StateWriter.ZONES -> state.traceIndex().zones().read(in);
             case StateWriter.REMOVED_ENTRIES -> state.traceIndex().removed().read(in);
+            case StateWriter.STREAM_INDEX ->
+                destinationOf(Varints.get(in)).streamIndex().read(in);
             case StateWriter.SLOT -> slot(in);
             case StateWriter.PAGE -> currentLane().restore(true, in);
             case StateWriter.CHUNK -> currentLane().restore(false, in);

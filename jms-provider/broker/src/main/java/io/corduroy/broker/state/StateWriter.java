@@ -66,6 +66,7 @@ import java.util.Set;
  * 37 EPOCH_ENDING -
  * 60 ACCESS_POLICY, 61 CLIENT_OWNER, 62 SUBSCRIPTION_OWNER as their records
  * 63 BRANCH_OWNER branch user:s
+ * 66 STREAM_INDEX destination highestDeferred blockBytes lastBlockBytes blocks { offset delta, timestamp delta:z }
  * 70 PRODUCER_STATE destination producerId epoch usedMs batches { baseSequence count baseOffset }; oldest first
  * 80 REPLAY       subscription kind target selector:s count, for each of the ten lanes { next end joinedAt }
  * 81 REWOUND      subscription
@@ -148,6 +149,7 @@ final class StateWriter extends ItemWriter {
     static final int CLIENT_OWNER = 61;
     static final int SUBSCRIPTION_OWNER = 62;
     static final int BRANCH_OWNER = 63;
+    static final int STREAM_INDEX = 66;
     static final int PRODUCER_STATE = 70;
     static final int REPLAY = 80;
     static final int REWOUND = 81;
@@ -281,6 +283,9 @@ final class StateWriter extends ItemWriter {
             begin(SETTINGS, 3 * SettingsText.characters(settings));
             Varints.put(out, destination.id());
             SettingsText.put(out, settings);
+        }
+        if (destination.settings().stream()) {
+            destination.streamIndex().write(this, destination.id());
         }
     }
 

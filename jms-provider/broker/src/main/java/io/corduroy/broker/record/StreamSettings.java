@@ -1,0 +1,54 @@
+package io.corduroy.broker.record;
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.routing.TopicPattern;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Which destinations can be streams, and the defaults that a stream is created with. */
+public final class StreamSettings {
+    private static final Logger LOG = LoggerFactory.getLogger(StreamSettings.class);
+    private static final String STREAM = DestinationSetting.STREAM.key();
+    private static final String DEFAULT_RETENTION = "7d";
+
+    private StreamSettings() {}
+
+    /** Completes the settings of a new destination. A configured {@code stream} applies only to ordinary topics. */
+    public static void complete(DestinationName name, Map<String, String> settings, int level) {
+        if (!"true".equals(settings.remove(STREAM)) || !canBeStream(name)) {
+            return;
+        }
+        if (level < ClusterLevel.L2) {
+            LOG.warn("{} is created as a plain topic: {}", name, ClusterLevel.required("a stream", ClusterLevel.L2));
+            return;
+        }
+        settings.put(STREAM, "true");
+        settings.putIfAbsent(DestinationSetting.RETENTION_TIME.key(), DEFAULT_RETENTION);
+        // With a weaker policy, a power loss can give the offsets of lost messages to others.
+        settings.putIfAbsent(DestinationSetting.DURABILITY.key(), "fsync");
+    }
+
+    /** Why a destination cannot have the requested settings. */
+    public static Optional<String> problemOf(DestinationName name, Map<String, String> settings) {
+        return "true".equals(settings.get(STREAM)) && !canBeStream(name)
+                ? Optional.of(name + " cannot be a stream: only ordinary topics can")
+                : Optional.empty();
+    }
+
+    /** Why the settings of an existing destination cannot be changed as requested. */
+    public static Optional<String> problemOfChange(
+            DestinationName name, DestinationSettings current, Map<String, String> changes) {
+        String wanted = changes.get(STREAM);
+        return wanted == null || Boolean.parseBoolean(wanted) == current.stream()
+                ? Optional.empty()
+                : Optional.of("setting \"stream\" of " + name + " cannot be changed; delete and recreate it");
+    }
+
+    private static boolean canBeStream(DestinationName name) {
+        return name.kind() == DestinationName.Kind.TOPIC && !TopicPattern.isWildcardTopic(name);
+    }
+}

@@ -1,0 +1,154 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.broker.record.Varints;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time index of a stream partition: blocks of consecutive offsets, each with an upper bound of its timestamps.
+ * Timestamps come from producers and need not rise. A block takes 16 bytes and covers 4,096 messages or 1 MiB.
+ */
+public final class StreamIndex {
+    private static final int BLOCK_BYTES = 1 << 20;
+
+    /** Shorter records count as this long, which limits a block to 4,096 messages. */
+    private static final int MIN_RECORD_BYTES = 256;
+
+    /** Beyond this many blocks, neighbours are merged: searches scan more, and memory stays at 1 MiB. */
+    static final int MAX_BLOCKS = 1 << 16;
+
+    private static final int BLOCKS_PER_ITEM = 4_096;
+
+    private long[] firstOffsets = {};
+    private long[] highestMs = {};
+    private int count;
+    private long lastBlockBytes;
+    private long blockBytes = BLOCK_BYTES;
+
+    /** The bound for transacted and delayed messages, whose records are not in memory when they get their offsets. */
+    private long highestDeferredMs;
+
+    private @Nullable Runnable watcher;
+
+    /** Offsets from {@code first} up to, but not including, {@code end}. */
+    public record Range(long first, long end) {}
+
+    StreamIndex() {}
+
+    /** Runs a task once, when the next message is appended or the stream is deleted. Replaces the previous task. */
+    public void watch(Runnable task) {
+        watcher = task;
+    }
+
+    void signal() {
+        Runnable task = watcher;
+        if (task != null) {
+            watcher = null;
+            task.run();
+        }
+    }
+
+    /** A message was stored that gets its offset later. */
+    void onDeferred(long timestampMs) {
+        highestDeferredMs = Math.max(highestDeferredMs, timestampMs);
+    }
+
+    long highestDeferredMs() {
+        return highestDeferredMs;
+    }
+
+    void onAppended(long offset, long timestampBoundMs, int recordBytes, long startOffset) {
+        if (count == 0 || lastBlockBytes >= blockBytes) {
+            dropBefore(startOffset);
+            if (count == MAX_BLOCKS) {
+                mergePairs();
+            }
+            add(offset, timestampBoundMs);
+            lastBlockBytes = 0;
+        }
+        highestMs[count - 1] = Math.max(highestMs[count - 1], timestampBoundMs);
+        lastBlockBytes += Math.max(MIN_RECORD_BYTES, recordBytes);
+        signal();
+    }
+
+    /** The first offsets of a range that may have a timestamp of at least the given one. */
+    public Optional<Range> candidates(long timestampMs, long fromOffset, long endOffset) {
+        for (int i = blockOf(fromOffset); i < count; i++) {
+            if (highestMs[i] >= timestampMs) {
+                long first = Math.max(fromOffset, firstOffsets[i]);
+                long end = i + 1 < count ? Math.min(endOffset, firstOffsets[i + 1]) : endOffset;
+                return first < end ? Optional.of(new Range(first, end)) : Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    int blockCount() {
+        return count;
+    }
+
+    private int blockOf(long offset) {
+        int found = Arrays.binarySearch(firstOffsets, 0, count, offset);
+        return found >= 0 ? found : Math.max(0, -found - 2);
+    }
+
+    private void add(long firstOffset, long boundMs) {
+        if (count == firstOffsets.length) {
+            firstOffsets = Arrays.copyOf(firstOffsets, Math.max(2, 2 * count));
+            highestMs = Arrays.copyOf(highestMs, firstOffsets.length);
+        }
+        firstOffsets[count] = firstOffset;
+        highestMs[count++] = boundMs;
+    }
+
+    private void dropBefore(long startOffset) {
+        int dropped = blockOf(startOffset);
+        if (dropped > 0) {
+            count -= dropped;
+            System.arraycopy(firstOffsets, dropped, firstOffsets, 0, count);
+            System.arraycopy(highestMs, dropped, highestMs, 0, count);
+        }
+        if (count < MAX_BLOCKS / 4) {
+            blockBytes = BLOCK_BYTES;
+        }
+    }
+
+    private void mergePairs() {
+        count /= 2;
+        for (int i = 0; i < count; i++) {
+            firstOffsets[i] = firstOffsets[2 * i];
+            highestMs[i] = Math.max(highestMs[2 * i], highestMs[2 * i + 1]);
+        }
+        blockBytes *= 2;
+    }
+
+    void write(ItemWriter writer, int destination) {
+        int i = 0;
+        do {
+            int blocks = Math.min(BLOCKS_PER_ITEM, count - i);
+            writer.begin(StateWriter.STREAM_INDEX, 2 * Varints.MAX_BYTES * blocks);
+            Varints.put(writer.out, destination);
+            Varints.put(writer.out, highestDeferredMs);
+            Varints.put(writer.out, blockBytes);
+            Varints.put(writer.out, lastBlockBytes);
+            Varints.put(writer.out, blocks);
+            for (int end = i + blocks; i < end; i++) {
+                Varints.put(writer.out, firstOffsets[i] - (i == 0 ? 0 : firstOffsets[i - 1]));
+                Varints.putZigzag(writer.out, highestMs[i] - (i == 0 ? 0 : highestMs[i - 1]));
+            }
+        } while (i < count);
+    }
+
+    void read(ByteBuffer in) {
+        highestDeferredMs = Varints.get(in);
+        blockBytes = Varints.get(in);
+        lastBlockBytes = Varints.get(in);
+        for (int left = Varints.getInt(in); left > 0; left--) {
+            add(
+                    Varints.get(in) + (count == 0 ? 0 : firstOffsets[count - 1]),
+                    Varints.getZigzag(in) + (count == 0 ? 0 : highestMs[count - 1]));
+        }
+    }
+}

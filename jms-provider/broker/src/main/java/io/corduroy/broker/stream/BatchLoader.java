@@ -1,0 +1,79 @@
+package io.corduroy.broker.stream;
+
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.stream.Streams;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Loads the log batches of a stream into the read cache, ahead of its readers. */
+final class BatchLoader {
+    private static final int MAX_READS = 64;
+    private static final int MIN_READ_BYTES = 16 << 10;
+    private static final int STRIDE = 16;
+
+    /** One reader reads ahead by no more than this part of the cache. */
+    private static final int CACHE_PART = 8;
+
+    private final PartitionLog log;
+    private final Dispatcher dispatcher;
+    private final int readAheadBytes;
+
+    /** The reads in progress: from their position to the position below which they load batches. */
+    private final TreeMap<Long, Long> reading = new TreeMap<>();
+
+    BatchLoader(PartitionLog log, Dispatcher dispatcher, int readAheadBytes) {
+        this.log = log;
+        this.dispatcher = dispatcher;
+        this.readAheadBytes = readAheadBytes;
+    }
+
+    @Nullable
+    RecordBatch cached(long position) {
+        return log.cached(position);
+    }
+
+    /** Loads a batch unless a read in progress does. The waiter must check the cache again. */
+    void await(long position, Dispatcher.ReadWaiter waiter) {
+        long covering = readCovering(position);
+        dispatcher.awaitRead(waiter, Streams.LANE, covering < 0 ? position : covering, false);
+    }
+
+    /** Starts the reads for about the given number of bytes from an offset on. */
+    void prefetch(Lane lane, long fromOffset, long endOffset, long bytes) {
+        long left = Math.min(bytes, log.config().readCacheBytes() / CACHE_PART);
+        long offset = fromOffset;
+        while (offset < endOffset && left > 0 && reading.size() < MAX_READS) {
+            long position = lane.positionOf(offset);
+            long next = endOfBatch(lane, offset, endOffset);
+            long gap = next < endOffset ? lane.positionOf(next) - position : -1;
+            boolean dense = gap > 0 && gap < readAheadBytes / 4;
+            if (!log.isCached(position) && readCovering(position) < 0) {
+                reading.put(position, position + (dense ? readAheadBytes : 1));
+                dispatcher.awaitRead(() -> reading.remove(position), Streams.LANE, position, dense);
+            }
+            left -= dense ? gap : Math.max(MIN_READ_BYTES, (next - offset) * lane.lengthOf(offset));
+            offset = next;
+        }
+    }
+
+    private static long endOfBatch(Lane lane, long offset, long endOffset) {
+        long position = lane.positionOf(offset);
+        long next = offset;
+        while (next + STRIDE < endOffset && lane.positionOf(next + STRIDE) == position) {
+            next += STRIDE;
+        }
+        while (next < endOffset && lane.positionOf(next) == position) {
+            next++;
+        }
+        return next;
+    }
+
+    private long readCovering(long position) {
+        Map.Entry<Long, Long> read = reading.floorEntry(position);
+        return read != null && position < read.getValue() ? read.getKey() : -1;
+    }
+}

@@ -1,0 +1,45 @@
+package io.corduroy.broker.stream;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.selector.Selector;
+import org.jspecify.annotations.Nullable;
+
+/** A read that has no response yet. */
+final class PendingRead {
+    final AttachedClient client;
+    final AttachedClient.LinkSide link;
+    final ClientFrame.Read command;
+    final Destination stream;
+    final long deadlineMs;
+
+    /** Orders reads that are due at the same time. */
+    final long number;
+
+    /** While it is parked: when it runs again at the latest. */
+    long dueMs;
+
+    @Nullable
+    Selector selector;
+
+    boolean prefetched;
+    boolean ended;
+
+    /** Identifies the reader. */
+    record Key(ClientInstanceId client, int destination, int reader) {}
+
+    PendingRead(AttachedClient client, ClientFrame.Read command, Destination stream, long deadlineMs, long number) {
+        this.client = client;
+        this.link = client.link;
+        this.command = command;
+        this.stream = stream;
+        this.deadlineMs = deadlineMs;
+        this.number = number;
+    }
+
+    Key key() {
+        return new Key(client.instance, command.destinationId(), command.readerId());
+    }
+}

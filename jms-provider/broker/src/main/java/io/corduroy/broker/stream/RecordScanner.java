@@ -1,0 +1,44 @@
+package io.corduroy.broker.stream;
+
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.log.RecordBatch;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes the records of a stream from the batches that are in memory. */
+final class RecordScanner {
+    final MessageRecord message = new MessageRecord();
+
+    private final BatchLoader loader;
+    private final Lane lane;
+    private @Nullable RecordBatch batch;
+    private long batchPosition = Lane.NONE;
+    private long baseTimestampMs;
+    private ByteBuffer view = ByteBuffer.allocate(0);
+
+    RecordScanner(BatchLoader loader, Lane lane) {
+        this.loader = loader;
+        this.lane = lane;
+    }
+
+    /** Reads the record at a retained offset into {@link #message}; false if its batch is not in memory. */
+    boolean read(long offset) {
+        long position = lane.positionOf(offset);
+        RecordBatch current = batch;
+        if (current == null || position != batchPosition) {
+            current = loader.cached(position);
+            if (current == null) {
+                return false;
+            }
+            batch = current;
+            batchPosition = position;
+            baseTimestampMs = current.baseTimestampMs();
+            view = current.bytes();
+        }
+        int index = lane.recordIndexOf(offset);
+        int at = current.recordOffset(index);
+        message.read(view.limit(at + current.recordLength(index)).position(at), baseTimestampMs);
+        return true;
+    }
+}

@@ -1,0 +1,310 @@
+package io.corduroy.broker.stream;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Footprint;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.SelectorView;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.stream.Streams;
+import io.corduroy.selector.Selector;
+import io.corduroy.selector.SelectorException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves reads and offset searches. A response has the messages that are in memory; the following ones are loaded while
+ * the client processes it. A pending read therefore holds no buffer.
+ */
+public final class StreamReads {
+    /** Just below 1 MiB, so that a response with its array header fills no more than one region of the G1 collector. */
+    private static final int MAX_RESPONSE_BYTES = (1 << 20) - 64;
+
+    private static final int MAX_WAIT_MS = 60_000;
+    private static final int UNWRITABLE_RETRY_MS = 50;
+    private static final int STEPS_PER_RUN = 8;
+    private static final int SELECTED_PER_READ = 8_192;
+
+    private static final int REQUEST_BYTES = 256;
+
+    /** Pending requests use at most this part of the heap share, and those of one client half of what others leave. */
+    private static final int HEAP_PART = 16;
+
+    private final int partition;
+    private final PartitionState state;
+    private final Journal journal;
+    private final BatchLoader loader;
+    private final Access access;
+    private final int maxResponseBytes;
+    private final long maxRequests;
+    private final ArrayDeque<Runnable> ready = new ArrayDeque<>();
+    private final ParkedReads parked = new ParkedReads(this::schedule);
+    private final Set<PendingRead> unwritable = new LinkedHashSet<>();
+    private final Map<PendingRead.Key, PendingRead> reads = new HashMap<>();
+    private final Map<ClientInstanceId, Integer> requestsByClient = new HashMap<>();
+    private final SelectorView view = new SelectorView();
+    private int requests;
+    private long nextNumber;
+
+    /** Checks rights again before a response, because they can be revoked while a read waits. */
+    @FunctionalInterface
+    public interface Access {
+        Optional<String> denial(AttachedClient client, int destinationId);
+    }
+
+    /** Receives the result of a search; both values can be {@link Streams#NOT_FOUND}. */
+    @FunctionalInterface
+    public interface SearchResult {
+        void accept(long offset, long timestampMs);
+    }
+
+    public StreamReads(
+            int partition,
+            PartitionSettings config,
+            PartitionState state,
+            Journal journal,
+            PartitionLog log,
+            Dispatcher dispatcher,
+            Access access) {
+        this.partition = partition;
+        this.state = state;
+        this.journal = journal;
+        this.access = access;
+        this.loader = new BatchLoader(log, dispatcher, config.readAheadBytes());
+        this.maxResponseBytes = Math.min(MAX_RESPONSE_BYTES, config.maxMessageBytes());
+        this.maxRequests = Math.max(1_024, config.memoryBytes() / HEAP_PART / REQUEST_BYTES);
+    }
+
+    public void onRead(AttachedClient client, ClientFrame.Read command) {
+        Destination stream = admit(client.link, command.requestId(), command.destinationId(), weightOf(command));
+        if (stream == null) {
+            return;
+        }
+        long deadlineMs = journal.nowMs() + Math.min(MAX_WAIT_MS, command.waitMs());
+        PendingRead read = new PendingRead(client, command, stream, deadlineMs, nextNumber++);
+        try {
+            read.selector = command.selector().isEmpty() ? null : Selector.parse(command.selector());
+        } catch (SelectorException e) {
+            end(
+                    read,
+                    new ServerFrame.Failed(
+                            partition,
+                            command.requestId(),
+                            ErrorCode.INVALID_SELECTOR,
+                            String.valueOf(e.getMessage())));
+            return;
+        }
+        PendingRead earlier = reads.put(read.key(), read);
+        if (earlier != null) {
+            respond(earlier, 0, ByteBuffer.allocate(0));
+        }
+        schedule(read);
+    }
+
+    public void onFindOffset(AttachedClient client, ClientFrame.FindOffset command) {
+        AttachedClient.LinkSide link = client.link;
+        if (command.timestampMs() < Streams.EARLIEST) {
+            link.failed(
+                    command.requestId(),
+                    ErrorCode.INVALID_ARGUMENT,
+                    "timestamp " + command.timestampMs()
+                            + " is invalid; allowed: 0 or more, -1 (latest), -2 (earliest)");
+            return;
+        }
+        Destination stream = admit(link, command.requestId(), command.destinationId(), 1);
+        if (stream == null) {
+            return;
+        }
+        search(stream, command.timestampMs(), (offset, timestampMs) -> {
+            release(link, 1);
+            link.send(
+                    stream.isDeleted()
+                            ? deleted(command.requestId(), stream)
+                            : new ServerFrame.OffsetFound(
+                                    partition,
+                                    command.requestId(),
+                                    stream.startOffset(),
+                                    stream.endOffset(),
+                                    offset,
+                                    timestampMs));
+        });
+    }
+
+    /** Searches as {@link ClientFrame.FindOffset} does. The result comes at the end of this turn or later. */
+    public void search(Destination stream, long timestampMs, SearchResult result) {
+        scheduleSearch(new TimeSearch(stream, timestampMs, loader, result));
+    }
+
+    /**
+     * Works on some requests.
+     *
+     * @param leased whether this replica is certainly the leader; a deposed one would report a stale end offset
+     * @return whether more can be done at once
+     */
+    public boolean run(boolean leased) {
+        parked.resumeDue(journal.nowMs());
+        for (int i = 0; leased && i < STEPS_PER_RUN && !ready.isEmpty(); i++) {
+            ready.remove().run();
+        }
+        return leased && !ready.isEmpty();
+    }
+
+    /** When a waiting read ends next; {@link Long#MAX_VALUE} if none waits. */
+    public long nextDueMs() {
+        return parked.nextDueMs();
+    }
+
+    /** A client's link accepts frames again. */
+    public void onWritable(ClientInstanceId client) {
+        for (PendingRead read : List.copyOf(unwritable)) {
+            if (read.client.instance.equals(client)) {
+                parked.remove(read);
+                schedule(read);
+            }
+        }
+    }
+
+    private @Nullable Destination admit(AttachedClient.LinkSide link, long requestId, int destinationId, int weight) {
+        Destination stream = state.destination(destinationId);
+        if (stream == null) {
+            link.failed(
+                    requestId,
+                    ErrorCode.DESTINATION_UNKNOWN,
+                    "destination " + destinationId + " does not exist or was deleted");
+        } else if (!stream.settings().stream()) {
+            link.failed(requestId, ErrorCode.DESTINATION_CONFLICT, notAStream(stream));
+        } else if (requestsByClient.getOrDefault(link.instance(), 0) >= maxRequests - requests) {
+            link.failed(
+                    requestId,
+                    ErrorCode.RESOURCE_EXHAUSTED,
+                    "partition " + partition
+                            + " has too many pending stream reads; use fewer readers or raise the heap");
+        } else {
+            requests += weight;
+            requestsByClient.merge(link.instance(), weight, Integer::sum);
+            return stream;
+        }
+        return null;
+    }
+
+    /** The error text for a request that needs a stream. */
+    public static String notAStream(Destination destination) {
+        return destination.name() + " is not a stream; streams are created with \"corduroy stream create\"";
+    }
+
+    /** A read with a long selector counts as several requests. */
+    private static int weightOf(ClientFrame.Read command) {
+        return 1 + (int) (Footprint.selectorBytes(command.selector()) / REQUEST_BYTES);
+    }
+
+    private void release(AttachedClient.LinkSide link, int weight) {
+        requests -= weight;
+        requestsByClient.computeIfPresent(link.instance(), (client, count) -> count == weight ? null : count - weight);
+    }
+
+    private void scheduleSearch(TimeSearch search) {
+        ready.add(() -> search.step(() -> scheduleSearch(search)));
+    }
+
+    private void schedule(PendingRead read) {
+        unwritable.remove(read);
+        ready.add(() -> step(read));
+    }
+
+    private void step(PendingRead read) {
+        if (read.ended) {
+            return;
+        }
+        Destination stream = read.stream;
+        Lane lane = stream.laneIfPresent(Streams.LANE);
+        long offset = read.command.offset();
+        Optional<String> denial = access.denial(read.client, stream.id());
+        if (stream.isDeleted() || !read.link.isOpen()) {
+            end(read, deleted(read.command.requestId(), stream));
+        } else if (denial.isPresent()) {
+            end(
+                    read,
+                    new ServerFrame.Failed(
+                            partition, read.command.requestId(), ErrorCode.NOT_AUTHORIZED, denial.get()));
+        } else if (offset == stream.endOffset() && journal.nowMs() < read.deadlineMs) {
+            parked.park(read, read.deadlineMs);
+        } else if (lane == null || !lane.isRetained(offset) || read.command.maxBytes() <= 0) {
+            respond(read, 0, ByteBuffer.allocate(0));
+        } else if (!read.link.isWritable()) {
+            unwritable.add(read);
+            parked.park(read, journal.nowMs() + UNWRITABLE_RETRY_MS);
+        } else {
+            fill(read, lane);
+        }
+    }
+
+    private void fill(PendingRead read, Lane lane) {
+        int maxBytes = Math.min(maxResponseBytes, read.command.maxBytes());
+        long offset = read.command.offset();
+        long end = lane.nextSequence();
+        RecordScanner scanner = new RecordScanner(loader, lane);
+        EntryPacker packer = new EntryPacker(maxBytes, end - offset);
+        Selector selector = read.selector;
+        for (long limit = selector == null ? end : Math.min(end, offset + SELECTED_PER_READ);
+                offset < limit && scanner.read(offset);
+                offset++) {
+            if (selector != null && !selector.matches(view.of(scanner.message, state.logId()))) {
+                packer.skip();
+            } else if (!packer.add(scanner.message)) {
+                break;
+            }
+        }
+        // Once only without progress: in a small cache, reading ahead can evict the awaited batch.
+        if (packer.count() > 0 || !read.prefetched) {
+            read.prefetched = true;
+            loader.prefetch(lane, offset, end, 3L * maxBytes);
+        }
+        if (packer.count() > 0) {
+            respond(read, packer.count(), packer.finish());
+        } else {
+            loader.await(lane.positionOf(offset), () -> schedule(read));
+        }
+    }
+
+    private ServerFrame deleted(long requestId, Destination stream) {
+        return new ServerFrame.Failed(
+                partition, requestId, ErrorCode.DESTINATION_UNKNOWN, stream.name() + " was deleted");
+    }
+
+    private void respond(PendingRead read, int count, ByteBuffer messages) {
+        end(
+                read,
+                new ServerFrame.Fetched(
+                        partition,
+                        read.command.requestId(),
+                        read.stream.startOffset(),
+                        read.stream.endOffset(),
+                        read.command.offset(),
+                        count,
+                        messages));
+    }
+
+    private void end(PendingRead read, ServerFrame response) {
+        read.ended = true;
+        parked.remove(read);
+        unwritable.remove(read);
+        reads.remove(read.key(), read);
+        release(read.link, weightOf(read.command));
+        read.link.send(response);
+    }
+}

@@ -1,0 +1,56 @@
+package io.corduroy.broker.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.record.Varints;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StreamIndexTest {
+    private static final int MIB = 1 << 20;
+    private final StreamIndex index = new StreamIndex();
+
+    @Test
+    void mergesBlocksAtItsLimitAndSurvivesACheckpoint() {
+        long end = 3L * StreamIndex.MAX_BLOCKS;
+        for (long offset = 0; offset < end; offset++) {
+            index.onAppended(offset, 10 * offset, MIB, 0);
+        }
+        ItemWriter writer = new ItemWriter(2) {};
+        index.write(writer, 7);
+        StreamIndex restored = new StreamIndex();
+        for (ByteBuffer entry : writer.takeEntries()) {
+            while (entry.hasRemaining()) {
+                assertThat(List.of(Varints.get(entry), Varints.get(entry))).containsExactly(66L, 7L);
+                restored.read(entry);
+            }
+        }
+
+        assertThat(restored.blockCount()).isEqualTo(3 * StreamIndex.MAX_BLOCKS / 4);
+        assertThat(restored.candidates(1_000_011, 0, end)).contains(new StreamIndex.Range(100_000, 100_004));
+        assertThat(restored.candidates(10 * end, 0, end)).isEmpty();
+    }
+
+    @Test
+    void dropsBlocksThatAreNoLongerRetained() {
+        for (long offset = 0; offset < 100; offset++) {
+            index.onAppended(offset, offset, MIB, Math.max(0, offset - 4));
+        }
+
+        assertThat(index.blockCount()).isEqualTo(5);
+    }
+
+    @Test
+    void writesTheGoldenBytes() {
+        index.onDeferred(9);
+        index.onAppended(3, 5, 100, 0);
+        ItemWriter writer = new ItemWriter(2) {};
+
+        index.write(writer, 7);
+
+        assertThat(writer.takeEntries())
+                .containsExactly(ByteBuffer.wrap(HexFormat.of().parseHex("420709808040800201030a")));
+    }
+}
