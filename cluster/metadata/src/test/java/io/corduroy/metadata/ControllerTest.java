@@ -416,4 +416,18 @@ class ControllerTest {
 
         assertThat(cluster.image.isPresent(3)).isFalse();
     }
+
+    @Test
+    void nomineesThatReportAnOfflineBetterCandidateDoNotRunThroughEpochs() {
+        ClusterTwin cluster = new ClusterTwin(3, 1);
+        cluster.run(1_000);
+        cluster.behind.addAll(List.of(2, 3));
+
+        cluster.kill(1);
+        cluster.run(5_000);
+
+        assertThat(ClusterTwin.partition(cluster.image, 1).nominatedEpoch()).isBetween(5L, 15L);
+        cluster.behind.clear();
+        assertThat(cluster.run(1_000)).isBetween(1, 600);
+    }
 }

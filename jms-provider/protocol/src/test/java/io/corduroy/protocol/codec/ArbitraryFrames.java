@@ -4,6 +4,8 @@ import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.Frame;
@@ -46,6 +48,17 @@ final class ArbitraryFrames {
                             longs(),
                             Arbitraries.longs().between(0, 1_000))
                     .as((lane, first, more) -> new LaneRange(lane, first, Math.max(first, first + more)));
+        }
+        if (type == MetadataImage.class) {
+            return Combinators.combine(
+                            longs(),
+                            ofRecord(PartitionInfo.class)
+                                    .map(PartitionInfo.class::cast)
+                                    .list()
+                                    .ofMaxSize(5),
+                            Arbitraries.integers().between(1, 5))
+                    .as((version, partitions, modulus) ->
+                            new MetadataImage(version, partitions, Math.min(modulus, partitions.size())));
         }
         if (type == DestinationName.class) {
             return Combinators.combine(

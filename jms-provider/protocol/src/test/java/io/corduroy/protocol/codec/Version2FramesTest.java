@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.protocol.Golden;
 import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Test;
 class Version2FramesTest {
     private static final Origin FORWARDED =
             new Origin("queue://a", "EXPIRED", Optional.of(new MessageIdentity(-2, 3, 300)));
+    private static final MetadataImage GROWN = new MetadataImage(5, SampleFrames.IMAGE.partitions(), 1);
+
     private final ByteBuffer message = ByteBuffer.wrap(new byte[] {0});
     private final Frame send =
             new ClientFrame.Send(1, 2, 3, 4, 5, true, false, 9, 1_000, 0, 0, "", 0, FORWARDED, message);
@@ -37,6 +40,10 @@ class Version2FramesTest {
                 deliver.with(new Origin("", "", FORWARDED.identity()), message),
                 "Release-unsolicited",
                 new ClientFrame.Release(1, 209, 9, 30, false, List.of(), true),
+                "Image-grown",
+                new ServerFrame.Image(GROWN),
+                "Welcome-grown",
+                new ServerFrame.Welcome(2, 7, GROWN, 1, 2, 3, 4, 5),
                 "Welcome-time",
                 new ServerFrame.Welcome(2, 7, SampleFrames.IMAGE, 1, 2, 3, 4, 5, "", false, 1_700_000_000_000L));
         for (Map.Entry<String, Frame> each : frames.entrySet()) {
@@ -52,6 +59,8 @@ class Version2FramesTest {
 
     @Test
     void aVersion1PeerGetsNoOptionalField() {
+        assertThat(FrameVersions.fit(new ServerFrame.Image(GROWN), 1).image())
+                .isEqualTo(new MetadataImage(5, GROWN.partitions().subList(0, 1)));
         assertThat(FrameVersions.fit(deliver, 1).origin()).isEqualTo(new Origin("queue://a", "EXPIRED"));
         assertThat(FrameVersions.fit(deliver, 2)).isSameAs(deliver);
         assertThat(FrameVersions.fit(new ClientFrame.Release(1, 2, 3, 4, false, List.of(), true), 1))

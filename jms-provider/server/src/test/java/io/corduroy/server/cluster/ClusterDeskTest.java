@@ -13,6 +13,7 @@ import io.corduroy.metadata.Fact.Leaving;
 import io.corduroy.metadata.Fact.Placed;
 import io.corduroy.metadata.Fact.Rebalancing;
 import io.corduroy.metadata.Fact.Upgraded;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.Releases;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -241,5 +242,34 @@ class ClusterDeskTest {
                 .containsEntry("level", "1")
                 .containsEntry("newest-level", "1");
         assertThat(ask(AdminVerb.CLUSTER_STATUS).join().get(2)).containsEntry("newest-level", "2");
+    }
+
+    @Test
+    void growthAndTheReplicationFactorNeedLevel2() {
+        image = running(image, 1, 2, 2, 2);
+
+        assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_GROW, "partition-count", "2"))
+                .hasMessageContaining("level 2");
+        assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_REPLICATION_FACTOR, "factor", "3"))
+                .hasMessageContaining("level 2");
+        assertThat(proposed).isEmpty();
+    }
+
+    @Test
+    void proposesOnlyCountsAndFactorsThatArePossible() throws Exception {
+        image = running(image, 2, 2, 2, 2);
+
+        assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_GROW, "partition-count", "4294967298"))
+                .hasMessageContaining("at most 256");
+        assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_REPLICATION_FACTOR, "factor", "4"))
+                .hasMessageContaining("there are 3");
+        assertThatThrownBy(() -> ask(AdminVerb.CLUSTER_REPLICATION_FACTOR, "factor", "2"))
+                .hasMessageContaining("tolerate no node failure");
+        assertThat(ask(AdminVerb.CLUSTER_GROW, "partition-count", "4")).isNotDone();
+        assertThat(ask(AdminVerb.CLUSTER_REPLICATION_FACTOR, "factor", "2", "force", "true"))
+                .isNotDone();
+
+        assertThat(proposed)
+                .containsExactly(new Fact.Grown(new PartitionCounts(1, 1, 4)), new Fact.ReplicationFactor(2));
     }
 }
