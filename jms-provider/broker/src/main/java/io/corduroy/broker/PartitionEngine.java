@@ -27,6 +27,7 @@ import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.VirtualTopics;
 import io.corduroy.broker.destination.WildcardTopics;
+import io.corduroy.broker.group.GroupCoordinator;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.port.Effects;
@@ -97,6 +98,7 @@ public final class PartitionEngine {
     private final InDoubtTransactions inDoubt;
     private final Agreement agreement;
     private final Sends sends;
+    private final GroupCoordinator groups;
     private final StreamReads streams;
     private final RequestLimits limits;
     private final Deliveries deliveries;
@@ -209,6 +211,7 @@ public final class PartitionEngine {
                 outboxes,
                 policies,
                 effects);
+        groups = new GroupCoordinator(partition, config, state, journal, placement, replication::mayHandOut);
         router = new CommandRouter(
                 partition,
                 config,
@@ -216,6 +219,7 @@ public final class PartitionEngine {
                 journal,
                 clients,
                 sends,
+                groups,
                 streams,
                 limits,
                 transactions,
@@ -304,6 +308,7 @@ public final class PartitionEngine {
         transactions.onEpochStarted();
         agreement.onEpochStarted(config.graceMs());
         deliveries.onEpochStarted();
+        groups.onEpochStarted();
         beginEpoch(newLogId);
         maintenance.hurry();
     }
@@ -446,6 +451,7 @@ public final class PartitionEngine {
             policies.run();
             outboxes.run();
             fence.run();
+            groups.run();
             wildcards.sweep();
             boolean more = clockwork.run();
             more |= virtualTopics.run();
@@ -484,6 +490,7 @@ public final class PartitionEngine {
         long dueMs = Math.min(nextDueMs(), streams.nextDueMs());
         if (started && !journal.isStuck()) {
             dueMs = Math.min(Math.min(dueMs, clockwork.nextDueMs()), dispatcher.nextDueMs());
+            dueMs = Math.min(dueMs, groups.nextDueMs());
         }
         dueMs = Math.min(dueMs, journal.flushDueMs());
         if (dueMs < wakeAskedForMs) {

@@ -10,6 +10,7 @@ import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.WildcardTopics;
+import io.corduroy.broker.group.GroupCoordinator;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.ClusterLevel;
@@ -39,6 +40,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private final Journal journal;
     private final AttachedClients clients;
     private final Sends sends;
+    private final GroupCoordinator groups;
     private final StreamReads streams;
     private final RequestLimits limits;
     private final Transactions transactions;
@@ -59,6 +61,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             Journal journal,
             AttachedClients clients,
             Sends sends,
+            GroupCoordinator groups,
             StreamReads streams,
             RequestLimits limits,
             Transactions transactions,
@@ -76,6 +79,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         this.journal = journal;
         this.clients = clients;
         this.sends = sends;
+        this.groups = groups;
         this.streams = streams;
         this.limits = limits;
         this.transactions = transactions;
@@ -352,5 +356,10 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     @Override
     public void onAppend(ClientFrame.Append command) {
         sends.onAppend(client(), command);
+    }
+
+    @Override
+    public void onGroupCall(ClientFrame.GroupCall command) {
+        groups.onCall(client(), command);
     }
 }

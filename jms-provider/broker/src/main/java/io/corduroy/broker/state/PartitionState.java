@@ -49,6 +49,7 @@ public final class PartitionState {
     private final RetentionHorizons horizons = new RetentionHorizons(this);
     private final TraceIndex traceIndex;
     private final AppendedBatches batches = new AppendedBatches(this);
+    private final StoredGroups groups = new StoredGroups();
 
     /**
      * An empty state.
@@ -200,6 +201,10 @@ public final class PartitionState {
             case RecordType.REPLAY_STARTED -> replays.applyStarted(record);
             case RecordType.REPLAY_ADVANCED -> replays.applyAdvanced(record);
             case RecordType.SUBSCRIPTION_CREATED_AT -> replays.applySubscriptionCreatedAt(record);
+            case RecordType.GROUP_GENERATION -> groups.applyGeneration(record);
+            case RecordType.GROUP_OFFSETS -> groups.applyOffsets(record);
+            case RecordType.GROUP_OFFSETS_DELETED -> groups.applyOffsetsDeleted(record);
+            case RecordType.GROUP_DELETED -> groups.applyDeleted(record);
             case RecordType.LET_GO -> retention.applyLetGo(record);
             case RecordType.MEASURED -> retention.applyMeasured(record);
             default -> throw new MalformedRecordException("record type " + type + " is not known");
@@ -286,6 +291,11 @@ public final class PartitionState {
     /** Where the log mentions a message. */
     public TraceIndex traceIndex() {
         return traceIndex;
+    }
+
+    /** Consumer groups. */
+    public StoredGroups groups() {
+        return groups;
     }
 
     /** The access policy and ownership. */

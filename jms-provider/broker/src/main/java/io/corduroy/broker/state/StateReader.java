@@ -112,6 +112,7 @@ public final class StateReader {
             case StateWriter.REMOVED_ENTRIES -> state.traceIndex().removed().read(in);
             case StateWriter.STREAM_INDEX ->
                 destinationOf(Varints.get(in)).streamIndex().read(in);
+            case StateWriter.GROUP -> state.groups().applyGeneration(in);
             case StateWriter.SLOT -> slot(in);
             case StateWriter.PAGE -> currentLane().restore(true, in);
             case StateWriter.CHUNK -> currentLane().restore(false, in);

@@ -68,6 +68,7 @@ import java.util.Set;
  * 63 BRANCH_OWNER branch user:s
  * 66 STREAM_INDEX destination highestDeferred blockBytes lastBlockBytes blocks { offset delta, timestamp delta:z }
  * 70 PRODUCER_STATE destination producerId epoch usedMs batches { baseSequence count baseOffset }; oldest first
+ * 71 GROUP          as GROUP_GENERATION, with the offsets
  * 80 REPLAY       subscription kind target selector:s count, for each of the ten lanes { next end joinedAt }
  * 81 REWOUND      subscription
  * 82 FORKED       source target
@@ -151,6 +152,7 @@ final class StateWriter extends ItemWriter {
     static final int BRANCH_OWNER = 63;
     static final int STREAM_INDEX = 66;
     static final int PRODUCER_STATE = 70;
+    static final int GROUP = 71;
     static final int REPLAY = 80;
     static final int REWOUND = 81;
     static final int FORKED = 82;
@@ -198,6 +200,7 @@ final class StateWriter extends ItemWriter {
         state.duplicates.durable.forEach(this::duplicates);
         state.access().write(this);
         state.batches().producers().write(this);
+        state.groups().write(this);
         state.replays().write(this);
         state.horizons().write(this);
         if (pages && version >= 2) {

@@ -1,0 +1,17 @@
+package io.corduroy.broker.group;
+
+import java.nio.ByteBuffer;
+
+/** What a group needs from its coordinator. */
+interface GroupContext {
+    long nowMs();
+
+    /** Appends a record. Responses that are given afterwards are sent once it is committed. */
+    void append(ByteBuffer record);
+
+    /** An ID that this partition has never assigned. */
+    String newMemberId(String prefix);
+
+    /** Whether the members, or the offsets, of a group may change from one encoded size to another. */
+    boolean admits(String group, long oldBytes, long newBytes);
+}

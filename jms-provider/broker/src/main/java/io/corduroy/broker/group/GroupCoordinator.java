@@ -1,0 +1,307 @@
+package io.corduroy.broker.group;
+
+import io.corduroy.broker.access.GroupRules;
+import io.corduroy.broker.access.Permissions;
+import io.corduroy.broker.access.Right;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.PartitionSettings;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.GroupRecord;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.group.ConsumerProtocol;
+import io.corduroy.protocol.group.GroupError;
+import io.corduroy.protocol.group.GroupReader;
+import io.corduroy.protocol.group.GroupRequest;
+import io.corduroy.protocol.group.GroupRequest.Operation;
+import io.corduroy.protocol.group.GroupResponse;
+import io.corduroy.protocol.group.GroupView;
+import io.corduroy.protocol.group.GroupWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Coordinates the groups whose names hash to this partition. The leader decides on its own copy of the groups, which runs
+ * ahead of the applied state, and holds every response until the records before it are committed.
+ */
+public final class GroupCoordinator {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupCoordinator.class);
+
+    private static final int MAX_NAME_LENGTH = 1_024;
+    private static final int MAX_ID_PREFIX_LENGTH = 100;
+
+    /** For a group's members, and again for its offsets, so that the whole group fits into a frame. */
+    private static final int MAX_PART_BYTES = 768 << 10;
+
+    private static final int RECORD_HEAD_BYTES = 8 << 10;
+    private static final int PAGE_BYTES = 256 << 10;
+    private static final int MIN_TOTAL_BYTES = 1 << 20;
+    private static final long TIMER_STEP_MS = 200;
+    private static final long EXPIRY_INTERVAL_MS = 600_000;
+    private static final long WARNING_INTERVAL_MS = 60_000;
+
+    private final int partition;
+    private final PartitionState state;
+    private final Journal journal;
+    private final Placement placement;
+    private final BooleanSupplier hasLease;
+    private final long maxTotalBytes;
+    private final GroupContext context = new Context();
+    private final NavigableMap<String, Group> groups = new TreeMap<>();
+
+    private long totalBytes;
+    private long memberCount;
+    private long nextDueMs = Long.MAX_VALUE;
+    private long nextExpiryMs;
+    private long nextWarningMs;
+
+    /** @param hasLease whether no other replica can have become the leader */
+    public GroupCoordinator(
+            int partition,
+            PartitionSettings config,
+            PartitionState state,
+            Journal journal,
+            Placement placement,
+            BooleanSupplier hasLease) {
+        this.partition = partition;
+        this.state = state;
+        this.journal = journal;
+        this.placement = placement;
+        this.hasLease = hasLease;
+        this.maxTotalBytes =
+                Math.max(MIN_TOTAL_BYTES, config.memoryBytes() / 128); // the heap use is several times that
+    }
+
+    /** This replica leads, and has applied its whole log. */
+    public void onEpochStarted() {
+        nextExpiryMs = journal.nowMs() + EXPIRY_INTERVAL_MS;
+        state.groups().all().forEach(recorded -> keep(new Group(recorded, context)));
+    }
+
+    public void onCall(AttachedClient client, ClientFrame.GroupCall call) {
+        AttachedClient.LinkSide link = client.link;
+        long requestId = call.requestId();
+        GroupRequest request;
+        try {
+            request = new GroupReader(call.request().slice()).request();
+        } catch (IllegalArgumentException e) {
+            link.failed(requestId, ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+            return;
+        }
+        if (journal.level() < ClusterLevel.L2) {
+            link.failed(
+                    requestId,
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    ClusterLevel.required("a consumer group", ClusterLevel.L2));
+            return;
+        }
+        onRequest(
+                client,
+                request,
+                response -> journal.whenApplied(() ->
+                        link.send(new ServerFrame.GroupReply(partition, requestId, GroupWriter.encode(response)))));
+    }
+
+    private void onRequest(AttachedClient client, GroupRequest request, Consumer<GroupResponse> reply) {
+        if (request.operation() == Operation.LIST) {
+            reply.accept(list(client, request.group()));
+            return;
+        }
+        Group known = groups.get(request.group());
+        Group group = known != null ? known : new Group(GroupView.empty(request.group()), context);
+        GroupError error = check(client, request, group);
+        if (error == GroupError.NONE && known == null) {
+            error = errorForUnknownGroup(request);
+        }
+        if (error != GroupError.NONE) {
+            reply.accept(GroupResponse.of(error));
+        } else if (request.operation() == Operation.DELETE) {
+            reply.accept(GroupResponse.of(delete(group)));
+        } else {
+            long oldBytes = known == null ? 0 : known.bytes();
+            execute(group, request, client.info.user(), reply);
+            totalBytes -= oldBytes;
+            if (known != null || !group.isUnused()) {
+                keep(group);
+            }
+        }
+    }
+
+    private static void execute(Group group, GroupRequest request, String user, Consumer<GroupResponse> reply) {
+        switch (request.operation()) {
+            case JOIN, JOIN_IN_TWO_STEPS -> group.membership.join(request, user, reply);
+            case SYNC -> group.membership.sync(request, reply);
+            case HEARTBEAT -> reply.accept(GroupResponse.of(group.membership.heartbeat(request)));
+            case LEAVE -> reply.accept(GroupResponse.of(group.membership.leave(request.member())));
+            case COMMIT -> reply.accept(GroupResponse.of(group.commit(request)));
+            case DELETE_OFFSETS -> reply.accept(GroupResponse.of(group.deleteOffsets(request.offsets())));
+            case FETCH_OFFSETS -> reply.accept(GroupResponse.of("", group.viewOfOffsets()));
+            case DESCRIBE -> reply.accept(GroupResponse.of("", group.view()));
+            case DELETE, LIST -> throw new IllegalStateException(request.operation() + " concerns the set of groups");
+        }
+    }
+
+    private GroupError check(AttachedClient client, GroupRequest request, Group group) {
+        if (group.name.isEmpty() || group.name.length() > MAX_NAME_LENGTH) {
+            return GroupError.INVALID_GROUP_ID;
+        }
+        if (!placement.isHere(GroupRequest.placementName(group.name))) {
+            return GroupError.NOT_COORDINATOR;
+        }
+        Optional<String> denial = denial(client, request, group);
+        if (denial.isPresent()) {
+            client.access.auditDenial("Group " + request.operation(), denial.get(), journal.nowMs());
+            return GroupError.GROUP_AUTHORIZATION_FAILED;
+        }
+        boolean available = switch (request.operation()) {
+            case FETCH_OFFSETS -> hasLease.getAsBoolean(); // a deposed leader may have outdated offsets
+            case JOIN, JOIN_IN_TWO_STEPS, COMMIT -> !journal.isReserveLow(); // the rest is for what frees space
+            default -> true;
+        };
+        return available ? GroupError.NONE : GroupError.COORDINATOR_NOT_AVAILABLE;
+    }
+
+    private Optional<String> denial(AttachedClient client, GroupRequest request, Group group) {
+        Permissions user = client.access.permissions(state);
+        if (user.has(Right.ADMIN)) {
+            return Optional.empty();
+        }
+        if (request.operation() == Operation.DESCRIBE || request.operation() == Operation.FETCH_OFFSETS) {
+            return GroupRules.denialToSee(user, group.view(), client.info.user());
+        }
+        Set<String> topics = group.topics();
+        if (topics.isEmpty() && GroupRules.isPrivateToOthers(group.view(), client.info.user())) {
+            return user.deny("group \"" + group.name + "\" belongs to another user");
+        }
+        topics.addAll(ConsumerProtocol.subscription(request.protocolType(), request.member()));
+        request.offsets().forEach(offset -> topics.add(offset.topic()));
+        return GroupRules.denialToChange(user, topics);
+    }
+
+    private static GroupError errorForUnknownGroup(GroupRequest request) {
+        return switch (request.operation()) {
+            case DESCRIBE, DELETE, DELETE_OFFSETS -> GroupError.GROUP_ID_NOT_FOUND;
+            case COMMIT -> request.generation() < 0 ? GroupError.NONE : GroupError.ILLEGAL_GENERATION;
+            default -> GroupError.NONE;
+        };
+    }
+
+    private GroupResponse list(AttachedClient client, String after) {
+        List<GroupView> page = new ArrayList<>();
+        long bytes = 0;
+        for (Group group : groups.tailMap(after, false).values()) {
+            if (bytes > 0 && bytes + group.bytes() > PAGE_BYTES) {
+                break;
+            }
+            GroupView view = group.view();
+            if (GroupRules.denialToSee(client.access.permissions(state), view, client.info.user())
+                    .isEmpty()) {
+                page.add(view);
+                bytes += group.bytes();
+            }
+        }
+        return new GroupResponse(GroupError.NONE, "", page);
+    }
+
+    private GroupError delete(Group group) {
+        if (!group.membership.isEmpty()) {
+            return GroupError.NON_EMPTY_GROUP;
+        }
+        journal.append(GroupRecord.deleted(group.name));
+        groups.remove(group.name);
+        totalBytes -= group.bytes();
+        return GroupError.NONE;
+    }
+
+    /** Counts a group's size and schedules its next timeout. */
+    private void keep(Group group) {
+        groups.put(group.name, group);
+        totalBytes += group.bytes();
+        long dueMs = Math.min(nextExpiryMs, group.membership.nextDueMs());
+        nextDueMs = Math.min(nextDueMs, Math.max(dueMs, journal.nowMs() + TIMER_STEP_MS));
+    }
+
+    /** Handles the timeouts that are due. */
+    public void run() {
+        long nowMs = journal.nowMs();
+        if (nowMs < nextDueMs) {
+            return;
+        }
+        boolean expires = nowMs >= nextExpiryMs;
+        if (expires) {
+            nextExpiryMs = nowMs + EXPIRY_INTERVAL_MS;
+        }
+        nextDueMs = Long.MAX_VALUE;
+        totalBytes = 0;
+        for (Group group : List.copyOf(groups.values())) {
+            group.membership.onTimer();
+            if (expires) {
+                group.expireOffsets();
+            }
+            keep(group);
+            if (expires && group.isUnused()) {
+                delete(group);
+            }
+        }
+    }
+
+    /** When {@link #run} has something to do; {@link Long#MAX_VALUE} if never. */
+    public long nextDueMs() {
+        return nextDueMs;
+    }
+
+    private final class Context implements GroupContext {
+        @Override
+        public long nowMs() {
+            return journal.nowMs();
+        }
+
+        @Override
+        public void append(ByteBuffer record) {
+            journal.append(record);
+        }
+
+        @Override
+        public String newMemberId(String prefix) {
+            StringBuilder id = new StringBuilder();
+            prefix.codePoints().limit(MAX_ID_PREFIX_LENGTH).forEach(id::appendCodePoint);
+            // With the time, because epochs repeat after a restore from a backup.
+            return id + "-" + Long.toHexString(nowMs()) + "-" + state.epoch() + "-" + ++memberCount;
+        }
+
+        @Override
+        public boolean admits(String group, long oldBytes, long newBytes) {
+            long maxPartBytes = Math.min(MAX_PART_BYTES, journal.maxRecordBytes() - RECORD_HEAD_BYTES);
+            // The last quarter is for existing groups, so that new ones cannot block their rebalances.
+            long limit = groups.containsKey(group) ? maxTotalBytes : maxTotalBytes / 4 * 3;
+            if (newBytes <= oldBytes || (newBytes <= maxPartBytes && totalBytes + newBytes - oldBytes <= limit)) {
+                return true;
+            }
+            if (nowMs() >= nextWarningMs) { // Kafka's responses have no text
+                nextWarningMs = nowMs() + WARNING_INTERVAL_MS;
+                LOG.warn(
+                        "consumer group limit reached; split the group, delete unused groups or add heap: partition={} group={} bytes={}/{} allGroupsBytes={}/{}",
+                        partition,
+                        group,
+                        newBytes,
+                        maxPartBytes,
+                        totalBytes,
+                        limit);
+            }
+            return false;
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.corduroy.broker.record;
+
+import io.corduroy.protocol.group.GroupOffset;
+import io.corduroy.protocol.group.GroupReader;
+import io.corduroy.protocol.group.GroupView;
+import io.corduroy.protocol.group.GroupWriter;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** The GROUP records. Each is its type and a {@link GroupView}; all but GROUP_GENERATION use only its name and offsets. */
+public final class GroupRecord {
+    private GroupRecord() {}
+
+    public static ByteBuffer generation(GroupView group) {
+        return encode(RecordType.GROUP_GENERATION, group);
+    }
+
+    public static ByteBuffer offsets(String group, List<GroupOffset> offsets) {
+        return encode(RecordType.GROUP_OFFSETS, GroupView.empty(group).withOffsets(offsets));
+    }
+
+    public static ByteBuffer offsetsDeleted(String group, List<GroupOffset> offsets) {
+        return encode(RecordType.GROUP_OFFSETS_DELETED, GroupView.empty(group).withOffsets(offsets));
+    }
+
+    public static ByteBuffer deleted(String group) {
+        return encode(RecordType.GROUP_DELETED, GroupView.empty(group));
+    }
+
+    /** Reads what follows the type. */
+    public static GroupView read(ByteBuffer in) {
+        try {
+            return new GroupReader(in).group();
+        } catch (IllegalArgumentException e) {
+            throw new MalformedRecordException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ByteBuffer encode(int type, GroupView group) {
+        ByteBuffer body = GroupWriter.encode(group);
+        return ByteBuffer.allocate(1 + body.remaining())
+                .put((byte) type)
+                .put(body)
+                .flip();
+    }
+}

@@ -1,0 +1,5 @@
+/** Requests to the coordinators of consumer groups, which follow Kafka's classic protocol. Internal; not a supported API. */
+@NullMarked
+package io.corduroy.protocol.group;
+
+import org.jspecify.annotations.NullMarked;
