@@ -115,11 +115,12 @@ public final class Node implements AutoCloseable {
         this.standalone = standalone;
         this.cluster = cluster;
         this.topology = new Topology(identity.node(), image, cluster);
+        this.listeners = new NodeListeners(config, identity.node(), topology);
         this.config = config;
         this.identity = identity;
         this.authenticator = authenticator;
         this.readiness = new Readiness(identity.node());
-        this.listeners = new NodeListeners(config, identity.node(), cluster);
+
         this.storage = storage;
         this.loops = loops;
         this.disks = disks;
@@ -339,7 +340,7 @@ public final class Node implements AutoCloseable {
 
     private void startListeners() throws IOException {
         try {
-            listeners.start(loops, linkOptions(config), door, authenticator, administration);
+            listeners.start(loops, linkOptions(config), door, authenticator);
             Optional<HttpService> service = NodeHttp.service(config);
             if (service.isPresent()) {
                 http = Optional.of(service.get()

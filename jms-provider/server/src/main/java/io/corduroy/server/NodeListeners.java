@@ -1,7 +1,6 @@
 package io.corduroy.server;
 
-import io.corduroy.server.admin.AdminService;
-import io.corduroy.server.cluster.Cluster;
+import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.ListenAddress;
@@ -43,17 +42,16 @@ final class NodeListeners {
 
     private final NodeConfig config;
     private final int node;
-    private final Optional<Cluster> cluster;
+    private final Topology topology;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
 
-    NodeListeners(NodeConfig config, int node, Optional<Cluster> cluster) {
+    NodeListeners(NodeConfig config, int node, Topology topology) {
         this.config = config;
         this.node = node;
-        this.cluster = cluster;
+        this.topology = topology;
     }
 
-    void start(Loops loops, LinkOptions options, FrontDoor door, Authenticator authenticator, AdminService admin)
-            throws IOException {
+    void start(Loops loops, LinkOptions options, FrontDoor door, Authenticator authenticator) throws IOException {
         for (Protocol protocol : PROTOCOLS) {
             Optional<ListenAddress> address = config.get(protocol.address());
             if (address.isPresent()) {
@@ -61,7 +59,13 @@ final class NodeListeners {
                         protocol,
                         address.get(),
                         new ListenerContext(
-                                config, loops, options, door, authenticator, admin, () -> advertised(protocol.name())));
+                                config,
+                                loops,
+                                options,
+                                door,
+                                authenticator,
+                                topology,
+                                () -> advertised(protocol.name())));
             } else if (config.get(protocol.advertised()).isPresent()) {
                 throw new ConfigException(protocol.advertised().key() + " needs "
                         + protocol.address().key());
@@ -83,6 +87,7 @@ final class NodeListeners {
         TcpListener listener = service(protocol).start(context, socket);
         ListenAddress advertised = configured.orElse(new ListenAddress(host, listener.port()));
         running.put(protocol.name(), new Running(listener, advertised));
+        topology.advertise(protocol.name(), advertised.toString());
         LOG.info("{} listener started: address={} advertised={}", protocol.name(), listener.address(), advertised);
     }
 
@@ -100,8 +105,7 @@ final class NodeListeners {
     /** The host to advertise for a listener on all interfaces. */
     private String ownHost(Protocol protocol) throws IOException {
         Optional<ListenAddress> known = config.get(Settings.LISTEN_ADVERTISED)
-                .or(() ->
-                        cluster.map(member -> config.get(Settings.CLUSTER_NODES).get(node)));
+                .or(() -> Optional.ofNullable(config.get(Settings.CLUSTER_NODES).get(node)));
         try {
             return known.isPresent()
                     ? known.get().host()
@@ -116,7 +120,12 @@ final class NodeListeners {
 
     private Map<Integer, ListenAddress> advertised(String protocol) {
         Map<Integer, ListenAddress> addresses = new TreeMap<>();
-        address(protocol).ifPresent(own -> addresses.put(node, own));
+        for (Topology.NodeInfo each : topology.nodes()) {
+            if (each.online()) {
+                ListenAddress.parse(each.listeners().getOrDefault(protocol, ""))
+                        .ifPresent(address -> addresses.put(each.node(), address));
+            }
+        }
         return addresses;
     }
 

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,7 @@ class MessageGoldenTest {
                                         new ArrayList<>(everyValue().values())))));
         all.add(Arguments.of("object", new MessageFields().body(BodyType.OBJECT, bytes(0xac, 0xed, 0, 5, 0x70))));
         all.add(Arguments.of("every-field", everyField()));
+        all.add(Arguments.of("opaque", keyed().opaque(bytes(7, 8))));
         return all;
     }
 
@@ -51,6 +53,20 @@ class MessageGoldenTest {
 
         message.validate();
         SameMessage.assertSame(message, fields);
+    }
+
+    @Test
+    void removesOnlyTheOpaqueField() {
+        ByteBuffer with = MessageEncoder.encode(everyField().opaque(bytes(7, 8)));
+        ByteBuffer without = MessageEncoder.encode(everyField());
+
+        assertThat(EncodedMessage.of(with).opaque()).contains(bytes(7, 8));
+        assertThat(EncodedMessage.withoutOpaque(with)).isEqualTo(without);
+        assertThat(EncodedMessage.withoutOpaque(without)).isSameAs(without);
+    }
+
+    private static MessageFields keyed() {
+        return new MessageFields().groupId("g").body(BodyType.BYTES, bytes(255));
     }
 
     private static MessageFields everyField() {

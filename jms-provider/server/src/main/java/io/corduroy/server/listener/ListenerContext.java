@@ -1,6 +1,6 @@
 package io.corduroy.server.listener;
 
-import io.corduroy.server.admin.AdminService;
+import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.link.FrontDoor;
@@ -22,5 +22,5 @@ public record ListenerContext(
         LinkOptions linkOptions,
         FrontDoor door,
         Authenticator authenticator,
-        AdminService administration,
+        Topology topology,
         Supplier<Map<Integer, ListenAddress>> advertised) {}
