@@ -25,6 +25,7 @@ public final class Selector {
     private final Condition condition;
     private final int accumulatorCount;
     private final boolean usesExtensions;
+    private final @Nullable RequiredValue requiredValue;
 
     /** The accumulators of the latest evaluation that is over: kept, so that arithmetic allocates nothing per message. */
     private final AtomicReference<Accumulator @Nullable []> idleAccumulators = new AtomicReference<>();
@@ -35,6 +36,7 @@ public final class Selector {
         this.identifiers = Collections.unmodifiableSet(parser.identifiers());
         this.accumulatorCount = parser.accumulators();
         this.usesExtensions = parser.usesExtensions();
+        this.requiredValue = RequiredValue.of(condition);
     }
 
     /**
@@ -102,6 +104,11 @@ public final class Selector {
     /** Returns whether the selector has {@code JMSExpiration} or {@code --}, which the first release cannot parse. */
     public boolean usesExtensions() {
         return usesExtensions;
+    }
+
+    /** Returns the first equality with a string or a small integer that all matches satisfy, or null. */
+    public @Nullable RequiredValue requiredValue() {
+        return requiredValue;
     }
 
     /** Selectors of the same text are equal; that two texts mean the same is not found out. */

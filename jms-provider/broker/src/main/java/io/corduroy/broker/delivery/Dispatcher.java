@@ -25,6 +25,7 @@ public final class Dispatcher {
     final DeliveryPort port;
     final DeliveryBudget budget;
     final GroupOwners groupOwners;
+    final SelectorIndex.Budget indexBudget;
     private final ArrayDeque<Turn> ready = new ArrayDeque<>();
     // Looked up and removed by position only, never iterated.
     private final Map<ReadKey, List<ReadWaiter>> waitingForReads = new HashMap<>();
@@ -58,6 +59,7 @@ public final class Dispatcher {
         this.port = port;
         budget = new DeliveryBudget(memoryBytes);
         groupOwners = new GroupOwners(memoryBytes);
+        indexBudget = new SelectorIndex.Budget(memoryBytes);
     }
 
     /** Nothing is dispatched from now on. */

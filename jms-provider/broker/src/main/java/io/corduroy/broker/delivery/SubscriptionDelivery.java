@@ -51,6 +51,7 @@ public final class SubscriptionDelivery
     private static final int LOOKS_FOR_OTHERS = 4;
 
     private final Scan scan = new Scan(consumers);
+    private final SelectorIndex index;
     private final Holdings holdings;
     private final Suspects suspects;
     private final DispatchTimers timers;
@@ -76,6 +77,7 @@ public final class SubscriptionDelivery
         this.dispatcher = dispatcher;
         this.subscription = subscription;
         this.marks = new DispatchMarks(dispatcher.port, subscription);
+        this.index = new SelectorIndex(dispatcher.indexBudget);
         this.suspects = new Suspects(subscription);
         this.holdings = new Holdings(dispatcher, subscription, this);
         this.timers = new DispatchTimers(dispatcher, this, holdings, suspects);
@@ -97,6 +99,7 @@ public final class SubscriptionDelivery
      */
     public void add(Consumer consumer, @Nullable Consumer before) {
         consumer.open(this);
+        index.onConsumerOpened(consumer.selector());
 
         if (before != null) {
             consumer.follow(before, dispatcher.port.nowMs());
@@ -281,6 +284,7 @@ public final class SubscriptionDelivery
 
     @Override
     public void onSettled(int lane, long sequence) {
+        index.onSettled(lane);
         settle(lane, sequence);
     }
 
@@ -355,6 +359,7 @@ public final class SubscriptionDelivery
 
     @Override
     public void onReturned(int lane, long sequence) {
+        index.onReturned(lane, sequence);
         settle(lane, sequence);
         for (Consumer each : consumers.all()) {
             each.onReturned(lane, sequence);
@@ -377,6 +382,7 @@ public final class SubscriptionDelivery
         }
         consumers.all().clear();
         holdings.onDeleted();
+        index.clear();
         dispatcher.groupOwners.onDeleted(this);
     }
 
@@ -527,6 +533,11 @@ public final class SubscriptionDelivery
         if (durable && sequence < progress.redeliveredBelow() && dispatcher.isWithholding(subscription)) {
             return Step.HELD_UP;
         }
+        long candidate = index.nextCandidate(consumer.selector(), lane, sequence);
+        if (candidate > sequence) {
+            consumer.scanned(lane, candidate - 1);
+            return Step.LOOKED;
+        }
         if (scan.isToWait(consumer, lane)) {
             return Step.YIELDED;
         }
@@ -558,6 +569,7 @@ public final class SubscriptionDelivery
             return Step.LOOKED;
         }
         if (!matches(consumer.selector(), origin)) {
+            index.onPassed(lane, progress, sequence, view);
             lookedFor += scan.lookedAt(consumer, lane, sequence, other -> matches(other, origin));
             return Step.LOOKED;
         }

@@ -13,6 +13,7 @@ public final class LaneProgress {
 
     private long pendingCount;
     private long takenCount;
+    private long rewoundCount;
     /** Nothing below is available. */
     private long lowestAvailable;
 
@@ -289,10 +290,16 @@ public final class LaneProgress {
             return false;
         }
         lane.unacknowledge(slot, sequence);
+        rewoundCount++;
         pendingCount++;
         lowestAvailable = Math.min(lowestAvailable, sequence);
         redeliveredBelow = Math.max(redeliveredBelow, redelivered ? sequence + 1 : 0);
         return true;
+    }
+
+    /** How many entries {@link #unacknowledge} has brought back; volatile. */
+    public long rewoundCount() {
+        return rewoundCount;
     }
 
     public ReplayCursor replayCursor() {
