@@ -66,6 +66,8 @@ class ClusterSimulationTest {
                 "drained nodes",
                 "strange nominations",
                 "nodes that came",
+                "runs with added partitions",
+                "runs with another replication factor",
                 "nodes that left",
                 "votes that came or went",
                 "commands done",

@@ -2,6 +2,8 @@ package io.corduroy.simulation.cluster;
 
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
+import io.corduroy.metadata.ClusterSettings;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.Placement;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
@@ -22,6 +24,7 @@ import java.util.stream.Collectors;
  */
 public final class Administrator {
 
+    private static final int MOST_ADDED_PARTITIONS = 2;
     private static final long LOOK_US = 500_000;
     private static final long LONGEST_PAUSE_US = 2_000_000;
     private static final List<Long> EVERY_MS = List.of(200L, 1_000L, 3_000L);
@@ -29,15 +32,19 @@ public final class Administrator {
     private final World world;
     private final SimulatedCluster cluster;
     private final Chance chance;
-    /** Whether a partition begins with as many copies as it should have. It never has fewer then, for nobody asks for that here. */
+    /** Whether a partition begins with as many copies as it should have. Their number then stays within the factors requested. */
     private final boolean hasEnoughFounders;
 
+    private final Chance growth;
+    private int lowestFactor = Placement.COPIES;
+    private int highestFactor = Placement.COPIES;
     private boolean calm;
 
     public Administrator(World world, SimulatedCluster cluster) {
         this.world = world;
         this.cluster = cluster;
         chance = world.chance("administrator");
+        growth = world.chance("growth");
         hasEnoughFounders = cluster.machines().size() >= Placement.COPIES;
     }
 
@@ -52,6 +59,12 @@ public final class Administrator {
             world.after(chance.between(0L, LONGEST_PAUSE_US), this::bringNode);
             look();
         }
+        if (growth.oneIn(4)) {
+            repeat(growth.pick(EVERY_MS), this::addPartitions);
+        }
+        if (growth.oneIn(6)) {
+            repeat(growth.pick(EVERY_MS), this::changeFactor);
+        }
     }
 
     private void repeat(long usualMs, Runnable wish) {
@@ -64,6 +77,26 @@ public final class Administrator {
     }
 
     // Wishes
+
+    private void addPartitions() {
+        if (world.clusterLevel() >= ClusterSettings.LEVEL) {
+            int total = cluster.settings.partitions() + growth.between(1, MOST_ADDED_PARTITIONS);
+            ask(AdminVerb.CLUSTER_GROW, Map.of(AdminArgument.PARTITION_COUNT, total));
+        }
+    }
+
+    private void changeFactor() {
+        int factor = growth.between(
+                cluster.mayLoseAReplica ? Placement.COPIES : 1,
+                Math.max(Placement.COPIES, cluster.machines().size()));
+        lowestFactor = Math.min(lowestFactor, factor);
+        highestFactor = Math.max(highestFactor, factor);
+        askForFactor(factor);
+    }
+
+    private void askForFactor(int factor) {
+        ask(AdminVerb.CLUSTER_REPLICATION_FACTOR, Map.of(AdminArgument.FACTOR, factor, AdminArgument.FEWER, true));
+    }
 
     private void drain() {
         cluster.totals().count("drained nodes");
@@ -106,7 +139,7 @@ public final class Administrator {
             String to = nodes.subList(0, Placement.COPIES).stream()
                     .map(String::valueOf)
                     .collect(Collectors.joining(","));
-            int partition = chance.between(1, cluster.settings.partitions());
+            int partition = chance.between(1, cluster.partitionCount());
             ask(AdminVerb.CLUSTER_MOVE, Map.of(AdminArgument.PARTITION, partition, AdminArgument.NODES, to));
         }
     }
@@ -138,7 +171,7 @@ public final class Administrator {
 
     private void look() {
         world.after(LOOK_US, () -> {
-            if (hasEnoughFounders && !hasAllCopies(cluster.facts())) {
+            if (hasEnoughFounders && !hasCopies(cluster.facts(), lowestFactor, highestFactor)) {
                 world.violated("a partition has lost a copy, and nobody wanted that: "
                         + cluster.facts().partitions().values());
             }
@@ -174,6 +207,12 @@ public final class Administrator {
     /** From now on it only brings to an end what was begun. */
     public void calmDown() {
         calm = true;
+        if (cluster.partitionCount() > cluster.settings.partitions()) {
+            cluster.totals().count("runs with added partitions");
+        }
+        if (cluster.facts().replicationFactor() != Placement.COPIES) {
+            cluster.totals().count("runs with another replication factor");
+        }
         tidy();
     }
 
@@ -193,7 +232,9 @@ public final class Administrator {
                 ask(AdminVerb.CLUSTER_LEAVE, undone);
             }
         }
-        if (!facts.rebalancing() && !hasAllCopies(facts)) {
+        if (facts.replicationFactor() != Placement.COPIES) {
+            askForFactor(Placement.COPIES);
+        } else if (!facts.rebalancing() && !hasAllCopies(facts)) {
             ask(AdminVerb.CLUSTER_REBALANCE, Map.of());
         }
         world.after(LOOK_US, this::tidy);
@@ -205,14 +246,21 @@ public final class Administrator {
     }
 
     private static boolean hasAllCopies(ClusterImage facts) {
+        return hasCopies(facts, Placement.COPIES, Placement.COPIES);
+    }
+
+    private static boolean hasCopies(ClusterImage facts, int least, int most) {
         return facts.partitions().values().stream()
-                .allMatch(each -> each.replicas().size() == Placement.COPIES);
+                .allMatch(each ->
+                        each.replicas().size() >= least && each.replicas().size() <= most);
     }
 
     /** Whether nothing of what it has ever asked for is still to be done. */
     public boolean isContent() {
         ClusterImage facts = cluster.facts();
         return !facts.rebalancing()
+                && facts.replicationFactor() == Placement.COPIES
+                && facts.counts().map(PartitionCounts::active).orElse(0) == cluster.partitionCount()
                 && facts.nodes().values().stream().noneMatch(node -> node.draining() || node.leaving())
                 && hasAllCopies(facts);
     }

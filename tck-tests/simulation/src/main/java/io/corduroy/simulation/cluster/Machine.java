@@ -4,6 +4,7 @@ import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.Fact;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.node.DiskTrouble;
@@ -29,6 +30,9 @@ final class Machine {
     private SimulatedDisk disk;
     DiskTrouble diskTrouble;
     private int disks;
+    /** What the node file on its disk says. */
+    PartitionCounts storedCounts;
+
     private final double clockRate;
     private final long clockOffsetNs;
     private long wallClockErrorMs;
@@ -45,6 +49,7 @@ final class Machine {
         this.cluster = cluster;
         this.world = world;
         this.totals = totals;
+        storedCounts = PartitionCounts.of(cluster.settings.partitions());
         chance = world.chance("machine " + number);
         disk = new SimulatedDisk(chance.between(0, Long.MAX_VALUE - 1));
         diskTrouble = new DiskTrouble(world, disk, totals, "disk " + number);
@@ -104,6 +109,7 @@ final class Machine {
 
     /** Only while no process runs: it gets an empty one. */
     void replaceDisk() {
+        storedCounts = PartitionCounts.of(cluster.settings.partitions());
         disk = new SimulatedDisk(chance.between(0, Long.MAX_VALUE - 1));
         diskTrouble = new DiskTrouble(world, disk, totals, "disk " + number + "." + ++disks);
         cluster.judge.onDiskLost(number);
@@ -147,11 +153,13 @@ final class Machine {
         return process;
     }
 
-    /** A partition as its process has it; null if there is no process. */
+    /** A partition as its process has it; null if there is no process, or it does not know the partition yet. */
     @Nullable
     WatchedPartition partition(int partition) {
         MachineProcess running = process;
-        return running == null ? null : running.partitions().get(partition - 1);
+        return running == null || partition > running.partitions().size()
+                ? null
+                : running.partitions().get(partition - 1);
     }
 
     long startedUs() {

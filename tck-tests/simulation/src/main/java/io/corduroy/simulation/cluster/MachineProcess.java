@@ -3,21 +3,23 @@ package io.corduroy.simulation.cluster;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.metadata.Fact;
+import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.cluster.Cluster;
+import io.corduroy.server.cluster.PartitionHost;
 import io.corduroy.server.cluster.Peers;
 import io.corduroy.server.cluster.Surroundings;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.GrowingPartitions;
 import io.corduroy.server.link.LinkContext;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.Neighbours;
-import io.corduroy.server.partition.PartitionDoor;
 import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
@@ -32,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,13 +82,26 @@ final class MachineProcess implements Surroundings {
         DiskThreads disks =
                 new DiskThreads(flushing, new SimulatedDiskThread(this, false), new SimulatedDiskThread(this, true));
         Neighbours neighbours = new Neighbours(settings.partitions(), Optional.empty());
-        List<PartitionRunner> runners = new ArrayList<>();
-        for (int number = 1; number <= settings.partitions(); number++) {
-            PartitionRunner runner =
-                    new PartitionRunner(number, loopFor(number - 1), disks, neighbours, machine::nowMs);
-            runners.add(runner);
-            partitions.add(new WatchedPartition(this, runner));
-        }
+        neighbours.grow(machine.storedCounts);
+        PartitionHost host = new PartitionHost() {
+            @Override
+            public PartitionRunner add(int number) {
+                cluster.watchUpTo(number);
+                PartitionRunner runner =
+                        new PartitionRunner(number, loopFor(number - 1), disks, neighbours, machine::nowMs);
+                partitions.add(new WatchedPartition(MachineProcess.this, runner));
+                return runner;
+            }
+
+            @Override
+            public void store(PartitionCounts counts) {
+                machine.storedCounts = counts;
+            }
+        };
+        List<PartitionRunner> runners = IntStream.rangeClosed(
+                        1, neighbours.counts().created())
+                .mapToObj(host::add)
+                .toList();
         Cluster joining = new Cluster(
                 machine.config,
                 machine.number,
@@ -95,7 +111,8 @@ final class MachineProcess implements Surroundings {
                 machine.storage(),
                 (config, storage, runner, replication) ->
                         partitions.get(runner.number() - 1).open(storage, replication),
-                this);
+                this,
+                Optional.of(host));
         node = joining;
         LinkContext context = new LinkContext(
                 machine.number,
@@ -103,7 +120,7 @@ final class MachineProcess implements Surroundings {
                 joining::image,
                 joining::elsewhere,
                 joining.desk(),
-                List.<PartitionDoor>copyOf(partitions),
+                new GrowingPartitions(partitions),
                 Authenticator.ANYBODY,
                 false,
                 settings.broker().maxMessageBytes(),

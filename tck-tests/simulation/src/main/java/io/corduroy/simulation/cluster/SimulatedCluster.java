@@ -46,6 +46,9 @@ public final class SimulatedCluster implements NodeView {
     final Views views;
     final ClusterJudge judge;
     Optional<BitRot> bitRot = Optional.empty();
+    /** Whether a disk may be lost or damaged in this run, which takes three replicas to survive. */
+    boolean mayLoseAReplica;
+
     final Ledger ledger;
     private final NodeConfig config;
     private final List<String> addresses;
@@ -106,10 +109,21 @@ public final class SimulatedCluster implements NodeView {
         addresses = founders.stream().map(this::addressOf).toList();
         views = new Views(world, machines, peers);
         judge = new ClusterJudge(world, totals(), this);
-        for (int partition = 1; partition <= settings.partitions(); partition++) {
+        watchUpTo(settings.partitions());
+    }
+
+    /** Watches this many partitions from now on. */
+    void watchUpTo(int count) {
+        while (thrones.size() < count) {
             thrones.put(
-                    partition, new Throne(new Absences(world, settings.broker().graceMs())));
+                    thrones.size() + 1,
+                    new Throne(new Absences(world, settings.broker().graceMs())));
         }
+    }
+
+    /** How many partitions there are, including added ones. */
+    int partitionCount() {
+        return thrones.size();
     }
 
     /** @param named in its configuration */
@@ -193,13 +207,13 @@ public final class SimulatedCluster implements NodeView {
     /** Who leads some partition; null if nobody does, or is known to. */
     @Nullable
     Machine leader(Chance chance) {
-        WatchedPartition leader = throne(chance.between(1, settings.partitions())).leader;
+        WatchedPartition leader = throne(chance.between(1, partitionCount())).leader;
         return leader == null || !leader.process.machine.isUp() ? null : leader.process.machine;
     }
 
     /** Whether some partition has had more than one leader. */
     boolean hasSeenALeaderGo() {
-        return totals().of("reigns") > settings.partitions();
+        return totals().of("reigns") > partitionCount();
     }
 
     void onClientHere(ClientInstanceId client, WatchedPartition partition) {

@@ -50,8 +50,10 @@ public final class Storms {
             repeat(chance.pick(EVERY_MS), this::nominate);
         }
         if (chance.oneIn(4)) {
+            cluster.mayLoseAReplica = true;
             repeat(100, this::loseADisk);
         } else if (chance.oneIn(2)) {
+            cluster.mayLoseAReplica = true;
             repeat(2_000, this::flipABit);
         }
     }
@@ -81,7 +83,7 @@ public final class Storms {
 
     /** Once in a run, in a partition that has three replicas or more. */
     private void flipABit() {
-        int partition = chance.oneIn(4) ? 0 : chance.between(1, cluster.settings.partitions());
+        int partition = chance.oneIn(4) ? 0 : chance.between(1, cluster.partitionCount());
         Partition known = cluster.facts().partitions().get(Math.max(1, partition));
         if (cluster.bitRot.isEmpty() && known != null && known.copies().voters().size() >= 3) {
             cluster.bitRot = BitRot.strike(any(), partition, chance);
@@ -90,7 +92,7 @@ public final class Storms {
 
     /** Somebody is nominated for no reason, again and again, or against another one; whoever decides has to live with that. */
     private void nominate() {
-        int partition = chance.between(1, cluster.settings.partitions());
+        int partition = chance.between(1, cluster.partitionCount());
         Partition known = cluster.facts().partitions().get(partition);
         if (known != null) {
             long epoch = Math.max(known.epoch(), known.nominatedEpoch()) + chance.between(0, 2);

@@ -342,6 +342,21 @@ final class WatchedPartition implements PartitionDoor {
         }
 
         @Override
+        public int partitionCount() {
+            return runner.partitionCount();
+        }
+
+        @Override
+        public int hashModulus() {
+            return runner.hashModulus();
+        }
+
+        @Override
+        public int createdPartitionCount() {
+            return runner.createdPartitionCount();
+        }
+
+        @Override
         public boolean isWritable(ClientInstanceId client) {
             return runner.isWritable(client);
         }
