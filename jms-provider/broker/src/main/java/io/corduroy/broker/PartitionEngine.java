@@ -33,6 +33,7 @@ import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.Logs;
 import io.corduroy.broker.port.ReplicaView;
+import io.corduroy.broker.replay.ReplayService;
 import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
@@ -105,6 +106,7 @@ public final class PartitionEngine {
     private final CommandRouter router;
     private final DeferredCommands heldBack;
     private final IncrementalTasks chores = new IncrementalTasks();
+    private final ReplayService replays;
     private final AdminTables tables;
     private final PartitionTimers clockwork;
     private final Outboxes outboxes;
@@ -188,6 +190,7 @@ public final class PartitionEngine {
         RetentionSweep retention = new RetentionSweep(partition, state, journal);
         RetentionMeasure measure = new RetentionMeasure(state, journal, port, dispatcher);
         clockwork = new PartitionTimers(state, journal, redelivery, expiry, retention, measure);
+        replays = new ReplayService(state, journal, dispatcher, port, log);
         tables = new AdminTables(partition, state, dispatcher, log);
         TransactionTable transactionTable = new TransactionTable(partition, state, inDoubt);
         FrameRules rules = new FrameRules(config, state, placement, branches);
@@ -456,6 +459,7 @@ public final class PartitionEngine {
             boolean more = clockwork.run();
             more |= virtualTopics.run();
             more |= chores.run();
+            more |= replays.run(maintenance.isPagingBehind());
             more |= copies.run();
             more |= replication.mayHandOut() && dispatcher.run(TURNS_PER_RUN);
             if (more || clockwork.hasFound()) {
