@@ -26,6 +26,7 @@ import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.VirtualTopics;
+import io.corduroy.broker.destination.WildcardReplication;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.group.GroupCoordinator;
 import io.corduroy.broker.journal.Journal;
@@ -112,6 +113,7 @@ public final class PartitionEngine {
     private final Outboxes outboxes;
     private final VirtualTopics virtualTopics;
     private final WildcardTopics wildcards;
+    private final WildcardReplication wildcardCopies;
     private final LayoutFence fence;
     private final DeadLetterCopies copies;
     private final PolicyReplication policies;
@@ -171,6 +173,12 @@ public final class PartitionEngine {
         outboxes = new Outboxes(partition, state, journal, placement, deletions, effects);
         virtualTopics = new VirtualTopics(state, journal, outboxes);
         wildcards = new WildcardTopics(partition, config, state, journal);
+        wildcardCopies = new WildcardReplication(
+                partition,
+                state,
+                journal,
+                effects,
+                (to, version, copy) -> shell.toPartition(to, new PartitionMessage.Wildcard(partition, version, copy)));
         copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
         DeadLetterRouter removals = new DeadLetterRouter(state, journal, placement, outboxes, copies);
         redelivery = new Redelivery(state, journal, removals);
@@ -416,6 +424,8 @@ public final class PartitionEngine {
         if (started && failure == null && !journal.isStuck()) {
             if (message instanceof PartitionMessage.Policy policy) {
                 policies.onMessage(policy.from(), policy.version(), policy.text());
+            } else if (message instanceof PartitionMessage.Wildcard wildcard) {
+                wildcardCopies.onMessage(wildcard.from(), wildcard.version(), wildcard.copy());
             } else {
                 agreement.onMessage(message);
             }
@@ -452,6 +462,7 @@ public final class PartitionEngine {
             journal.raiseLevel();
             agreement.run();
             policies.run();
+            wildcardCopies.run();
             outboxes.run();
             fence.run();
             groups.run();
@@ -521,6 +532,7 @@ public final class PartitionEngine {
             return started ? Math.min(maintenance.nextRoundMs(), clients.nextDueMs()) : maintenance.nextRoundMs();
         }
         long othersMs = Math.min(Math.min(clients.nextDueMs(), agreement.nextDueMs()), policies.nextDueMs());
+        othersMs = Math.min(othersMs, wildcardCopies.nextDueMs());
         return Math.min(Math.min(maintenance.nextRoundMs(), othersMs), maintenance.nextRelocationMs());
     }
 
@@ -694,6 +706,6 @@ public final class PartitionEngine {
 
     /** On the leader of partition 1: how many partitions have the state that an added one needs before it becomes active. */
     public int preparedPartitionCount() {
-        return policies.preparedPartitionCount();
+        return Math.min(policies.preparedPartitionCount(), wildcardCopies.preparedPartitionCount());
     }
 }

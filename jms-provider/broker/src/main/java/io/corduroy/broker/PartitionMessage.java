@@ -1,6 +1,8 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.destination.SubscriptionCopy;
 import io.corduroy.broker.state.TransactionName;
+import java.util.Optional;
 
 /**
  * What one partition says to another about a shared transaction or the access policy. Any of them may be lost, repeated or
@@ -26,6 +28,25 @@ public sealed interface PartitionMessage {
         void onConfirmOutcome(ConfirmOutcome message);
 
         default void onPolicy(Policy message) {}
+
+        default void onWildcard(Wildcard message) {}
+    }
+
+    /**
+     * A durable wildcard subscription for a partition that is being added. From cluster level 2.
+     *
+     * @param copy empty in a confirmation
+     */
+    record Wildcard(int from, long version, Optional<SubscriptionCopy> copy) implements PartitionMessage {
+        @Override
+        public TransactionName transaction() {
+            throw new IllegalStateException("a wildcard message has no transaction");
+        }
+
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onWildcard(this);
+        }
     }
 
     /**

@@ -4,11 +4,13 @@ import io.corduroy.broker.PartitionMessage.AskOutcome;
 import io.corduroy.broker.PartitionMessage.ConfirmOutcome;
 import io.corduroy.broker.PartitionMessage.TellOutcome;
 import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.broker.destination.SubscriptionCopy;
 import io.corduroy.broker.state.TransactionName;
 import io.corduroy.protocol.ClientInstanceId;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /**
  * What partitions say to each other as bytes, for partitions that are led by different nodes:
@@ -16,6 +18,7 @@ import java.nio.charset.StandardCharsets;
  * <pre>
  * kind:1 (1 ask, 2 tell "rolled back", 3 tell "committed", 4 confirm)  from:4  instance:16  session:4  number:8
  * kind:1 (5 policy)  from:4  version:8  text (UTF-8, to the end)
+ * kind:1 (6 wildcard subscription)  from:4  version:8  subscription (absent in a confirmation)
  * </pre>
  */
 public final class PartitionMessageCodec {
@@ -25,6 +28,7 @@ public final class PartitionMessageCodec {
     private static final int COMMITTED = 3;
     private static final int CONFIRM = 4;
     private static final int POLICY = 5;
+    private static final int WILDCARD = 6;
 
     private PartitionMessageCodec() {}
 
@@ -37,6 +41,15 @@ public final class PartitionMessageCodec {
                     .putInt(policy.from())
                     .putLong(policy.version())
                     .put(text)
+                    .flip();
+        }
+        if (message instanceof PartitionMessage.Wildcard wildcard) {
+            ByteBuffer copy = wildcard.copy().map(SubscriptionCopy::encode).orElse(ByteBuffer.allocate(0));
+            return ByteBuffer.allocate(BYTES + copy.remaining())
+                    .put((byte) WILDCARD)
+                    .putInt(wildcard.from())
+                    .putLong(wildcard.version())
+                    .put(copy)
                     .flip();
         }
         int kind = message instanceof AskOutcome
@@ -62,6 +75,12 @@ public final class PartitionMessageCodec {
         try {
             int kind = in.get();
             int from = in.getInt();
+            if (kind == WILDCARD) {
+                return new PartitionMessage.Wildcard(
+                        from,
+                        in.getLong(),
+                        in.hasRemaining() ? Optional.of(SubscriptionCopy.decode(in)) : Optional.empty());
+            }
             if (kind == POLICY) {
                 long version = in.getLong();
                 byte[] text = new byte[in.remaining()];
