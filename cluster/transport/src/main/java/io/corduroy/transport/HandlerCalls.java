@@ -97,6 +97,10 @@ final class HandlerCalls<F> {
         }
     }
 
+    boolean drainsOnDisconnect() {
+        return handler != null && handler.drainsOnDisconnect();
+    }
+
     void onIdle() {
         depth++;
         try {

@@ -25,6 +25,11 @@ public interface LinkHandler<F> {
     /** Nothing was sent for {@link LinkOptions#writeIdleMs()}: the owner may send a heartbeat. Never called in-VM. */
     default void onIdle(Link<F> link) {}
 
+    /** Whether frames that a paused socket link has already read are still delivered when the peer disconnects. */
+    default boolean drainsOnDisconnect() {
+        return false;
+    }
+
     /**
      * The link is about to be closed by the transport because of what the peer did or failed to do: bytes that are no frame,
      * silence, a handshake that took too long. It still takes a last frame by {@link Link#closeAfter}, to tell the peer why;

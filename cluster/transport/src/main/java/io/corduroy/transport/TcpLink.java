@@ -265,6 +265,9 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
 
     /** The peer has ended its half, or the connection is gone. */
     void onDisconnected() {
+        if (receiver != null && state == State.OPEN && handler.drainsOnDisconnect()) {
+            receiver.drain();
+        }
         String half = receiver == null ? "" : receiver.halfFrame();
         end(new CloseReason(
                 Kind.PEER, half.isEmpty() ? "the peer closed the link" : "the peer closed the link " + half));

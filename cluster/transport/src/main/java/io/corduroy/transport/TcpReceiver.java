@@ -82,6 +82,14 @@ final class TcpReceiver<F> {
         onInputEnd();
     }
 
+    /** Hands out all held input, even if the handler pauses. */
+    void drain() {
+        while (!handling && !held.isEmpty()) {
+            paused = false;
+            readHeld();
+        }
+    }
+
     String halfFrame() {
         return stopped ? "" : cutter.halfFrame();
     }

@@ -107,6 +107,11 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         reject(reason.text());
     }
 
+    @Override
+    public boolean drainsOnDisconnect() {
+        return true;
+    }
+
     /** A producer with acks=0 disconnects without waiting, and what it has sent is still appended. */
     @Override
     public void onClosed(Link<KafkaFrame> from, CloseReason reason) {

@@ -1,7 +1,10 @@
 package io.corduroy.server.link;
 
+import io.corduroy.protocol.message.MalformedMessageException;
+import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.server.access.UserQuota;
 import io.corduroy.transport.Loop;
+import java.nio.ByteBuffer;
 
 /** Slows a connection down to its user's rate limit by not reading from it. On the link's loop only. */
 final class LinkQuota {
@@ -16,7 +19,27 @@ final class LinkQuota {
     }
 
     void onSend() {
-        long delayMs = quota.isRateLimited() ? quota.charge(loop.nowNs()) : 0;
+        pause(quota.isRateLimited() ? quota.charge(loop.nowNs()) : 0);
+    }
+
+    void onAppend(ByteBuffer messages) {
+        if (!quota.isRateLimited()) {
+            return;
+        }
+        long nowNs = loop.nowNs();
+        long delayMs = 0;
+        MessageBatch batch = new MessageBatch(messages);
+        try {
+            while (batch.next()) {
+                delayMs = quota.charge(nowNs);
+            }
+        } catch (MalformedMessageException e) {
+            // The partition rejects the batch and gives the reason.
+        }
+        pause(delayMs);
+    }
+
+    private void pause(long delayMs) {
         if (delayMs > 0) {
             pauses.add(ReadingPauses.RATE);
             loop.schedule(delayMs, () -> pauses.remove(ReadingPauses.RATE));

@@ -375,6 +375,8 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
         if (quota != null && command instanceof ClientFrame.Send) {
             quota.onSend();
+        } else if (quota != null && command instanceof ClientFrame.Append append) {
+            quota.onAppend(append.messages());
         }
         unawaited.onCommand(command);
         if (door.loop().inLoop()) {
