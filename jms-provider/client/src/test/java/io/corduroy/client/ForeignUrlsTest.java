@@ -63,7 +63,8 @@ class ForeignUrlsTest {
             """)
     void isReadAs(String theirs, String ours) {
         assertThat(ForeignUrls.toOurs(theirs)).contains(ours);
-        assertThat(BrokerUrl.parse(theirs)).isEqualTo(BrokerUrl.parse(ours));
+        assertThat(BrokerUrl.parse(theirs))
+                .isEqualTo(BrokerUrl.parse(ours + (ours.contains("?") ? "&" : "?") + "routing=true"));
         assertThat(new CorduroyConnectionFactory(theirs).getUrl()).isEqualTo(theirs);
     }
 
