@@ -261,7 +261,7 @@ class RedeliveryTest {
         assertThat(partition.depth(topic)).isEqualTo(1);
         client.closeSession(1);
         client.consume(3, client.open(DEAD), 10);
-        assertThat(client.takeTexts()).containsExactly("news");
+        assertThat(client.takeTexts()).as("one for each subscription").containsExactly("news", "news");
     }
 
     @Test
