@@ -60,6 +60,8 @@
  * 60 ACCESS_POLICY         version:v  text:s (replaces the whole policy)
  * 61 CLIENT_OWNER          instance:8 8  user:s
  * 62 SUBSCRIPTION_OWNER    clientId:s  name:s  user:s (of a durable subscription, unless it has one)
+ * 70 BATCH_APPENDED        see BatchRecord; its MESSAGE records follow in the same batch, with producer 0
+ * 71 GROUP_GENERATION, 72 GROUP_OFFSETS, 73 GROUP_OFFSETS_DELETED, 74 GROUP_DELETED  see GroupRecord
  * 80 REPLAY_STARTED        subscription:v  kind:v (0 rewind, 2 and 3 fork)  target:v  selector:s  count:v { lane:v  from:v }
  * 81 REPLAY_ADVANCED       subscription:v  kind:v  ranges  lane:v  next:v (the replay ends when every lane is at its end)
  * 82 SUBSCRIPTION_CREATED_AT lane:v  from:v, then as SUBSCRIPTION_CREATED (starts a replay of kind 1)

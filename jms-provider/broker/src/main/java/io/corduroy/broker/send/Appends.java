@@ -4,13 +4,10 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.journal.Journal;
-import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.limit.MemoryLimits;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.BatchRecord;
-import io.corduroy.broker.record.ClusterLevel;
-import io.corduroy.broker.state.AppendedBatches;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.ProducerStates;
@@ -23,6 +20,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.MessageBatch;
+import io.corduroy.protocol.stream.Streams;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -145,7 +143,7 @@ final class Appends {
         if (denial.isPresent()) {
             return new Refusal(ErrorCode.NOT_AUTHORIZED, denial.get());
         }
-        if (stream.isQueue() || !stream.settings().retains() || journal.level() < ClusterLevel.L2) {
+        if (!stream.settings().stream()) {
             return new Refusal(ErrorCode.DESTINATION_CONFLICT, stream.name() + " is not a stream");
         }
         if (contents.invalid != null) {
@@ -184,7 +182,7 @@ final class Appends {
             return tooManyProducers();
         }
         String overQuota = quotas.refusal(stream, bytes);
-        return overQuota != null ? overQuota : limits.admitBatch(stream, AppendedBatches.LANE, batch.count());
+        return overQuota != null ? overQuota : limits.admitBatch(stream, Streams.LANE, batch.count());
     }
 
     private void write(Destination stream, BatchRecord batch, Append append, Contents contents) {
@@ -202,7 +200,7 @@ final class Appends {
                     0,
                     true,
                     false,
-                    AppendedBatches.LANE,
+                    Streams.LANE,
                     messages.timestampMs(),
                     0,
                     0,
@@ -241,8 +239,7 @@ final class Appends {
     }
 
     private void respond(Request request, AppendStatus status, long baseOffset) {
-        Lane lane = request.stream.laneIfPresent(AppendedBatches.LANE);
-        long startOffset = lane == null ? 0 : Math.min(lane.retainedFrom(), lane.nextSequence());
+        long startOffset = request.stream.startOffset();
         request.link.send(new ServerFrame.Appended(partition, request.id, status, baseOffset, startOffset));
     }
 

@@ -5,14 +5,12 @@ import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.AppendStatus;
+import io.corduroy.protocol.stream.Streams;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** Applies batches of stream messages. Sequences are checked here, so the leader need not track unapplied batches. */
 public final class AppendedBatches {
-    /** The lane and priority of appended messages. */
-    public static final int LANE = 4;
-
     private final PartitionState state;
     private final ProducerStates producers = new ProducerStates();
     private final MessageRecord message = new MessageRecord();
@@ -56,7 +54,7 @@ public final class AppendedBatches {
     }
 
     private long store(Destination stream, BatchRecord batch, RecordBatch records, int firstIndex) {
-        long baseOffset = stream.lane(LANE, 0).nextSequence();
+        long baseOffset = stream.endOffset();
         long position = records.position();
         long timeMs = records.baseTimestampMs();
         for (int i = firstIndex; i < firstIndex + batch.count(); i++) {
@@ -65,7 +63,8 @@ public final class AppendedBatches {
             if (!message.groupId().isEmpty()) {
                 stream.onGroup();
             }
-            state.lanes.enqueue(stream, LANE, position, i, message.recordBytes(), 0, null, message, state.logId);
+            state.lanes.enqueue(
+                    stream, Streams.LANE, position, i, message.recordBytes(), 0, null, message, state.logId);
         }
         producers.onStored(batch, baseOffset, timeMs);
         return baseOffset;

@@ -24,10 +24,6 @@ public final class StoredGroups {
 
     StoredGroups() {}
 
-    public boolean isEmpty() {
-        return groups.isEmpty();
-    }
-
     /** All groups, by name. */
     public List<GroupView> all() {
         return groups.values().stream()

@@ -22,6 +22,20 @@ public final class MessageBatch {
         out.putLong(timestampMs).putInt(message.remaining()).put(message.duplicate());
     }
 
+    /** The number of entries; 0 if the batch is malformed. */
+    public static int count(ByteBuffer entries) {
+        MessageBatch batch = new MessageBatch(entries);
+        int count = 0;
+        try {
+            while (batch.next()) {
+                count++;
+            }
+            return count;
+        } catch (MalformedMessageException e) {
+            return 0;
+        }
+    }
+
     /**
      * Moves to the next entry.
      *

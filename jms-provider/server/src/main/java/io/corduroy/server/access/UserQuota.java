@@ -34,7 +34,13 @@ public final class UserQuota {
 
     /** Counts a message and returns for how many milliseconds to stop reading. An idle user has a burst of one second. */
     public long charge(long nowNs) {
-        long paidUntilNs = usage.paidUntilNs.updateAndGet(before -> Math.max(before, nowNs - SECOND_NS) + costNs);
+        return charge(nowNs, 1);
+    }
+
+    /** The same for several messages. */
+    public long charge(long nowNs, int count) {
+        long paidUntilNs =
+                usage.paidUntilNs.updateAndGet(before -> Math.max(before, nowNs - SECOND_NS) + count * costNs);
         return Math.max(0, TimeUnit.NANOSECONDS.toMillis(paidUntilNs - nowNs));
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.server.link;
 
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.server.access.UserQuota;
@@ -18,8 +19,16 @@ final class LinkQuota {
         this.loop = loop;
     }
 
-    void onSend() {
-        pause(quota.isRateLimited() ? quota.charge(loop.nowNs()) : 0);
+    void onCommand(ClientFrame.Command command) {
+        if (command instanceof ClientFrame.Send) {
+            onSend(1);
+        } else if (command instanceof ClientFrame.Append append && quota.isRateLimited()) {
+            onSend(MessageBatch.count(append.messages()));
+        }
+    }
+
+    private void onSend(int count) {
+        pause(quota.isRateLimited() ? quota.charge(loop.nowNs(), count) : 0);
     }
 
     void onAppend(ByteBuffer messages) {

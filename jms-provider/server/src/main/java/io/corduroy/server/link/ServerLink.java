@@ -373,8 +373,8 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             }
             return;
         }
-        if (quota != null && command instanceof ClientFrame.Send) {
-            quota.onSend();
+        if (quota != null) {
+            quota.onCommand(command);
         } else if (quota != null && command instanceof ClientFrame.Append append) {
             quota.onAppend(append.messages());
         }

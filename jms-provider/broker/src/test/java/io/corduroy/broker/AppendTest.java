@@ -1,0 +1,117 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.state.ProducerStates;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AppendTest {
+    private final TestPartition partition = new TestPartition(
+            BrokerConfig.defaults().toBuilder().memoryBytes(8 << 20).build());
+    private final StreamAppender appender = new StreamAppender(partition);
+    private final TestClient client = appender.client;
+
+    @Test
+    void subscriptionsGetAppendedAndSentMessagesInOffsetOrderWithDistinctIds() {
+        subscribe();
+
+        assertThat(appender.append(-1, -1, -1, "a", "b")).isEqualTo("STORED 0");
+        client.send(client.producer(1), appender.stream, "c");
+        assertThat(appender.append(-1, -1, -1, "a", "b")).isEqualTo("STORED 3");
+
+        assertThat(client.deliveries())
+                .map(each -> each.producer() + "-" + each.producerSequence())
+                .doesNotHaveDuplicates();
+        assertThat(client.takeTexts()).containsExactly("a", "b", "c", "a", "b");
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void sequencesAndEpochsAreChecked() {
+        assertThat(appender.append(7, 0, 1, "x")).isEqualTo("UNKNOWN_PRODUCER -1");
+        for (int i = 0; i < 6; i++) {
+            assertThat(appender.append(7, 0, i, "m" + i)).isEqualTo("STORED " + i);
+        }
+        assertThat(appender.append(7, 0, 1, "x")).isEqualTo("DUPLICATE 1");
+        assertThat(appender.append(7, 0, 0, "x")).isEqualTo("OUT_OF_ORDER -1");
+        assertThat(appender.append(7, 0, 5, "x", "x")).isEqualTo("OUT_OF_ORDER -1");
+        assertThat(appender.append(7, 0, 7, "x")).isEqualTo("OUT_OF_ORDER -1");
+        assertThat(appender.append(7, 1, 6, "x")).isEqualTo("OUT_OF_ORDER -1");
+        assertThat(appender.append(7, 1, 0, "m6")).isEqualTo("STORED 6");
+        assertThat(appender.append(7, 0, 6, "x")).isEqualTo("STALE_EPOCH -1");
+
+        assertThat(appender.readAll()).hasSize(7).doesNotContain("x");
+    }
+
+    @Test
+    void aFullStreamRejectsNewBatchesButConfirmsRetries() {
+        subscribe();
+        client.done(client.admin("topic.alter", Map.of("name", "news", "max-messages", "2")));
+        client.tell(appender.batch(7, 0, 0, List.of("a", "b")));
+
+        assertThat(appender.append(7, 0, 0, "a", "b")).isEqualTo("DUPLICATE 0");
+        assertThat(client.failed(appender.batch(7, 0, 2, List.of("c"))).code()).isEqualTo(ErrorCode.RESOURCE_EXHAUSTED);
+    }
+
+    @Test
+    void producerStatesAreBoundedAndExpire() {
+        ProducerStates states = partition.engine.state().batches().producers();
+        for (int producer = 0; producer <= 1_000; producer++) {
+            client.tell(appender.batch(producer, 0, 0, List.of("a")));
+        }
+        partition.settle();
+        assertThat(client.take(ServerFrame.Failed.class).text()).contains("1000 active idempotent producers");
+
+        partition.advance(ProducerStates.PROTECTED_MS);
+        assertThat(appender.append(1_000, 0, 0, "a")).isEqualTo("STORED 1000");
+        assertThat(appender.append(0, 0, 1, "b")).isEqualTo("UNKNOWN_PRODUCER -1");
+        assertThat(states.size()).isEqualTo(1_000);
+        partition.assertRebuilt();
+
+        partition.advance(ProducerStates.EXPIRY_MS);
+        assertThat(appender.append(1, 0, 1, "b")).isEqualTo("STORED 1001");
+        assertThat(states.size()).isEqualTo(1);
+    }
+
+    @Test
+    void anInvalidBatchStoresNothing() {
+        ClientFrame.Append truncated = appender.batch(7, 0, 0, List.of("a", "b"));
+        truncated.messages().limit(truncated.messages().limit() - 1);
+        ClientFrame.Append toQueue = new ClientFrame.Append(
+                1,
+                99,
+                client.open(TestClient.ORDERS),
+                -1,
+                0,
+                0,
+                appender.batch(7, 0, 0, List.of("a")).messages());
+
+        assertThat(List.of(truncated, appender.batch(7, 0, 0, List.of()), appender.batch(7, -1, 0, List.of("a"))))
+                .map(each -> client.failed(each).code())
+                .containsOnly(ErrorCode.INVALID_ARGUMENT);
+        assertThat(client.failed(appender.batch(7, 0, 0, Collections.nCopies(3, "x".repeat(100_000))))
+                        .code())
+                .isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
+        assertThat(client.failed(toQueue).code()).isEqualTo(ErrorCode.DESTINATION_CONFLICT);
+        assertThat(appender.readAll()).isEmpty();
+    }
+
+    @Test
+    void appendingRequiresTheSendRight() {
+        GroupClient.enforce(partition, Map.of("user:*", "*"));
+
+        assertThat(client.failed(appender.batch(7, 0, 0, List.of("a"))).code()).isEqualTo(ErrorCode.NOT_AUTHORIZED);
+    }
+
+    private void subscribe() {
+        client.subscribe(
+                1, appender.stream, new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "s", false), "");
+    }
+}
