@@ -161,7 +161,7 @@ public final class PartitionEngine {
         ReplicaView replica = new ReplicationAdapter(replication);
         LaneMemory lanes = new LaneMemory(config.laneMemoryBytes(), config.entriesPerChunk(), log::read);
         state = new PartitionState(new LogLiveness(log), new LogLiveness(transientLog), lanes);
-        journal = new Journal(log, transientLog, state, config, replica);
+        journal = new Journal(log, transientLog, state, config, replica, effects);
         heldBack = new DeferredCommands(log, transientLog, journal);
         PartitionDeliveryPort port = new PartitionDeliveryPort(partition, config, logs, state, journal, effects);
         dispatcher = new Dispatcher(port, config.memoryBytes());

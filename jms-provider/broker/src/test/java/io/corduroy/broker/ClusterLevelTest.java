@@ -73,7 +73,8 @@ class ClusterLevelTest {
                     public Optional<ByteBuffer> history(long appliedPosition, long firstPosition) {
                         return Optional.empty();
                     }
-                }));
+                }),
+                new ShellEffects(1, partition));
 
         assertThatThrownBy(() -> journal.append(journal.write.destinationReplaced(1, TestClient.ORDERS, Map.of())))
                 .hasMessageContaining("requires cluster level 2");

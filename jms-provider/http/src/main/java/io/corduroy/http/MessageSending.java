@@ -67,13 +67,11 @@ final class MessageSending {
                 engine.openSession(SESSION);
                 engine.route(SESSION, destination, false, done);
             });
-            int partition = group.isEmpty() && DuplicateDetection.idOf(message) != null
-                    ? route.partitionForDuplicates()
-                    : route.partitionFor(group);
+            Route.Target target = route.targetFor(destination, group, message);
             SendRequest request = new SendRequest(
                     SESSION,
-                    destination,
-                    partition,
+                    target.destination(),
+                    target.partition(),
                     SEQUENCE,
                     false,
                     !fields.chooses("non-persistent", "false", "true"),

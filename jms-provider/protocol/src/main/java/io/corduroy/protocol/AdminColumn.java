@@ -153,6 +153,8 @@ public enum AdminColumn {
     HELD_MS("held-ms", "Milliseconds for which it has held messages without settling one; empty if it holds none."),
     /** A queue. */
     PAUSED("paused", "Whether dispatch is paused."),
+    /** A topic. */
+    TOPIC_ID("topic-id", "Number that changes when the topic is deleted and created again."),
     /** A diagnosis. */
     REASON(
             "reason",

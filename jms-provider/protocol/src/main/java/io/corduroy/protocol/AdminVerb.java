@@ -473,12 +473,21 @@ public enum AdminVerb {
             Settings.NONE,
             List.of(NAME),
             List.of(SELECTOR, LIMIT, AdminArgument.DRY_RUN, AdminArgument.ONLY_TO),
-            List.of(AdminColumn.TARGET, AdminColumn.AFFECTED, AdminColumn.SKIPPED, AdminColumn.DETAIL));
+            List.of(AdminColumn.TARGET, AdminColumn.AFFECTED, AdminColumn.SKIPPED, AdminColumn.DETAIL)),
+    /** A row per topic. With a name only its home is asked, and an unknown topic has no row. */
+    TOPIC_LAYOUT(
+            "topic.layout",
+            "Show which log holds each partition of a topic.",
+            Settings.OF_LAYOUT,
+            List.of(),
+            List.of(NAME),
+            List.of(AdminColumn.NAME, AdminColumn.TOPIC_ID));
 
     private enum Settings {
         NONE,
         TAKEN,
-        RETURNED
+        RETURNED,
+        OF_LAYOUT
     }
 
     /** In a class of its own, because an enum's constants come before its static fields. */
@@ -512,7 +521,8 @@ public enum AdminVerb {
                 AdminColumn.CONSUMERS,
                 AdminColumn.SENT,
                 AdminColumn.EXPIRED,
-                AdminColumn.DEAD_LETTERED);
+                AdminColumn.DEAD_LETTERED,
+                AdminColumn.DELAYED);
         static final List<AdminColumn> OF_SUBSCRIPTION = List.of(
                 AdminColumn.TOPIC,
                 AdminColumn.SUBSCRIPTION,
@@ -615,6 +625,11 @@ public enum AdminVerb {
         columns.forEach(column -> keys.add(column.key()));
         if (settings == Settings.RETURNED) {
             keys.addAll(DestinationSetting.keys());
+        } else if (settings == Settings.OF_LAYOUT) {
+            keys.addAll(List.of(
+                    DestinationSetting.STREAM.key(),
+                    DestinationSetting.PARTITIONS.key(),
+                    DestinationSetting.LAYOUT.key()));
         }
         return List.copyOf(keys);
     }

@@ -74,6 +74,15 @@ public record DestinationName(Kind kind, String name, int share) implements Comp
         return (kind.isQueue() ? "queue \"" : "topic \"") + name + '"';
     }
 
+    /** No name hashes to an added partition, so its outboxes end in {@code @PARTITION}; 0 for every other name. */
+    public int pinnedPartition() {
+        if (!isOutbox()) {
+            return 0;
+        }
+        String suffix = name.substring(name.lastIndexOf('@') + 1);
+        return suffix.matches("[0-9]{1,5}") ? Integer.parseInt(suffix) : 0;
+    }
+
     /** Whether this is a queue that the server forwards from; see {@link #OUTBOX_PREFIX}. */
     public boolean isOutbox() {
         return kind == Kind.QUEUE && name.startsWith(OUTBOX_PREFIX);

@@ -64,6 +64,10 @@ public record MetadataImage(long version, List<PartitionInfo> partitions, int ha
         if (partitions.isEmpty()) {
             throw new IllegalStateException("metadata image " + version + " has no partitions");
         }
+        int pinned = destination.pinnedPartition();
+        if (pinned > hashModulus && pinned <= partitions.size()) {
+            return pinned;
+        }
         return partitions.get(partitionOf(destination, hashModulus) - 1).partition();
     }
 

@@ -46,8 +46,10 @@ public record ShareLayout(List<Integer> partitions, int writable, String id) {
     /** The layout for the values of the {@code layout} and {@code partitions} settings. */
     public static ShareLayout of(String text, int count, int home, int hashModulus) {
         List<Integer> listed = partitionsIn(text);
-        List<Integer> partitions =
-                listed.isEmpty() ? Spread.of(home, count, hashModulus).partitions() : listed;
+        // The home of an outbox can be an added partition.
+        List<Integer> partitions = listed.isEmpty()
+                ? Spread.of(home, count, Math.max(home, hashModulus)).partitions()
+                : listed;
         return new ShareLayout(partitions, Math.min(count, partitions.size()), idIn(text));
     }
 
@@ -69,6 +71,15 @@ public record ShareLayout(List<Integer> partitions, int writable, String id) {
     public static String idIn(String text) {
         int at = text.indexOf('@');
         return at < 0 ? "" : text.substring(at + 1);
+    }
+
+    /** Whether a value of the setting puts share 0 on a partition. Cheap enough for every send. */
+    public static boolean startsOn(String text, int partition) {
+        int first = 0;
+        for (int i = 0; i < text.length() && Character.isDigit(text.charAt(i)); i++) {
+            first = 10 * first + text.charAt(i) - '0';
+        }
+        return first == partition;
     }
 
     static boolean isValid(String text) {

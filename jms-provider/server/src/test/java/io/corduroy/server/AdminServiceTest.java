@@ -8,6 +8,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.admin.AdministrationBean;
@@ -38,6 +39,7 @@ class AdminServiceTest {
     private static final int PARTITIONS = 3;
     private final Loops loops = Loops.start("client", 1);
     private volatile long clockOffsetMs;
+    private int instances;
     private Node node;
     private AdministrationMXBean jmx;
 
@@ -61,11 +63,96 @@ class AdminServiceTest {
 
     private RawClient attachedTo(int partition) throws InterruptedException {
         RawClient client = connect();
-        client.say(RawClient.hello(1, ""));
+        client.say(RawClient.hello(++instances, ""));
         client.expect(ServerFrame.Welcome.class);
         client.say(new ClientFrame.Attach(partition, 1));
         client.expect(ServerFrame.Attached.class);
         return client;
+    }
+
+    /** Leaves the second of three shares behind, as a race in an earlier release could. */
+    private void deleteAllButOneShare() throws InterruptedException {
+        int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
+        RawClient operator = attachedTo(home);
+        operator.say(new ClientFrame.Admin(home, 2, "queue.delete", Map.of("name", "orders", "force", "true")));
+        operator.expect(ServerFrame.Done.class);
+        int third = (home + 1) % PARTITIONS + 1;
+        RawClient last = attachedTo(third);
+        last.say(new ClientFrame.Admin(third, 2, "queue.delete", Map.of("name", "orders")));
+        last.expect(ServerFrame.Done.class);
+    }
+
+    @Test
+    void aDeletedQueueAcceptsNoSendOnAFormerPartition() throws Exception {
+        jmx.execute("queue.create", "name=orders&partitions=3");
+        jmx.execute("queue.delete", "name=orders");
+        int former = MetadataImage.partitionOf(ORDERS, PARTITIONS) % PARTITIONS + 1;
+        RawClient stale = attachedTo(former);
+
+        stale.say(new ClientFrame.OpenDestination(former, 2, ORDERS, true, Map.of("partitions", "3")));
+        int share = stale.expect(ServerFrame.DestinationOpened.class).destinationId();
+        stale.say(new ClientFrame.OpenProducer(former, 3, 1));
+        stale.say(RawClient.send(
+                former, stale.expect(ServerFrame.ProducerOpened.class).producer(), 1, share, "late"));
+
+        assertThat(stale.expect(ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
+        assertThat(jmx.execute("queue.list", "")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aVersionOneCommandDeletesTheHomeOnlyIfNoShareCameBack(boolean comesBack) throws Exception {
+        jmx.execute("queue.create", "name=orders&partitions=2");
+        int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
+        int second = home % PARTITIONS + 1;
+        RawClient command = attachedTo(home);
+        command.say(new ClientFrame.Admin(home, 2, "queue.stat", Map.of("name", "orders")));
+        command.expect(ServerFrame.Rows.class);
+        RawClient other = attachedTo(second);
+        other.say(new ClientFrame.Admin(second, 2, "queue.delete", Map.of("name", "orders")));
+        other.expect(ServerFrame.Done.class);
+        if (comesBack) {
+            other.say(new ClientFrame.OpenDestination(second, 3, ORDERS, true, Map.of("partitions", "2")));
+            other.expect(ServerFrame.DestinationOpened.class);
+        }
+
+        command.say(new ClientFrame.Admin(home, 3, "queue.delete", Map.of("name", "orders")));
+
+        if (comesBack) {
+            assertThat(command.expect(ServerFrame.Failed.class).text()).contains("used during the change");
+        } else {
+            command.expect(ServerFrame.Done.class);
+        }
+        assertThat(jmx.execute("queue.list", "")).hasSize(comesBack ? 1 : 0);
+    }
+
+    @Test
+    void aVersionOneClientCanNeitherOpenAPartitionedStreamNorClaimItsSubscription() throws Exception {
+        jmx.execute("topic.create", "name=orders&stream=true&partitions=3");
+        jmx.execute("subscription.create", "topic=orders&subscription=audit&shared=true");
+        int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
+        int second = home % PARTITIONS + 1;
+        RawClient opener = attachedTo(home);
+        RawClient claimer = attachedTo(second);
+
+        opener.say(new ClientFrame.OpenDestination(
+                home, 2, new DestinationName(DestinationName.Kind.TOPIC, "orders"), true));
+        claimer.say(new ClientFrame.Unsubscribe(
+                second, 2, new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "audit", false), false));
+
+        assertThat(opener.expect(ServerFrame.Failed.class).text()).contains("upgrade the client");
+        assertThat(claimer.expect(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.SUBSCRIPTION_CONFLICT);
+    }
+
+    @Test
+    void aPartitionRefusesANameThatIsPlacedElsewhere() throws Exception {
+        int other = MetadataImage.partitionOf(ORDERS, PARTITIONS) % PARTITIONS + 1;
+        RawClient client = attachedTo(other);
+
+        client.say(new ClientFrame.OpenDestination(other, 2, ORDERS, true));
+        assertThat(client.expect(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
+        client.say(new ClientFrame.Admin(other, 3, "queue.create", Map.of("name", "orders")));
+        assertThat(client.expect(ServerFrame.Failed.class).text()).contains("must be created on partition");
     }
 
     @Test
@@ -127,7 +214,7 @@ class AdminServiceTest {
     @Test
     void aMessageSentToAFormerPartitionOfAQueueReachesTheQueue() throws Exception {
         jmx.execute("queue.create", "name=orders&partitions=3");
-        jmx.execute("queue.delete", "name=orders");
+        deleteAllButOneShare();
         int home = MetadataImage.partitionOf(ORDERS, PARTITIONS);
         int former = home % PARTITIONS + 1;
         RawClient stale = attachedTo(former);
@@ -168,6 +255,8 @@ class AdminServiceTest {
 
     @Test
     void aShareOfADeletedQueueTakesTheCountOfItsSuccessor() throws Exception {
+        jmx.execute("queue.create", "name=orders&partitions=3");
+        deleteAllButOneShare();
         int second = MetadataImage.partitionOf(ORDERS, PARTITIONS) % PARTITIONS + 1;
         RawClient stale = attachedTo(second);
         stale.say(new ClientFrame.OpenDestination(second, 2, ORDERS, true, Map.of("partitions", "3")));

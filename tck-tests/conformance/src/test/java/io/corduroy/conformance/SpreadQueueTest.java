@@ -335,7 +335,7 @@ class SpreadQueueTest {
     @Test
     void topicsAndExclusiveQueuesAreNotSpread() {
         assertThatThrownBy(() -> administer(AdminVerb.TOPIC_CREATE, Map.of("name", "news", "partitions", "2")))
-                .hasMessageContaining("only queues can be partitioned");
+                .hasMessageContaining("only queues and streams can be partitioned");
         assertThatThrownBy(() -> administer(
                         AdminVerb.QUEUE_CREATE, Map.of("name", "single", "partitions", "2", "exclusive", "true")))
                 .hasMessageContaining("cannot be partitioned and exclusive");

@@ -20,7 +20,7 @@ public final class VerbRules {
     /** Why a request is denied; empty if it is permitted. The switch has no default, so a verb without a rule does not compile. */
     public static Optional<String> denial(Permissions user, AdminRequest request) {
         Optional<String> denial = switch (request.verb()) {
-            case QUEUE_LIST, TOPIC_LIST, SUBSCRIPTION_LIST -> Optional.empty(); // the rows are filtered
+            case QUEUE_LIST, TOPIC_LIST, TOPIC_LAYOUT, SUBSCRIPTION_LIST -> Optional.empty(); // the rows are filtered
             case CLUSTER_STATUS, CLUSTER_PARTITIONS, CLUSTER_MOVES, CLUSTER_SETTINGS -> Optional.empty(); // see isOpen
             case QUEUE_PAUSE, QUEUE_RESUME -> user.denial(Right.MANAGE, queue(request));
             case QUEUE_DIAGNOSE ->
@@ -75,6 +75,7 @@ public final class VerbRules {
         return isOpen(verb)
                 || verb == AdminVerb.QUEUE_DIAGNOSE
                 || verb == AdminVerb.ACL_STATUS
+                || verb == AdminVerb.TOPIC_LAYOUT
                 || verb.key().endsWith(".list")
                 || verb.key().endsWith(".stat");
     }
@@ -112,7 +113,7 @@ public final class VerbRules {
     private static Optional<Function<Map<String, String>, DestinationName>> subjectOf(AdminVerb verb) {
         return switch (verb) {
             case QUEUE_LIST -> Optional.of(row -> named(Kind.QUEUE, row, AdminColumn.NAME));
-            case TOPIC_LIST -> Optional.of(row -> named(Kind.TOPIC, row, AdminColumn.NAME));
+            case TOPIC_LIST, TOPIC_LAYOUT -> Optional.of(row -> named(Kind.TOPIC, row, AdminColumn.NAME));
             case SUBSCRIPTION_LIST -> Optional.of(row -> named(Kind.TOPIC, row, AdminColumn.TOPIC));
             default -> Optional.empty();
         };

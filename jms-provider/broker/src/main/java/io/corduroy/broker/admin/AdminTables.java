@@ -10,6 +10,7 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Traffic;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.SegmentInfo;
+import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -55,7 +56,7 @@ public final class AdminTables {
         Map<AdminColumn, String> cells = new LinkedHashMap<>();
         cells.put(AdminColumn.NAME, destination.name().name());
         cells.put(AdminColumn.KIND, kind(destination.name().kind()));
-        cells.put(AdminColumn.PARTITION, Integer.toString(partition));
+        cells.put(AdminColumn.PARTITION, destination.isOnlyLayoutOn(partition) ? "" : Integer.toString(partition));
         long messages = destination.scheduledCount();
         long inFlight = 0;
         long delayed = destination.scheduledCount();
@@ -150,14 +151,28 @@ public final class AdminTables {
         cells.put(AdminColumn.FORCES, Long.toString(forces));
         cells.put(AdminColumn.SENT, Long.toString(state.traffic().sent()));
         cells.put(AdminColumn.ACKNOWLEDGED, Long.toString(state.traffic().acknowledged()));
-        cells.put(
-                AdminColumn.DESTINATIONS, Integer.toString(state.destinations().size()));
+        cells.put(AdminColumn.DESTINATIONS, Integer.toString(shareCount()));
         cells.put(AdminColumn.MESSAGES, Long.toString(sums[0]));
         cells.put(AdminColumn.CLIENTS, Long.toString(externalClients()));
         cells.put(AdminColumn.CONSUMERS, Long.toString(sums[1]));
         cells.put(
                 AdminColumn.TRANSACTIONS, Integer.toString(state.transactions().size()));
         return row(verb, cells);
+    }
+
+    private int shareCount() {
+        int[] count = new int[1];
+        state.destinations().forEach(each -> count[0] += each.isOnlyLayoutOn(partition) ? 0 : 1);
+        return count[0];
+    }
+
+    /** A subscription with all that a copy on another share needs. */
+    Map<String, String> subscriptionToCopy(Subscription subscription, long nowMs) {
+        Map<String, String> row =
+                subscription(AdminVerb.SUBSCRIPTION_STAT, subscription, OldestMessageSearch.NONE, nowMs);
+        row.put(AdminArgument.NO_LOCAL.key(), String.valueOf(subscription.spec().noLocal()));
+        row.put(AdminColumn.USER.key(), subscription.user());
+        return row;
     }
 
     private static long resting(Subscription subscription, long nowMs) {

@@ -33,6 +33,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -41,10 +42,13 @@ import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -66,6 +70,7 @@ public final class Administration {
     private final Placement placement;
     private final Deletions deletions;
     private final LayoutFence fence;
+    private final LayoutChanges layouts;
     private final Outboxes outboxes;
     private final PolicyReplication policies;
     private final Effects shell;
@@ -101,6 +106,7 @@ public final class Administration {
         this.placement = placement;
         this.deletions = deletions;
         this.fence = fence;
+        this.layouts = new LayoutChanges(state, journal, clients, placement, shell);
         this.outboxes = outboxes;
         this.policies = policies;
         this.shell = shell;
@@ -122,6 +128,7 @@ public final class Administration {
             AttachedClient.LinkSide link,
             long requestId,
             AdminRequest request,
+            ShareAddress address,
             UnaryOperator<List<Map<String, String>>> filter) {
         AdminVerb verb() {
             return request.verb();
@@ -130,7 +137,9 @@ public final class Administration {
 
     public void onAdmin(AttachedClient client, ClientFrame.Admin command) {
         try {
-            AdminRequest request = AdminVerb.named(command.verb()).parse(command.arguments());
+            Map<String, String> arguments = new LinkedHashMap<>(command.arguments());
+            ShareAddress address = ShareAddress.takeFrom(arguments);
+            AdminRequest request = AdminVerb.named(command.verb()).parse(arguments);
             Optional<String> denial = AdminAccess.denial(state, client, request, journal.nowMs());
             if (denial.isPresent()) {
                 throw new Refused(ErrorCode.NOT_AUTHORIZED, denial.get());
@@ -140,6 +149,7 @@ public final class Administration {
                     client.link,
                     command.requestId(),
                     VerbRules.beforeFilter(user, request),
+                    address,
                     rows -> VerbRules.filter(user, request, rows)));
         } catch (InvalidArgumentException e) {
             client.link.failed(command.requestId(), ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
@@ -164,6 +174,7 @@ public final class Administration {
             case QUEUE_DELETE, TOPIC_DELETE -> delete(asked);
             case QUEUE_LIST, TOPIC_LIST -> listDestinations(asked);
             case QUEUE_STAT, TOPIC_STAT -> statDestination(asked);
+            case TOPIC_LAYOUT -> answer(asked, layouts.rows(asked.request().text(AdminArgument.NAME)));
             case SUBSCRIPTION_LIST -> listSubscriptions(asked);
             case SUBSCRIPTION_CREATE -> createSubscription(asked);
             case SUBSCRIPTION_DELETE -> deleteSubscription(asked);
@@ -280,7 +291,7 @@ public final class Administration {
 
     // Destinations
 
-    private void createDestination(Asked asked, DestinationName.Kind kind) throws Refused {
+    private void createDestination(Asked asked, DestinationName.Kind kind) throws Refused, InvalidArgumentException {
         DestinationName name = new DestinationName(kind, asked.request().required(AdminArgument.NAME));
         if (state.destination(name) != null) {
             throw new Refused(ErrorCode.DESTINATION_CONFLICT, name + " exists already");
@@ -288,12 +299,14 @@ public final class Administration {
         if (TopicPattern.isWildcardTopic(name)) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, WildcardTopics.RESERVED);
         }
-        requireValid(name, asked.request().settings());
-        journal.createDestination(name, 0, forLevel(asked.request().settings()));
+        Map<String, String> settings = layouts.forCreation(
+                name, asked.request().settings(), asked.link().protocolVersion());
+        requireValid(name, settings);
+        journal.createDestination(name, 0, forLevel(settings));
         journal.doneWhenApplied(asked.link(), asked.requestId());
     }
 
-    private static void requireValid(DestinationName name, Map<String, String> settings) throws Refused {
+    private void requireValid(DestinationName name, Map<String, String> settings) throws Refused {
         if (name.isOutbox() || namesOutbox(settings)) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, Outboxes.RESERVED);
         }
@@ -303,11 +316,14 @@ public final class Administration {
         }
         boolean spread =
                 !settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1").equals("1");
-        if (spread && name.kind() != DestinationName.Kind.QUEUE) {
+        boolean stream = Boolean.parseBoolean(settings.getOrDefault(
+                DestinationSetting.STREAM.key(), String.valueOf(journal.configured(name).stream())));
+        if (spread && name.kind() != DestinationName.Kind.QUEUE && !stream) {
             throw new Refused(
-                    ErrorCode.INVALID_ARGUMENT, name + " must have one partition: only queues can be partitioned");
+                    ErrorCode.INVALID_ARGUMENT,
+                    name + " must have one partition: only queues and streams can be partitioned");
         }
-        if (spread && "true".equals(settings.get(DestinationSetting.EXCLUSIVE.key()))) {
+        if (spread && name.kind().isQueue() && "true".equals(settings.get(DestinationSetting.EXCLUSIVE.key()))) {
             throw new Refused(
                     ErrorCode.INVALID_ARGUMENT,
                     name + " cannot be partitioned and exclusive: an exclusive consumer requires a single partition");
@@ -327,11 +343,14 @@ public final class Administration {
         if (journal.level() < ClusterLevel.L2 && "true".equals(recorded.remove(DestinationSetting.STREAM.key()))) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, ClusterLevel.required("a stream", ClusterLevel.L2));
         }
+        if (journal.level() < ClusterLevel.L2) {
+            ClusterLevel.removeNewerDefaults(recorded);
+        }
         return recorded;
     }
 
     /** Messages and clients depend on a queue's partition count, so changing it replaces the queue. */
-    private void alter(Asked asked, Map<String, String> changes) throws Refused {
+    private void alter(Asked asked, Map<String, String> changes) throws Refused, InvalidArgumentException {
         Destination destination = destination(asked, AdminArgument.NAME);
         Map<String, String> settings = destination.settings().toMap();
         String partitions = String.valueOf(destination.settings().partitions());
@@ -341,7 +360,8 @@ public final class Administration {
         }
         settings.putAll(changes);
         requireValid(destination.name(), settings);
-        boolean sameCount = partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()));
+        boolean sameCount = partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()))
+                && destination.settings().layout().equals(ShareLayout.textIn(settings));
         if (asked.link().isInternal()
                 && destination.isQueue()
                 && changes.containsKey(DestinationSetting.PARTITIONS.key())
@@ -357,8 +377,16 @@ public final class Administration {
                         .forEach(each -> dispatcher.of(each).onResumed()));
             }
             journal.doneWhenApplied(asked.link(), asked.requestId());
-        } else if (asked.link().isInternal() && journal.level() >= ClusterLevel.L2) {
-            deletions.replace(destination, settings, announcement(destination), asked.link(), asked.requestId());
+        } else if (asked.address().given() && destination.settings().stream() && placement.isHome(destination.name())) {
+            layouts.widen(destination, changes);
+            journal.doneWhenApplied(asked.link(), asked.requestId());
+        } else if (asked.link().isInternal() && destination.isQueue() && journal.level() >= ClusterLevel.L2) {
+            deletions.replace(
+                    destination,
+                    layouts.forReplacement(destination, changes),
+                    announcement(destination),
+                    asked.link(),
+                    asked.requestId());
         } else {
             throw new Refused(
                     ErrorCode.IN_USE,
@@ -377,11 +405,27 @@ public final class Administration {
     }
 
     private void delete(Asked asked) throws Refused {
-        DestinationName queue =
-                new DestinationName(DestinationName.Kind.QUEUE, asked.request().required(AdminArgument.NAME));
-        if (isOfQueues(asked.verb()) && !asked.request().flag(AdminArgument.FORCE) && fence.isOpening(queue)) {
-            throw new Refused(ErrorCode.IN_USE, queue + " is being opened by a client; try again");
+        DestinationName share = nameIn(asked, AdminArgument.NAME);
+        if (asked.request().flag(AdminArgument.FORCE)) {
+            fence.onForcedDeletion(share);
+        } else if (fence.isOpening(share)) {
+            throw new Refused(ErrorCode.IN_USE, share + " is being opened by a client; try again");
         }
+        if (!fence.isOpening(share)) {
+            deleteNow(asked);
+            return;
+        }
+        journal.whenApplied(
+                () -> { // the share's creation may be appended already
+                    try {
+                        deleteNow(asked);
+                    } catch (Refused e) {
+                        asked.link().failed(asked.requestId(), e.code, String.valueOf(e.getMessage()));
+                    }
+                });
+    }
+
+    private void deleteNow(Asked asked) throws Refused {
         Destination destination = destination(asked, AdminArgument.NAME);
         if (asked.request().flag(AdminArgument.FORCE)) {
             journal.append(journal.write.destinationDeleted(destination.id()));
@@ -404,18 +448,32 @@ public final class Administration {
         };
     }
 
+    private static DestinationName nameIn(Asked asked, AdminArgument argument) {
+        return new DestinationName(
+                isOfQueues(asked.verb()) ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC,
+                asked.request().required(argument),
+                isAddressed(asked, argument) ? asked.address().share() : 0);
+    }
+
+    private static boolean isAddressed(Asked asked, AdminArgument argument) {
+        return asked.verb().destinationArgument().equals(Optional.of(argument));
+    }
+
     /** The queue or topic that an argument names: the temporary one only if there is no other. */
     private Destination destination(Asked asked, AdminArgument argument) throws Refused {
         String name = asked.request().required(argument);
         boolean queue = isOfQueues(asked.verb());
-        DestinationName lasting =
-                new DestinationName(queue ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC, name);
+        DestinationName lasting = nameIn(asked, argument);
         DestinationName temporary = new DestinationName(
                 queue ? DestinationName.Kind.TEMPORARY_QUEUE : DestinationName.Kind.TEMPORARY_TOPIC, name);
         Destination found = state.destination(lasting);
         found = found == null ? state.destination(temporary) : found;
-        if (found == null) {
+        if (found == null || (isAddressed(asked, argument) && !asked.address().matches(found))) {
             throw new Refused(ErrorCode.DESTINATION_UNKNOWN, lasting + " does not exist");
+        }
+        Optional<String> tooOld = Placement.versionProblem(found, asked.link().protocolVersion());
+        if (tooOld.isPresent()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, tooOld.get());
         }
         return found;
     }
@@ -434,10 +492,19 @@ public final class Administration {
         });
         List<Map<String, String>> rows = found.stream()
                 .sorted(Comparator.comparing(each -> each.name().name()))
-                .limit(limit(asked))
+                .takeWhile(withinLimit(asked, each -> each.name().withShare(0)))
                 .map(each -> tables.destination(asked.verb(), each, OldestMessageSearch.NONE, journal.nowMs()))
                 .toList();
         answer(asked, rows);
+    }
+
+    /** The shares of a destination or subscription count as one row. */
+    private static <T> Predicate<T> withinLimit(Asked asked, Function<T, Object> identity) {
+        Set<Object> seen = new HashSet<>();
+        return each -> {
+            seen.add(identity.apply(each));
+            return seen.size() <= limit(asked);
+        };
     }
 
     private static long limit(Asked asked) {
@@ -455,6 +522,7 @@ public final class Administration {
 
     private void statDestination(Asked asked) throws Refused {
         Destination destination = destination(asked, AdminArgument.NAME);
+        fence.onRead(asked.link().instance(), destination);
         List<Subscription> subscriptions = List.copyOf(destination.subscriptions());
         new OldestMessageSearch(
                         subscriptions,
@@ -475,7 +543,11 @@ public final class Administration {
             boolean ofTopic = !each.destination().isQueue()
                     && (topic.isEmpty()
                             || topic.equals(each.destination().name().name()));
-            if (ofTopic && pattern.matcher(each.spec().name()).matches()) {
+            // An unnamed subscription cannot be recognized across shares, so share 0 stands for it.
+            boolean listed = asked.address().given()
+                    ? asked.address().matches(each.destination())
+                    : !each.spec().name().isEmpty() || each.destination().name().share() == 0;
+            if (ofTopic && listed && pattern.matcher(each.spec().name()).matches()) {
                 found.add(each);
             }
         });
@@ -483,8 +555,10 @@ public final class Administration {
                 Comparator.comparing(each -> each.destination().name().name());
         List<Map<String, String>> rows = found.stream()
                 .sorted(byTopic.thenComparing(each -> each.spec().name()))
-                .limit(limit(asked))
-                .map(each -> tables.subscription(asked.verb(), each, OldestMessageSearch.NONE, journal.nowMs()))
+                .takeWhile(withinLimit(asked, each -> each.spec().name().isEmpty() ? each : each.spec()))
+                .map(each -> asked.address().given() && asked.link().isInternal()
+                        ? tables.subscriptionToCopy(each, journal.nowMs())
+                        : tables.subscription(asked.verb(), each, OldestMessageSearch.NONE, journal.nowMs()))
                 .toList();
         answer(asked, rows);
     }
@@ -506,8 +580,21 @@ public final class Administration {
         if (spec.name().isEmpty()) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, "a durable subscription requires a name");
         }
-        if (state.subscription(spec) != null) {
-            throw new Refused(ErrorCode.SUBSCRIPTION_CONFLICT, "subscription \"" + spec.name() + "\" exists already");
+        String text = asked.request().text(AdminArgument.SELECTOR).orElse("");
+        for (Subscription each : state.subscriptionsNamed(spec)) {
+            boolean same = each.spec().equals(spec)
+                    && each.selectorText().equals(text)
+                    && each.destination().name().name().equals(topic.name().name());
+            if (!same || !asked.address().given()) {
+                throw new Refused(
+                        ErrorCode.SUBSCRIPTION_CONFLICT, "subscription \"" + spec.name() + "\" exists already");
+            }
+            if (each.destination() == topic) {
+                answer(
+                        asked,
+                        List.of(Map.of(AdminColumn.SUBSCRIPTION.key(), spec.name()))); // other shares may still lack it
+                return;
+            }
         }
         if (topic.name().kind().isTemporary()) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, topic.name() + " is temporary");
@@ -515,8 +602,11 @@ public final class Administration {
         if (!DurableSelectors.fitsLevel(selector(asked), journal.level())) {
             throw new Refused(ErrorCode.INVALID_SELECTOR, DurableSelectors.LEVEL_TOO_LOW);
         }
-        String text = asked.request().text(AdminArgument.SELECTOR).orElse("");
         journal.append(journal.write.subscriptionCreated(topic.id(), spec, text));
+        if (asked.link().isInternal() && !asked.address().owner().isEmpty()) {
+            journal.append(journal.write.subscriptionOwner(
+                    spec.clientId(), spec.name(), asked.address().owner()));
+        }
         journal.doneWhenApplied(asked.link(), asked.requestId());
     }
 
@@ -532,7 +622,7 @@ public final class Administration {
     private Subscription subscription(Asked asked) throws Refused {
         Destination topic = destination(asked, AdminArgument.TOPIC);
         SubscriptionSpec spec = spec(asked);
-        Subscription found = state.subscription(spec);
+        Subscription found = state.subscription(spec, topic.name().share());
         if (found == null || found.destination() != topic || found.spec().kind() != spec.kind()) {
             throw new Refused(
                     ErrorCode.SUBSCRIPTION_UNKNOWN,
@@ -649,7 +739,11 @@ public final class Administration {
             return from.name().equals(target) ? outboxes.open(target) : outboxes.localQueueFor(from, target);
         }
         requireHere(target);
-        return destination(asked, goal).name();
+        Destination local = destination(asked, goal);
+        if (local.hasLayout()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, "a move to " + target + " must be sent to partition 0");
+        }
+        return local.name();
     }
 
     private void answerAffected(Asked asked, long count) {

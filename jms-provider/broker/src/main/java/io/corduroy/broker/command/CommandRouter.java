@@ -1,5 +1,6 @@
 package io.corduroy.broker.command;
 
+import io.corduroy.broker.access.Right;
 import io.corduroy.broker.admin.Administration;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
@@ -13,7 +14,6 @@ import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.group.GroupCoordinator;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.PartitionSettings;
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
@@ -172,14 +172,17 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             wildcards.onOpen(client.link, command);
             return;
         }
-        fence.ifCurrent(client.link, command, () -> open(client, command));
+        boolean mayCreate = command.create()
+                && config.autoCreate()
+                && client.access.permissions(state).has(Right.CREATE, name);
+        fence.ifCurrent(client.link, command, mayCreate, settings -> open(client, command, settings));
     }
 
-    private void open(AttachedClient client, ClientFrame.OpenDestination command) {
+    private void open(AttachedClient client, ClientFrame.OpenDestination command, Map<String, String> settings) {
         DestinationName name = command.destination();
         if (state.destination(name) == null) {
             try {
-                create(client, command);
+                create(client, command, settings);
             } catch (InvalidArgumentException e) {
                 client.link.failed(command.requestId(), ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
                 return;
@@ -194,35 +197,33 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
                         ErrorCode.DESTINATION_UNKNOWN,
                         name + " does not exist and is not created automatically");
             } else {
-                link.send(new ServerFrame.DestinationOpened(
-                        partition, command.requestId(), destination.id(), spreadOf(destination)));
+                Placement.versionProblem(destination, link.protocolVersion())
+                        .ifPresentOrElse(
+                                problem -> link.failed(command.requestId(), ErrorCode.INVALID_ARGUMENT, problem),
+                                () -> link.send(new ServerFrame.DestinationOpened(
+                                        partition,
+                                        command.requestId(),
+                                        destination.id(),
+                                        placement.isHome(name) ? destination.settingsForClients() : Map.of())));
             }
         });
     }
 
-    private void create(AttachedClient client, ClientFrame.OpenDestination command) throws InvalidArgumentException {
+    private void create(AttachedClient client, ClientFrame.OpenDestination command, Map<String, String> settings)
+            throws InvalidArgumentException {
         DestinationName name = command.destination();
         if (name.isOutbox()) {
             throw new InvalidArgumentException(Outboxes.RESERVED);
         }
         boolean temporary = name.kind().isTemporary();
-        if (!command.settings().isEmpty() && !placement.isHere(name)) {
-            journal.createShare(name, DestinationSettings.DEFAULTS.with(command.settings()));
+        if (!placement.isHome(name)) {
+            DestinationSettings ofHome = DestinationSettings.DEFAULTS.with(settings);
+            if (!settings.isEmpty() && placement.holds(name, ofHome)) {
+                journal.createShare(name, ofHome);
+            }
         } else if (command.create() && (temporary || config.autoCreate() || client.instance.isInternal())) {
             journal.createDestination(name, temporary ? client.client().number() : 0, Map.of());
         }
-    }
-
-    /** What the home of a queue that is spread says about it. */
-    private Map<String, String> spreadOf(Destination destination) {
-        DestinationSettings settings = destination.settings();
-        if (settings.partitions() == 1 || !placement.isHere(destination.name())) {
-            return Map.of();
-        }
-        Map<String, String> all = settings.toMap();
-        // The client may pass them to a node that knows only level 1.
-        ClusterLevel.removeNewerDefaults(all);
-        return all;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.routing.TopicPattern;
@@ -144,7 +145,7 @@ public final class FrameRules {
                     ? Optional.empty()
                     : user(client).denialToSee(name);
         }
-        if (!command.settings().isEmpty() && !placement.isHere(name)) {
+        if (!command.settings().isEmpty() && !placement.isHome(name)) {
             return share(client, name, command.settings());
         }
         boolean temporary = name.kind().isTemporary();
@@ -158,6 +159,9 @@ public final class FrameRules {
 
     /** The client supplies the settings of a partitioned queue's share, so any but the configured ones count as its choice. */
     private Optional<String> share(AttachedClient client, DestinationName name, Map<String, String> settings) {
+        if (!ShareLayout.idIn(ShareLayout.textIn(settings)).isEmpty()) {
+            return user(client).denialToSee(name); // LayoutFence takes the settings from the home
+        }
         if (name.kind() != DestinationName.Kind.QUEUE) {
             return user(client).deny("only queues can be partitioned");
         }

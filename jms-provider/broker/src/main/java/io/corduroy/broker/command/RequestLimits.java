@@ -79,16 +79,17 @@ public final class RequestLimits {
         SubscriptionSpec spec = command.subscription();
         String refusal =
                 memory.admitEndpoint(ENDPOINT_BYTES + Footprint.selectorBytes(command.selector()), openCount(client));
+        Destination topic = state.destination(command.destinationId());
         boolean subscribes = spec.kind() != SubscriptionSpec.Kind.QUEUE
                 && !command.mode().isBrowser()
-                && state.subscription(spec) == null;
+                && state.subscription(spec, topic == null ? 0 : topic.name().share()) == null;
         if (refusal == null && subscribes) {
             refusal = memory.admitDestination(
                     Footprint.subscriptionBytes(spec, command.selector()),
                     !spec.kind().isDurable());
         }
         refusal = unlessResuming(client, refusal);
-        return refusal == null && subscribes ? admitSubscriber(state.destination(command.destinationId())) : refusal;
+        return refusal == null && subscribes ? admitSubscriber(topic) : refusal;
     }
 
     private @Nullable String admitAdmin(ClientFrame.Admin command) {

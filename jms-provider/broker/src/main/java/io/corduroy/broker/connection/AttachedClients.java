@@ -8,6 +8,7 @@ import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Client;
+import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.ClientInstanceId;
@@ -141,12 +142,20 @@ public final class AttachedClients {
      * destinations are not announced: they are deleted often and never re-created.
      */
     public void announceDeleted(int destinationId, DestinationName name) {
-        if (name.kind().isTemporary()) {
-            return;
+        if (!name.kind().isTemporary() && name.share() == 0) {
+            announce(new ServerFrame.DestinationDeleted(partition, destinationId, name));
         }
+    }
+
+    /** Tells the clients that a stream has more shares. */
+    public void announceLayout(Destination home) {
+        announce(new ServerFrame.DestinationOpened(partition, 0, home.id(), home.settingsForClients()));
+    }
+
+    private void announce(ServerFrame frame) {
         for (AttachedClient client : inOrder) {
             if (client.link.protocolVersion() >= ProtocolVersion.V2) {
-                client.link.send(new ServerFrame.DestinationDeleted(partition, destinationId, name));
+                client.link.send(frame);
             }
         }
     }

@@ -7,6 +7,7 @@ import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.destination.DurableSelectors;
+import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Destination;
@@ -23,8 +24,10 @@ import io.corduroy.protocol.frame.ClientFrame.Unsubscribe;
 import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Opens and closes consumers, and finds, makes and ends the subscriptions that they ask for (3.1, 4.2 and 8.3). */
@@ -62,9 +65,13 @@ public final class Subscriptions {
 
     private void open(AttachedClient client, OpenConsumer command) throws Refused {
         Destination destination = state.destination(command.destinationId());
-        if (destination == null) {
+        if (destination == null || destination.isOnlyLayoutOn(command.partition())) {
             throw new Refused(
                     ErrorCode.DESTINATION_UNKNOWN, "destination " + command.destinationId() + " does not exist");
+        }
+        Optional<String> tooOld = Placement.versionProblem(destination, client.link.protocolVersion());
+        if (tooOld.isPresent()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, tooOld.get());
         }
         SubscriptionSpec spec = command.subscription();
         boolean ofQueue = spec.kind() == SubscriptionSpec.Kind.QUEUE;
@@ -127,7 +134,7 @@ public final class Subscriptions {
         recordOwner(client, spec);
         AttachedClient.LinkSide link = client.link;
         journal.whenApplied(() -> {
-            Subscription created = state.subscription(spec);
+            Subscription created = state.subscription(spec, destination.name().share());
             if (created == null || created.destination() != destination || consumer.isClosed()) {
                 link.failed(command.requestId(), ErrorCode.SUBSCRIPTION_CONFLICT, describe(spec) + " was changed");
                 return;
@@ -260,33 +267,47 @@ public final class Subscriptions {
     private @Nullable Subscription named(AttachedClient client, Destination destination, OpenConsumer command)
             throws Refused {
         SubscriptionSpec spec = command.subscription();
-        Subscription existing = state.subscription(spec);
-        if (existing == null) {
-            return null;
+        List<Subscription> replaced = new ArrayList<>();
+        for (Subscription each : state.subscriptionsNamed(spec)) {
+            if (isReplaced(each, client, destination, command)) {
+                replaced.add(each);
+            }
         }
+        replaced.forEach(each -> journal.append(journal.write.subscriptionDeleted(each.id())));
+        Subscription own = state.subscription(spec, destination.name().share());
+        return replaced.contains(own) ? null : own;
+    }
+
+    /** Another topic or selector on a durable subscription without consumers makes a new one (3.1, 8.3.3). */
+    private boolean isReplaced(
+            Subscription existing, AttachedClient client, Destination destination, OpenConsumer command)
+            throws Refused {
+        SubscriptionSpec spec = command.subscription();
+        boolean sameTopic = existing.destination()
+                .name()
+                .withShare(0)
+                .equals(destination.name().withShare(0));
         boolean active = isActiveElsewhere(client, existing);
         if (existing.spec().kind() != spec.kind()) {
             throw new Refused(
                     ErrorCode.SUBSCRIPTION_CONFLICT,
                     describe(spec) + " exists as " + existing.spec().kind());
         }
-        if (active && !spec.kind().isShared()) {
+        if (active && !spec.kind().isShared() && (!sameTopic || existing.destination() == destination)) {
             throw new Refused(ErrorCode.SUBSCRIPTION_CONFLICT, describe(spec) + " has an active consumer");
         }
-        boolean same = existing.destination() == destination
+        boolean same = sameTopic
                 && existing.selectorText().equals(command.selector())
                 && existing.spec().noLocal() == spec.noLocal();
         if (same) {
-            return existing;
+            return false;
         }
         if (active || !existing.isDurable()) {
             throw new Refused(
                     ErrorCode.SUBSCRIPTION_CONFLICT,
                     describe(spec) + " is in use with another topic, selector or noLocal");
         }
-        // Another topic or selector on a durable subscription without consumers makes a new one (3.1, 8.3.3).
-        journal.append(journal.write.subscriptionDeleted(existing.id()));
-        return null;
+        return true;
     }
 
     /** Consumers of the client's link before do not count: it is about to open them again, also one that was closed meanwhile. */
@@ -315,14 +336,26 @@ public final class Subscriptions {
     }
 
     public void onUnsubscribe(AttachedClient client, Unsubscribe command) {
-        Subscription subscription = state.subscription(command.subscription());
+        List<Subscription> named = state.subscriptionsNamed(command.subscription()).stream()
+                .filter(each -> !each.destination().name().name().equals(command.keptTopic()))
+                .toList();
+        Subscription subscription = named.isEmpty() ? null : named.get(0);
         boolean active =
-                subscription != null && deliveries.of(subscription).consumers().hasOpen();
+                named.stream().anyMatch(each -> deliveries.of(each).consumers().hasOpen());
+        // A version 1 client would delete the subscription on some shares only.
+        Optional<String> tooOld = named.stream()
+                .flatMap(each -> Placement.versionProblem(each.destination(), client.link.protocolVersion()).stream())
+                .findFirst();
         if (subscription == null || (!subscription.isDurable() && !active)) { // which ends by itself
             client.link.failed(
                     command.requestId(),
                     ErrorCode.SUBSCRIPTION_UNKNOWN,
                     describe(command.subscription()) + " does not exist");
+        } else if (tooOld.isPresent()) {
+            client.link.failed(
+                    command.requestId(),
+                    ErrorCode.SUBSCRIPTION_CONFLICT,
+                    describe(command.subscription()) + " exists, and " + tooOld.get());
         } else if (!command.anyKind()
                 && subscription.spec().kind() != command.subscription().kind()) {
             client.link.failed(
@@ -338,7 +371,7 @@ public final class Subscriptions {
                     describe(command.subscription()) + " has active consumers on "
                             + subscription.destination().name());
         } else {
-            journal.append(journal.write.subscriptionDeleted(subscription.id()));
+            named.forEach(each -> journal.append(journal.write.subscriptionDeleted(each.id())));
             journal.doneWhenApplied(client.link, command.requestId());
         }
     }

@@ -36,7 +36,7 @@ public final class DeadLetterRouter {
 
     /** Whether the queue of a name in settings, empty for none, is the one that the messages are in. */
     public boolean isThereAlready(String target, Subscription subscription) {
-        DestinationName own = subscription.destination().name();
+        DestinationName own = subscription.destination().name().withShare(0);
         return !target.isEmpty()
                 && (own.isOutbox() || own.equals(queue(target)) || own.equals(placement.queueHere(target)));
     }

@@ -3,7 +3,6 @@ package io.corduroy.broker.destination;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
-import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
@@ -11,23 +10,24 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.Spread;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps clients from using a queue's former partition count.
+ * Keeps clients from using a destination's former layout.
  *
  * <p>A change of the count announces itself, deletes the empty shares and replaces the home. A share is created only after the
  * home has confirmed the client's count. A confirmation before the announcement leaves a share that the change finds; one
- * after it cancels the change; one after the replacement fails. Nothing here is durable: a new leader refuses the change.
+ * after it cancels the change; one after the replacement fails. A deletion is announced by reading
+ * the home, as every release does first. Nothing here is durable: a new leader refuses the change.
  */
 public final class LayoutFence {
     /** Sends to an unknown ID are rejected, which makes clients of every protocol version resolve the queue again. */
@@ -42,19 +42,35 @@ public final class LayoutFence {
     private final Placement placement;
     private final Effects shell;
     private final Set<Opening> openings = new LinkedHashSet<>();
-    /** Destination IDs by the client that changes them. Each change has its own client. */
-    private final Map<ClientInstanceId, Integer> announced = new LinkedHashMap<>();
+    /** Announced repartitionings. Each has its own client. */
+    private final Set<Reader> announced = new LinkedHashSet<>();
+
+    /** Who has read which home since a share of it was last confirmed. */
+    private final Set<Reader> readers = new LinkedHashSet<>();
+
+    private record Reader(ClientInstanceId client, int destinationId) {}
 
     private static final class Opening {
         final AttachedClient.LinkSide link;
         final ClientFrame.OpenDestination command;
-        final Runnable open;
-        Forwarder.Layout layout = Forwarder.Layout.UNKNOWN;
+        final boolean createsHome;
+        final Consumer<Map<String, String>> open;
+        Optional<Map<String, String>> ofHome = Optional.empty();
+
+        @Nullable
+        Destination shareWhenAsked;
+
+        boolean overtaken;
         long dueMs;
 
-        Opening(AttachedClient.LinkSide link, ClientFrame.OpenDestination command, Runnable open) {
+        Opening(
+                AttachedClient.LinkSide link,
+                ClientFrame.OpenDestination command,
+                boolean createsHome,
+                Consumer<Map<String, String>> open) {
             this.link = link;
             this.command = command;
+            this.createsHome = createsHome;
             this.open = open;
         }
     }
@@ -66,35 +82,58 @@ public final class LayoutFence {
         this.shell = shell;
     }
 
-    /** Runs {@code open} unless the client asks for a share with an outdated partition count. */
-    public void ifCurrent(AttachedClient.LinkSide link, ClientFrame.OpenDestination command, Runnable open) {
+    /**
+     * Calls {@code open} with the settings for a missing share, unless the client's layout is outdated.
+     *
+     * @param mayCreate whether the client may create the destination automatically
+     */
+    public void ifCurrent(
+            AttachedClient.LinkSide link,
+            ClientFrame.OpenDestination command,
+            boolean mayCreate,
+            Consumer<Map<String, String>> open) {
         if (!needsConfirmation(command)) {
-            open.run();
+            Destination opened = state.destination(command.destination());
+            if (opened != null && !canConfirm()) {
+                cancelDeletions(opened);
+            }
+            open.accept(command.settings());
         } else if (openings.size() >= MAX_OPENING) {
             link.failed(
                     command.requestId(),
                     ErrorCode.RESOURCE_EXHAUSTED,
                     "too many partitioned queues are being opened; try again");
         } else {
-            openings.add(new Opening(link, command, open));
+            // After the restart of an in-memory broker, a client may reach a share before the home.
+            boolean createsHome = mayCreate
+                    && idOf(command.settings()).isEmpty()
+                    && isSameLayout(journal.configured(command.destination()).toMap(), command.settings());
+            openings.add(new Opening(link, command, createsHome, open));
             shell.continueSoon();
         }
     }
 
     private boolean needsConfirmation(ClientFrame.OpenDestination command) {
-        if (command.settings().isEmpty() || placement.isHere(command.destination())) {
+        if (command.settings().isEmpty() || placement.isHome(command.destination())) {
             return false;
         }
         Destination share = state.destination(command.destination());
-        return journal.level() >= ClusterLevel.L2
-                && shell.forwarder().isPresent()
-                && (share == null
-                        || !countOf(command)
-                                .equals(String.valueOf(share.settings().partitions())));
+        return canConfirm() && (share == null || !isSameLayout(share.settings().toMap(), command.settings()));
     }
 
-    private static String countOf(ClientFrame.OpenDestination command) {
-        return command.settings().getOrDefault(DestinationSetting.PARTITIONS.key(), "1");
+    private boolean canConfirm() {
+        return journal.level() >= ClusterLevel.L2 && shell.forwarder().isPresent();
+    }
+
+    /** An explicit layout keeps its ID when it is widened. */
+    private static boolean isSameLayout(Map<String, String> one, Map<String, String> other) {
+        String count = DestinationSetting.PARTITIONS.key();
+        return idOf(one).equals(idOf(other))
+                && (!idOf(one).isEmpty() || one.getOrDefault(count, "1").equals(other.getOrDefault(count, "1")));
+    }
+
+    private static String idOf(Map<String, String> settings) {
+        return ShareLayout.idIn(ShareLayout.textIn(settings));
     }
 
     /** Called on every turn of the leader. */
@@ -112,34 +151,88 @@ public final class LayoutFence {
 
     private void advance(Opening opening) {
         ClientFrame.OpenDestination command = opening.command;
+        Destination share = state.destination(command.destination());
         if (!opening.link.isOpen()) {
             openings.remove(opening);
-        } else if (opening.layout == Forwarder.Layout.CURRENT) {
-            adoptLeftover(command);
-            opening.open.run();
-            journal.whenApplied(() -> openings.remove(opening));
-        } else if (opening.layout == Forwarder.Layout.OUTDATED) {
+            return;
+        }
+        if (opening.ofHome.isEmpty() || opening.overtaken || share != opening.shareWhenAsked) {
+            opening.shareWhenAsked = share;
+            opening.overtaken = false;
+            askHome(opening);
+            return;
+        }
+        Map<String, String> settings = opening.ofHome.get();
+        if (settings.isEmpty() || !isSameLayout(settings, command.settings())) {
             openings.remove(opening);
             opening.link.send(
                     new ServerFrame.DestinationOpened(command.partition(), command.requestId(), UNKNOWN_ID, Map.of()));
-        } else {
-            shell.forwarder().orElseThrow().confirmLayout(command.destination(), countOf(command), layout -> {
-                opening.layout = layout;
-                opening.dueMs = layout == Forwarder.Layout.UNKNOWN ? journal.nowMs() + RETRY_MS : 0;
-                shell.continueSoon();
-            });
+            return;
+        }
+        boolean leftover = share != null && needsConfirmation(command);
+        if (share != null && leftover && share.hasLayout()) {
+            journal.append(journal.write.destinationDeleted(share.id())); // the rest of a forced deletion
+            journal.whenApplied(() -> resume(opening, 0));
+            return;
+        }
+        if (share != null && leftover) {
+            // It may hold messages that were confirmed after its queue was deleted; the successor takes them over.
+            journal.append(journal.write.destinationAltered(share.id(), settings));
+        }
+        opening.open.accept(settings);
+        journal.whenApplied(() -> openings.remove(opening));
+    }
+
+    private void askHome(Opening opening) {
+        DestinationName name = opening.command.destination().withShare(0);
+        Consumer<Optional<Map<String, String>>> answered = settings -> {
+            opening.ofHome = settings;
+            resume(opening, settings.isEmpty() ? journal.nowMs() + RETRY_MS : 0);
+        };
+        if (!placement.isHere(name)) {
+            shell.forwarder().orElseThrow().confirmLayout(name, opening.createsHome, answered);
+            return;
+        }
+        Optional.ofNullable(state.destination(name)).ifPresent(this::cancelChanges);
+        journal.whenApplied(() -> {
+            Destination home = state.destination(name);
+            answered.accept(
+                    Optional.of(home == null ? Map.of() : home.settings().toMap()));
+        });
+    }
+
+    private void resume(Opening opening, long dueMs) {
+        opening.dueMs = dueMs;
+        shell.continueSoon();
+    }
+
+    /** A share is deleted by force: confirmations that are under way no longer count. */
+    public void onForcedDeletion(DestinationName share) {
+        openings.stream()
+                .filter(each -> each.command.destination().equals(share))
+                .forEach(each -> each.overtaken = true);
+    }
+
+    /** A client has read a destination, and may go on to delete it. */
+    public void onRead(ClientInstanceId client, Destination destination) {
+        if (isHomeOfShares(destination)
+                && readers.add(new Reader(client, destination.id()))
+                && readers.size() > MAX_OPENING) {
+            readers.remove(readers.iterator().next());
         }
     }
 
-    /** A share that outlived a deleted queue takes the count of its successor, by which groups are checked. */
-    private void adoptLeftover(ClientFrame.OpenDestination command) {
-        Destination share = state.destination(command.destination());
-        String count = countOf(command);
-        boolean valid = IntStream.rangeClosed(2, Spread.MOST).anyMatch(each -> count.equals(String.valueOf(each)));
-        if (share != null && valid && needsConfirmation(command)) {
-            journal.append(
-                    journal.write.destinationAltered(share.id(), Map.of(DestinationSetting.PARTITIONS.key(), count)));
-        }
+    private boolean isHomeOfShares(Destination destination) {
+        return placement.isHome(destination.name())
+                && (destination.hasLayout()
+                        || placement
+                                        .layoutOf(destination.name(), destination.settings())
+                                        .size()
+                                > 1);
+    }
+
+    private void cancelDeletions(Destination destination) {
+        readers.removeIf(each -> each.destinationId() == destination.id());
     }
 
     /** Whether a share of the queue may be about to be created here. */
@@ -148,23 +241,28 @@ public final class LayoutFence {
     }
 
     public void announce(ClientInstanceId changer, Destination queue) {
-        announced.put(changer, queue.id());
+        announced.add(new Reader(changer, queue.id()));
         if (announced.size() > MAX_ANNOUNCED) {
-            announced.remove(announced.keySet().iterator().next());
+            announced.remove(announced.iterator().next());
         }
     }
 
     /** Cancels the changes that were announced to a queue's home. */
     public void cancelChanges(Destination queue) {
-        if (placement.isHere(queue.name())) {
-            announced.values().removeIf(id -> id == queue.id());
+        if (placement.isHome(queue.name())) {
+            cancelDeletions(queue);
+            announced.removeIf(each -> each.destinationId() == queue.id());
         }
     }
 
     /** What the destination has that keeps a client from deleting or replacing it. */
     Optional<String> obstacle(ClientInstanceId client, Destination destination, boolean replacing) {
-        boolean isAnnounced = Integer.valueOf(destination.id()).equals(announced.remove(client));
-        if (replacing && !isAnnounced && destination.settings().partitions() > 1) {
+        boolean isAnnounced = announced.remove(new Reader(client, destination.id()));
+        boolean disturbed = replacing
+                ? !isAnnounced
+                        && (destination.hasLayout() || destination.settings().partitions() > 1)
+                : isHomeOfShares(destination) && !readers.remove(new Reader(client, destination.id()));
+        if (disturbed) {
             return Optional.of("been used during the change; try again");
         }
         return replacing || isAnnounced ? immovableIds(destination) : Optional.empty();
@@ -172,7 +270,7 @@ public final class LayoutFence {
 
     /** IDs of ungrouped messages stay at the home. Those of a group would have to follow it to another partition. */
     public Optional<String> immovableIds(Destination queue) {
-        boolean mayBeGrouped = !placement.isHere(queue.name()) || queue.hasHadGroups();
+        boolean mayBeGrouped = !placement.isHome(queue.name()) || queue.hasHadGroups();
         return state.hasDuplicateIds(queue, true) || (mayBeGrouped && state.hasDuplicateIds(queue, false))
                 ? Optional.of(
                         "duplicate IDs that a new partition count would lose; to give them up, set duplicate-ids to none first")

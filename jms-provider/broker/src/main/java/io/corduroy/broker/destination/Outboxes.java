@@ -93,8 +93,10 @@ public final class Outboxes {
     public DestinationName localQueueFor(Destination source, DestinationName target) {
         Destination here = state.destination(target);
         boolean direct = here == null
-                ? placement.isHere(target)
-                : deletions.admit(here) && (here.settings().partitions() == 1 || !mayHaveGroups(source));
+                ? placement.isHere(target) && !journal.mayGetLayout(target)
+                : deletions.admit(here)
+                        && !here.hasLayout()
+                        && (here.settings().partitions() == 1 || !mayHaveGroups(source));
         // Groups have a fixed partition, and no message may overtake those in the outbox.
         return direct && !isInUse(outboxOf(target)) ? target : open(target);
     }
@@ -303,6 +305,7 @@ public final class Outboxes {
                 activate(each.name());
             } else if (!checkingShare
                     && each.isQueue()
+                    && !each.hasLayout()
                     && each.settings().partitions() > 1
                     && !isEmpty(each)
                     && !placement.isHere(each.name())) {

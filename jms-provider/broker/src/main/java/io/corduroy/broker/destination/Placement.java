@@ -1,8 +1,13 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.state.Destination;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.Spread;
+import java.util.Optional;
 
 /** Which partition a destination is placed on. */
 public final class Placement {
@@ -17,21 +22,51 @@ public final class Placement {
     }
 
     public boolean isHere(DestinationName name) {
-        return shell.partitionOf(name) == partition;
+        return partitionOf(name) == partition;
+    }
+
+    /** Whether the entry under this name is the one that records the destination's layout. */
+    public boolean isHome(DestinationName name) {
+        return name.share() == 0 && isHere(name);
+    }
+
+    /** Whether settings put the named share on this partition. */
+    public boolean holds(DestinationName name, DestinationSettings settings) {
+        ShareLayout layout = layoutOf(name, settings);
+        return layout.isExplicit()
+                ? name.share() < layout.size() && layout.partitionOf(name.share()) == partition
+                : name.share() == 0 && settings.layout().isEmpty() && name.kind() == DestinationName.Kind.QUEUE;
+    }
+
+    public ShareLayout layoutOf(DestinationName name, DestinationSettings settings) {
+        return ShareLayout.of(settings.layout(), settings.partitions(), partitionOf(name), shell.hashModulus());
+    }
+
+    /** Why a client of a protocol version cannot use a destination. */
+    public static Optional<String> versionProblem(Destination destination, int protocolVersion) {
+        return destination.hasLayout() && protocolVersion < ProtocolVersion.V2
+                ? Optional.of(destination.name()
+                        + " has a partition layout that this client cannot address; upgrade the client")
+                : Optional.empty();
     }
 
     public int partitionOf(DestinationName name) {
-        return shell.partitionOf(name);
+        return name.pinnedPartition() == partition ? partition : shell.partitionOf(name);
     }
 
-    /** Whether a message was routed by another partition count than the queue has. */
-    public boolean isGroupElsewhere(DestinationName queue, int partitions, String groupId) {
-        return partitions > 1
-                && !groupId.isEmpty()
-                && shell.partitionCount() > 1
-                && Spread.of(partitionOf(queue), partitions, shell.partitionCount())
-                                .partitionOfGroup(groupId)
-                        != partition;
+    /** Whether a message was routed by another layout than the destination has. */
+    public boolean isMisrouted(Destination destination, String groupId, int protocolVersion) {
+        DestinationName name = destination.name();
+        int count = destination.settings().partitions();
+        boolean byGroup = count > 1 && destination.isQueue() && !groupId.isEmpty();
+        if (destination.hasLayout()) {
+            return protocolVersion < ProtocolVersion.V2
+                    || destination.isOnlyLayoutOn(partition)
+                    || (byGroup && ShareLayout.shareOfKey(name, groupId, count) != name.share());
+        }
+        return byGroup
+                && shell.hashModulus() > 1
+                && Spread.of(partitionOf(name), count, shell.hashModulus()).partitionOfGroup(groupId) != partition;
     }
 
     /** The queue of a name if it lives here, else the first of NAME.1, NAME.2 … that does: "DLQ", or perhaps "DLQ.4". */
@@ -43,6 +78,10 @@ public final class Placement {
     /** The first of NAME.1, NAME.2 … that is placed on this partition. */
     DestinationName numberedQueueHere(String name) {
         String base = name.substring(0, Math.min(name.length(), DestinationName.MAX_NAME_LENGTH - SUFFIX_LENGTH));
+        // No name hashes to an added partition. A shell that reports no count has the modulus 1 for any number.
+        if (partition > shell.hashModulus() && partition <= shell.createdPartitionCount()) {
+            return new DestinationName(DestinationName.Kind.QUEUE, base + "@" + partition);
+        }
         DestinationName wanted = new DestinationName(DestinationName.Kind.QUEUE, base + ".1");
         for (int n = 2; !isHere(wanted); n++) {
             wanted = new DestinationName(DestinationName.Kind.QUEUE, base + "." + n);

@@ -68,9 +68,10 @@ public final class VirtualTopics {
 
     private static Optional<VirtualQueue> boundQueue(Subscription subscription) {
         return VirtualQueue.boundBy(subscription.spec())
-                .filter(bound -> bound.topic().equals(subscription.destination().name())
-                        && subscription.isDurable()
-                        && subscription.selector() == null);
+                .filter(bound ->
+                        bound.topic().equals(subscription.destination().name().withShare(0))
+                                && subscription.isDurable()
+                                && subscription.selector() == null);
     }
 
     private boolean moveSome(Subscription binding, DestinationName queue) {

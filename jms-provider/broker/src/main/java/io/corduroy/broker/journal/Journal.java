@@ -1,6 +1,7 @@
 package io.corduroy.broker.journal;
 
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.port.ReplicaView;
@@ -20,6 +21,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import java.nio.ByteBuffer;
@@ -39,6 +41,8 @@ public final class Journal {
     private final PartitionLog transientLog;
     private final PartitionState state;
     private final PartitionSettings config;
+    private final Effects shell;
+    private int unappliedLayouts;
     private final PendingResponses completions = new PendingResponses();
     private final OverflowBuffer overflow;
     private final ReplicaView replication;
@@ -55,7 +59,9 @@ public final class Journal {
             PartitionLog transientLog,
             PartitionState state,
             PartitionSettings config,
-            ReplicaView replication) {
+            ReplicaView replication,
+            Effects shell) {
+        this.shell = shell;
         this.log = log;
         this.transientLog = transientLog;
         this.state = state;
@@ -139,20 +145,45 @@ public final class Journal {
                 config.newDestinations().apply(name).differencesFrom(DestinationSettings.DEFAULTS);
         settings.putAll(given);
         StreamSettings.complete(name, settings, level());
-        if (name.kind() != DestinationName.Kind.QUEUE
-                || "true".equals(settings.get(DestinationSetting.EXCLUSIVE.key()))) {
-            settings.remove(DestinationSetting.PARTITIONS.key()); // lives on one, whatever holds for others
-        }
+
         if (level() < ClusterLevel.L2 && "true".equals(settings.remove(DestinationSetting.PAUSED.key()))) {
             LOG.warn("{} is created unpaused: {}", name, ClusterLevel.required("pausing", ClusterLevel.L2));
         }
-        append(write.destinationCreated(name, owner, settings));
+        append(write.destinationCreated(name, owner, withLayout(name, settings)));
+        if (!ShareLayout.textIn(settings).isEmpty()) {
+            unappliedLayouts++;
+            onceApplied(() -> unappliedLayouts--);
+        }
+    }
+
+    /** Puts the layout of a new destination into its settings, and returns them. */
+    public Map<String, String> withLayout(DestinationName name, Map<String, String> settings) {
+        NewLayouts.resolve(name, settings, level(), shell, newLayoutId());
+        return settings;
+    }
+
+    /** Differs from the ID of every earlier destination of the same name. */
+    public String newLayoutId() {
+        return Long.toHexString((nowMs << 20) + (state.epoch() << 10) + appendedRecords);
+    }
+
+    /** The settings that the configuration gives to a new destination. */
+    public DestinationSettings configured(DestinationName name) {
+        return config.newDestinations().apply(name);
+    }
+
+    /** Whether a destination that is missing now may have an explicit layout when the next record is applied. */
+    public boolean mayGetLayout(DestinationName name) {
+        return unappliedLayouts > 0 || !configured(name).layout().isEmpty();
     }
 
     /** Creates this partition's share of a queue that is spread, with the settings that the queue has at its home. */
     public void createShare(DestinationName name, DestinationSettings ofHome) throws InvalidArgumentException {
         if (ofHome.paused() && level() < ClusterLevel.L2) {
             throw new InvalidArgumentException(ClusterLevel.required("pausing", ClusterLevel.L2));
+        }
+        if ((ofHome.stream() || !ofHome.layout().isEmpty()) && level() < ClusterLevel.L2) {
+            throw new InvalidArgumentException(ClusterLevel.required("a layout", ClusterLevel.L2));
         }
         append(write.destinationCreated(name, 0, ofHome.differencesFrom(DestinationSettings.DEFAULTS)));
     }

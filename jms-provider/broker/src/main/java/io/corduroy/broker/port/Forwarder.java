@@ -1,6 +1,7 @@
 package io.corduroy.broker.port;
 
 import io.corduroy.protocol.DestinationName;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -15,14 +16,11 @@ public interface Forwarder {
     /** If a queue no longer extends to the partition, moves its messages from there to its current partitions. */
     void checkShare(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded);
 
-    /** Asks a queue's home whether a client's partition count holds, and cancels any change of it that is under way. */
-    void confirmLayout(DestinationName queue, String partitions, Consumer<Layout> whenEnded);
-
-    /** What a queue's home says about a partition count. */
-    enum Layout {
-        CURRENT,
-        OUTDATED,
-        /** The home did not answer. */
-        UNKNOWN
-    }
+    /**
+     * Reads a destination's settings from its home, and cancels any repartitioning or deletion that is under way.
+     *
+     * @param create whether to create a missing destination first
+     * @param whenEnded gets no map if the home did not answer, and an empty one if the destination does not exist
+     */
+    void confirmLayout(DestinationName name, boolean create, Consumer<Optional<Map<String, String>>> whenEnded);
 }

@@ -306,8 +306,7 @@ public final class Sends {
             return unknown(send);
         }
         if (journal.level() >= ClusterLevel.L2
-                && placement.isGroupElsewhere(
-                        destination.name(), destination.settings().partitions(), send.groupId())) {
+                && placement.isMisrouted(destination, send.groupId(), client.link.protocolVersion())) {
             return new Refusal(
                     ErrorCode.DESTINATION_UNKNOWN, destination.name() + " has a new partition count; send again");
         }

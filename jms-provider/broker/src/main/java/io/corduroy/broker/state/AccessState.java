@@ -43,12 +43,10 @@ public final class AccessState {
 
     void applySubscriptionOwner(ByteBuffer in) {
         // Shared and unshared durable subscriptions have one name space.
-        Subscription subscription = state.subscription(new SubscriptionSpec(
+        List<Subscription> named = state.subscriptionsNamed(new SubscriptionSpec(
                 SubscriptionSpec.Kind.SHARED_DURABLE, Varints.getString(in), Varints.getString(in), false));
         String user = Varints.getString(in);
-        if (subscription != null && subscription.user.isEmpty()) {
-            subscription.user = user;
-        }
+        named.stream().filter(each -> each.user.isEmpty()).forEach(each -> each.user = user);
     }
 
     void readBranchOwner(ByteBuffer in) {

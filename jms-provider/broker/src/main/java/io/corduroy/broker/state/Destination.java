@@ -3,12 +3,15 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneMemory;
 import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.stream.Streams;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A queue or topic: its lanes, created when the first message comes, and its subscriptions. */
@@ -54,6 +57,26 @@ public final class Destination {
 
     void alter(DestinationSettings newSettings) {
         settings = newSettings;
+    }
+
+    /** What its home tells clients, so that they find the shares; empty if there can be no other. */
+    public Map<String, String> settingsForClients() {
+        if (settings.partitions() == 1 && !hasLayout() && !settings.stream()) {
+            return Map.of();
+        }
+        Map<String, String> all = settings.toMap();
+        ClusterLevel.removeNewerDefaults(all); // the client may pass them to a node that knows only level 1
+        return all;
+    }
+
+    /** Whether its layout is explicit, which protocol version 1 cannot address. */
+    public boolean hasLayout() {
+        return !settings.layout().isEmpty();
+    }
+
+    /** Whether this is a home's entry that only records the layout, because share 0 is on another partition. */
+    public boolean isOnlyLayoutOn(int partition) {
+        return hasLayout() && name.share() == 0 && !ShareLayout.startsOn(settings.layout(), partition);
     }
 
     /** Messages that were sent here and may not be delivered yet: no subscription has them before that. */

@@ -9,6 +9,7 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ final class Destinations {
     final NumberMap<Subscription> subscriptions = new NumberMap<>();
     // For look-ups only, never iterated.
     private final Map<DestinationName, Destination> byName = new HashMap<>();
-    private final Map<SubscriptionName, Subscription> subscriptionsByName = new HashMap<>();
+    private final Map<SubscriptionName, List<Subscription>> subscriptionsByName = new HashMap<>();
 
     /** Durable and non-durable subscriptions have name spaces of their own (Jakarta Messaging 3.1, 4.2). */
     private record SubscriptionName(boolean durable, String clientId, String name) {
@@ -70,8 +71,17 @@ final class Destinations {
     }
 
     @Nullable
-    Subscription subscription(SubscriptionSpec spec) {
-        return subscriptionsByName.get(SubscriptionName.of(spec));
+    Subscription subscription(SubscriptionSpec spec, int share) {
+        for (Subscription each : subscriptionsNamed(spec)) {
+            if (each.destination().name().share() == share) {
+                return each;
+            }
+        }
+        return null;
+    }
+
+    List<Subscription> subscriptionsNamed(SubscriptionSpec spec) {
+        return List.copyOf(subscriptionsByName.getOrDefault(SubscriptionName.of(spec), List.of()));
     }
 
     /** Volatile subscriptions of higher numbers have been there. */
@@ -158,7 +168,7 @@ final class Destinations {
         Destination destination = all.get(Varints.get(record));
         SubscriptionSpec spec = RecordFields.subscriptionSpec(record);
         String selector = Varints.getString(record);
-        if (destination != null && subscription(spec) == null) {
+        if (destination != null && subscription(spec, destination.name().share()) == null) {
             add(new Subscription((int) nextSubscription++, destination, spec, selector, Lanes.parsed(selector), null));
         }
     }
@@ -167,7 +177,11 @@ final class Destinations {
         subscriptions.put(subscription.id(), subscription);
         subscription.destination().add(subscription);
         if (!subscription.spec().name().isEmpty()) {
-            subscriptionsByName.put(SubscriptionName.of(subscription.spec()), subscription);
+            // All shares of a subscription have one owner.
+            subscriptionsNamed(subscription.spec()).forEach(other -> subscription.user = other.user);
+            subscriptionsByName
+                    .computeIfAbsent(SubscriptionName.of(subscription.spec()), name -> new ArrayList<>(1))
+                    .add(subscription);
         }
     }
 
@@ -189,7 +203,10 @@ final class Destinations {
 
     void freeName(Subscription subscription) {
         if (!subscription.spec().name().isEmpty()) {
-            subscriptionsByName.remove(SubscriptionName.of(subscription.spec()), subscription);
+            subscriptionsByName.computeIfPresent(SubscriptionName.of(subscription.spec()), (name, named) -> {
+                named.remove(subscription);
+                return named.isEmpty() ? null : named;
+            });
         }
     }
 

@@ -375,7 +375,18 @@ public final class PartitionState {
 
     /** A named subscription of the same durability, client identifier and name. */
     public @Nullable Subscription subscription(SubscriptionSpec spec) {
-        return destinations.subscription(spec);
+        List<Subscription> named = subscriptionsNamed(spec);
+        return named.isEmpty() ? null : named.get(0);
+    }
+
+    /** A named subscription exists once for each share of its topic. */
+    public @Nullable Subscription subscription(SubscriptionSpec spec, int share) {
+        return destinations.subscription(spec, share);
+    }
+
+    /** The subscriptions of one name on all shares that this partition holds. */
+    public List<Subscription> subscriptionsNamed(SubscriptionSpec spec) {
+        return destinations.subscriptionsNamed(spec);
     }
 
     public NumberMap<Subscription> subscriptions() {

@@ -166,7 +166,7 @@ final class Acknowledgments {
                 id -> {
                     sent[0]++;
                     return new ClientFrame.Acknowledge(
-                            consumer.partition(), id, session.id, consumer.id(), number, ranges, patient);
+                            consumer.partition(), id, session.id, consumer.wireId(), number, ranges, patient);
                 },
                 Completion.of(
                         done -> {

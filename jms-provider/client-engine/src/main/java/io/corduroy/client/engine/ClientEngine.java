@@ -70,6 +70,8 @@ public final class ClientEngine {
         acknowledgments = new Acknowledgments(outbox, registry, openings, credits);
         releases = new Releases(outbox, registry, openings, credits, acknowledgments);
         consumers = new Consumers(registry, openings, resumption, ends, subscriptions, credits, acknowledgments);
+        openings.whenWidened(consumers::onWidened);
+        openings.whenWidened(home -> outbox.onDestinationDeleted(home.name)); // sessions resolve their routes again
         sessions = new Sessions(outbox, wire, registry, openings, acknowledgments);
         commits = new Commits(wire, registry, acknowledgments);
         branches = new Branches(wire, registry, openings, acknowledgments);
@@ -538,6 +540,11 @@ public final class ClientEngine {
     /** The partition that holds a queue or topic of a name. */
     public int partitionOfName(String name) {
         return partitionOf(new DestinationName(DestinationName.Kind.QUEUE, name));
+    }
+
+    /** The number of partitions that names are hashed to. */
+    public int hashModulus() {
+        return registry.image().hashModulus();
     }
 
     /** All partitions. */

@@ -38,7 +38,7 @@ final class ConsumerEnds {
                 consumer.partition(),
                 Repetition.REPEATED_UNLESS_FORGOTTEN,
                 id -> new ClientFrame.CloseConsumer(
-                        consumer.partition(), id, consumer.id(), consumer.keptBut(returned.toList())),
+                        consumer.partition(), id, consumer.wireId(), consumer.keptBut(returned.toList())),
                 answer -> {
                     closed.run();
                     completion.onDone(Nothing.NOTHING);
@@ -55,6 +55,11 @@ final class ConsumerEnds {
         if (consumer.hasClaims() && failure.code() != ErrorCode.DESTINATION_UNKNOWN) {
             registry.onDispossessed(consumer);
         }
+        onFailed(consumer, failure);
+    }
+
+    /** Closes a consumer on all shares and tells its user why. */
+    void onFailed(ConsumerState consumer, Failure failure) {
         consumer.window.end();
         closeAll(consumer.id());
         outbox.onConsumerClosed(consumer.id(), failure);

@@ -60,6 +60,7 @@ final class ConsumerState {
     /** By lane, the highest sequence that the application has acknowledged or rolled back. */
     private final NavigableMap<Integer, Long> lastSeen = new TreeMap<>();
 
+    private int wireId;
     private long granted;
     private boolean returnedPrefetch;
     private boolean browsed;
@@ -74,10 +75,20 @@ final class ConsumerState {
         this.spec = spec;
         this.destination = destination;
         this.window = window;
+        this.wireId = spec.consumerId();
     }
 
     int id() {
         return spec.consumerId();
+    }
+
+    /** Its number in frames: a partition sees one consumer for each share that it holds. */
+    int wireId() {
+        return wireId;
+    }
+
+    void useWireId(int number) {
+        wireId = number;
     }
 
     int partition() {

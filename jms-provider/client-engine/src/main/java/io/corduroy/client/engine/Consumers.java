@@ -8,9 +8,11 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Opens and closes consumers, and learns from the session how much they can take. A consumer of a queue that is spread consumes
@@ -25,6 +27,9 @@ final class Consumers {
     private final Subscriptions subscriptions;
     private final Credits credits;
     private final Acknowledgments acknowledgments;
+
+    /** Consumers of streams that are opening further shares. */
+    private final Set<Integer> widening = new HashSet<>();
 
     Consumers(
             Registry registry,
@@ -55,17 +60,22 @@ final class Consumers {
                 Completion.of(
                         partition -> subscriptions.claimName(
                                 spec,
-                                partition,
+                                openings.layoutOf(openings.destination(spec.destination(), true))
+                                        .partitionOf(0),
                                 Completion.of(free -> openAll(spec, completion), completion::onFailed)),
                         completion::onFailed));
     }
 
     private void openAll(ConsumerSpec spec, Completion<Nothing> completion) {
         DestinationState home = openings.destination(spec.destination(), true);
-        int shares = openings.spreadOf(home).size();
+        int shares = openings.layoutOf(home).size();
+        if (home.isStream() && !spec.mode().isBrowser() && (shares == 1 || spec.mode() != Mode.EXCLUSIVE)) {
+            openStream(spec, home, completion);
+            return;
+        }
         ReceiveWindow window = new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), shares);
         if (shares == 1) {
-            openOn(new ConsumerState(spec, home, window), completion);
+            openShare(spec, openings.share(home, 0), window, completion);
         } else if (spec.mode() == Mode.EXCLUSIVE) {
             completion.onFailed(
                     Failure.refused(
@@ -73,28 +83,88 @@ final class Consumers {
                             spec.destination() + " is partitioned across " + shares
                                     + " partitions and cannot have an exclusive consumer; message groups (JMSXGroupID) keep their order"));
         } else {
-            openShares(spec, home, window, shares, completion);
+            openShares(spec, home, window, 0, closingOnFailure(spec, window, completion));
         }
     }
 
-    /** It is open when it is on all partitions, or on none. */
-    private void openShares(
-            ConsumerSpec spec,
-            DestinationState home,
-            ReceiveWindow window,
-            int shares,
-            Completion<Nothing> completion) {
-        Countdown all = Countdown.ofAllAnswers(shares, Completion.of(completion::onDone, failure -> {
+    /** A consumer is open on all shares or on none. */
+    private Completion<Nothing> closingOnFailure(
+            ConsumerSpec spec, ReceiveWindow window, Completion<Nothing> completion) {
+        return Completion.of(completion::onDone, failure -> {
+            window.end();
+            widening.remove(spec.consumerId());
             ends.closeAll(spec.consumerId());
             completion.onFailed(failure);
-        }));
-        for (int share = 0; share < shares; share++) {
-            DestinationState destination = openings.share(home, share);
-            openings.whenOpen(
-                    destination,
-                    Completion.of(
-                            partition -> openOn(new ConsumerState(spec, destination, window), all), all::onFailed));
+        });
+    }
+
+    /**
+     * Share 0 comes first, and decides between competing subscribers. The layout is read after that: a widening either shows in
+     * it, or finds the subscription on share 0 and copies it.
+     */
+    private void openStream(ConsumerSpec spec, DestinationState home, Completion<Nothing> completion) {
+        ReceiveWindow window = new ReceiveWindow(
+                spec.prefetch(), spec.prefetchBytes(), openings.layoutOf(home).size());
+        Completion<Nothing> whole = closingOnFailure(spec, window, completion);
+        Completion<Nothing> current = Completion.of(read -> widen(spec, home, window, 1, whole), whole::onFailed);
+        widening.add(spec.consumerId());
+        openShare(
+                spec,
+                openings.share(home, 0),
+                window,
+                Completion.of(open -> openings.submit(resumption.layoutRequest(home, current)), whole::onFailed));
+    }
+
+    /** Extends the open consumers of a stream to its new shares. */
+    void onWidened(DestinationState home) {
+        for (ConsumerState first : registry.consumers()) {
+            if (first.share() == 0
+                    && first.destination.isShareOf(home)
+                    && first.takesDeliveries()
+                    && !first.isBrowser()
+                    && widening.add(first.id())) {
+                widen(first.spec, home, first.window, first.window.shares(), Completion.of(open -> {}, failure -> {
+                    widening.remove(first.id());
+                    if (!first.window.hasEnded() && registry.isOpen(first.spec.sessionId())) {
+                        ends.onFailed(first, failure);
+                    }
+                }));
+            }
         }
+    }
+
+    private void widen(
+            ConsumerSpec spec, DestinationState home, ReceiveWindow window, int from, Completion<Nothing> completion) {
+        int shares = openings.layoutOf(home).size();
+        if (from >= shares) {
+            widening.remove(spec.consumerId());
+            completion.onDone(Nothing.NOTHING);
+            return;
+        }
+        window.widen(shares);
+        openShares(
+                spec,
+                home,
+                window,
+                from,
+                Completion.of(open -> widen(spec, home, window, shares, completion), completion::onFailed));
+    }
+
+    private void openShares(
+            ConsumerSpec spec, DestinationState home, ReceiveWindow window, int from, Completion<Nothing> completion) {
+        int shares = window.shares();
+        Countdown all = Countdown.ofAllAnswers(shares - from, completion);
+        for (int share = from; share < shares; share++) {
+            openShare(spec, openings.share(home, share), window, all);
+        }
+    }
+
+    private void openShare(
+            ConsumerSpec spec, DestinationState share, ReceiveWindow window, Completion<Nothing> completion) {
+        openings.whenOpen(
+                share,
+                Completion.of(
+                        partition -> openOn(new ConsumerState(spec, share, window), completion), completion::onFailed));
     }
 
     private void openOn(ConsumerState consumer, Completion<Nothing> completion) {
@@ -120,6 +190,9 @@ final class Consumers {
                     credits.grant(consumer, true);
                 },
                 failure -> {
+                    if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
+                        consumer.destination.onGone();
+                    }
                     registry.remove(consumer);
                     completion.onFailed(failure);
                 }));
@@ -199,10 +272,14 @@ final class Consumers {
     }
 
     private void drain(ConsumerState share, Completion<Nothing> completion) {
+        if (share.state == ConsumerState.State.OPENING && widening.contains(share.id())) {
+            completion.onDone(Nothing.NOTHING);
+            return;
+        }
         openings.submit(
                 share.partition(),
                 Repetition.REPEATED_UNLESS_FORGOTTEN,
-                id -> new ClientFrame.Drain(share.partition(), id, share.id()),
+                id -> new ClientFrame.Drain(share.partition(), id, share.wireId()),
                 completion);
     }
 
@@ -218,7 +295,7 @@ final class Consumers {
         openings.submit(new Request(
                 partition,
                 Repetition.REPEATED,
-                id -> new ClientFrame.FetchPiece(partition, id, consumerId, lane, inLane, piece),
+                id -> new ClientFrame.FetchPiece(partition, id, found.get().wireId(), lane, inLane, piece),
                 answer -> {
                     if (answer instanceof ServerFrame.Piece got) {
                         completion.onDone(FrameReader.copy(got.bytes()));
@@ -239,6 +316,7 @@ final class Consumers {
         }
         acknowledgments.sendOf(shares.get(0).spec.sessionId());
         Completion<Nothing> all = shares.size() == 1 ? completion : Countdown.ofAllAnswers(shares.size(), completion);
+        shares.get(0).window.end();
         Map<Integer, List<LaneRange>> unseenByShare = ShareSequence.byShare(unseen);
         for (ConsumerState share : shares) {
             openings.attached(share.partition());

@@ -48,8 +48,11 @@ final class Credits {
         if (!wire.isLive(partition) || wire.uplink.version(partition) < ProtocolVersion.V2) {
             return false;
         }
-        wire.uplink.send(new ClientFrame.Processing(
-                partition, delivery.consumerId(), ShareSequence.inLanes(List.of(delivery.range()))));
+        int wireId = registry.share(delivery.consumerId(), ShareSequence.shareOf(delivery.sequence()))
+                .map(ConsumerState::wireId)
+                .orElse(0);
+        wire.uplink.send(
+                new ClientFrame.Processing(partition, wireId, ShareSequence.inLanes(List.of(delivery.range()))));
         return true;
     }
 
@@ -64,13 +67,13 @@ final class Credits {
         // An application in a long job will continue, and a competitor must not see its messages late (4.1.2).
         boolean busy = !stopped && consumer.hasReturnedPrefetch();
         if ((blocked || busy) && wire.isLive(consumer.partition())) {
-            wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.id(), 0));
+            wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.wireId(), 0));
         }
     }
 
     private void sendCredit(ConsumerState consumer, long count) {
         if (count > 0 && consumer.state == ConsumerState.State.OPEN && wire.isLive(consumer.partition())) {
-            wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.id(), (int) count));
+            wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.wireId(), (int) count));
         }
     }
 }

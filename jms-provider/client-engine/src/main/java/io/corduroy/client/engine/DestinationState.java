@@ -2,13 +2,15 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ShareLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A destination as one of its partitions knows it. Most live on one. A queue that is spread has one of these for each of its
- * shares; the first, at home, says over how many partitions it is spread, and the others follow it.
+ * A destination as one of its partitions knows it. The entry at its home has the layout and is usually the first share too;
+ * every other share has its own entry.
  */
 final class DestinationState {
 
@@ -21,7 +23,10 @@ final class DestinationState {
     final DestinationName name;
     final int partition;
     final boolean create;
-    /** How many partitions behind home this one is. */
+    /** The name under which its partition knows it. */
+    final DestinationName storedName;
+
+    /** Its number in the layout. */
     final int share;
 
     private final DestinationState home;
@@ -31,6 +36,11 @@ final class DestinationState {
     /** At home: the settings of what is spread, empty if it is not. */
     private Map<String, String> settings = Map.of();
 
+    private @Nullable ShareLayout layout;
+
+    /** At home: called when a stream has got more shares. */
+    Runnable whenWidened = () -> {};
+
     private long turns;
 
     final List<Completion<Integer>> waiting = new ArrayList<>();
@@ -38,24 +48,50 @@ final class DestinationState {
     /** A destination at its home. */
     DestinationState(DestinationName name, int partition, boolean create) {
         this.name = name;
+        this.storedName = name;
         this.partition = partition;
         this.create = create;
         this.share = 0;
         this.home = this;
     }
 
-    /** The share that another partition has. */
-    DestinationState(DestinationState home, int share, int partition) {
+    /** A share other than the home's own. */
+    DestinationState(DestinationState home, int share, ShareLayout layout) {
         this.name = home.name;
-        this.partition = partition;
+        this.storedName = layout.nameOf(name, share);
+        this.partition = layout.partitionOf(share);
         this.create = home.create;
         this.share = share;
         this.home = home;
     }
 
-    /** Over how many partitions it is to be spread, as far as is known. */
-    int wantedPartitions() {
-        return Integer.parseInt(home.settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1"));
+    boolean isHome() {
+        return home == this;
+    }
+
+    /** The layout as far as it is known. */
+    ShareLayout layout(int hashModulus) {
+        ShareLayout known = home.layout;
+        if (known == null) {
+            known = ShareLayout.of(home.settings, home.partition, hashModulus);
+            home.layout = known;
+        }
+        return known;
+    }
+
+    /** Whether it can get more shares while it is in use. */
+    boolean isStream() {
+        return "true".equals(home.settings.get(DestinationSetting.STREAM.key()));
+    }
+
+    /** The home has reported its settings. */
+    void onSettings(Map<String, String> reported) {
+        boolean changed = isStream() && isHome() && !settings.equals(reported);
+        settings = reported;
+        layout = null;
+        if (changed) {
+            whenWidened.run();
+        }
     }
 
     boolean isSpread() {
@@ -78,12 +114,12 @@ final class DestinationState {
 
     /** What a partition has to know to create its share. */
     Map<String, String> settingsForShare() {
-        return share == 0 ? Map.of() : home.settings;
+        return isHome() ? Map.of() : home.settings;
     }
 
     /** A share is not the one any more if its queue was deleted and made again. */
     boolean isOpen() {
-        return state == State.OPEN && (share == 0 || idOfHome == home.id);
+        return state == State.OPEN && (isHome() || idOfHome == home.id);
     }
 
     /** Its partition does not know it any more: it, and the queue that it is a share of, are looked for again when needed. */
@@ -98,10 +134,13 @@ final class DestinationState {
     }
 
     void onOpened(int newId, Map<String, String> newSettings) {
+        if (isReplacedBy(newId)) {
+            settings = Map.of();
+        }
         id = newId;
         idOfHome = home.id;
-        settings = newSettings;
         state = State.OPEN;
+        onSettings(newSettings);
         List<Completion<Integer>> told = List.copyOf(waiting);
         waiting.clear();
         told.forEach(completion -> completion.onDone(partition));

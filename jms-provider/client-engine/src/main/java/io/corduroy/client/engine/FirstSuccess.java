@@ -3,7 +3,7 @@ package io.corduroy.client.engine;
 import io.corduroy.protocol.ErrorCode;
 import java.util.Optional;
 
-/** Several answers of which one has to be good: what lies on one partition, asked of all. */
+/** The answers of all partitions about a subscription: at least one must have it, and none that has it may refuse. */
 final class FirstSuccess implements Completion<Nothing> {
 
     private final Completion<Nothing> whole;
@@ -36,7 +36,9 @@ final class FirstSuccess implements Completion<Nothing> {
         if (open > 0) {
             return;
         }
-        if (succeeded) {
+        if (succeeded
+                && worst.filter(failure -> failure.code() != ErrorCode.SUBSCRIPTION_UNKNOWN)
+                        .isEmpty()) {
             whole.onDone(Nothing.NOTHING);
         } else {
             worst.ifPresent(whole::onFailed);

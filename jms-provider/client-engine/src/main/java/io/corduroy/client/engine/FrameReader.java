@@ -84,7 +84,13 @@ final class FrameReader implements ServerFrame.Handler {
 
     @Override
     public void onDestinationOpened(ServerFrame.DestinationOpened frame) {
-        wire.onAnswer(frame.requestId(), frame);
+        if (frame.requestId() != 0) {
+            wire.onAnswer(frame.requestId(), frame);
+            return;
+        }
+        registry.destinationsOn(frame.partition()).stream()
+                .filter(each -> each.isHome() && each.id == frame.destinationId())
+                .forEach(home -> home.onSettings(frame.settings()));
     }
 
     @Override
@@ -130,7 +136,7 @@ final class FrameReader implements ServerFrame.Handler {
         }
         Delivery delivery = new Delivery(
                 frame.partition(),
-                frame.consumerId(),
+                consumer.id(),
                 frame.lane(),
                 ShareSequence.of(consumer.share(), frame.sequence()),
                 frame.deliveryCount(),
@@ -157,10 +163,12 @@ final class FrameReader implements ServerFrame.Handler {
     @Override
     public void onDrained(ServerFrame.Drained frame) {
         if (frame.requestId() == 0) {
-            registry.consumer(frame.consumerId(), frame.partition()).ifPresent(ConsumerState::onBrowsed);
-            if (isBrowsed(registry.shares(frame.consumerId()))) {
-                outbox.onBrowsed(frame.consumerId());
-            }
+            registry.consumer(frame.consumerId(), frame.partition()).ifPresent(browser -> {
+                browser.onBrowsed();
+                if (isBrowsed(registry.shares(browser.id()))) {
+                    outbox.onBrowsed(browser.id());
+                }
+            });
         } else {
             wire.onAnswer(frame.requestId(), frame);
         }
@@ -184,7 +192,7 @@ final class FrameReader implements ServerFrame.Handler {
 
     @Override
     public void onDestinationDeleted(ServerFrame.DestinationDeleted frame) {
-        DestinationState known = registry.findDestination(frame.destination(), 0);
+        DestinationState known = registry.findHome(frame.destination());
         if (known == null || (known.partition == frame.partition() && known.id == frame.destinationId())) {
             registry.invalidate(frame.destination());
             outbox.onDestinationDeleted(frame.destination());

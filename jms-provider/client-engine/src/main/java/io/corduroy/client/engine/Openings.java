@@ -2,9 +2,11 @@ package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.Spread;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /** Opens at its partition what is needed there for the first time: the attachment, destinations, producers. */
@@ -15,6 +17,7 @@ final class Openings {
     private final Wire wire;
     private final Registry registry;
     private final Resumption resumption;
+    private final List<Consumer<DestinationState>> wideningListeners = new ArrayList<>();
 
     Openings(String temporaryPrefix, Uplink uplink, Wire wire, Registry registry, Resumption resumption) {
         this.temporaryPrefix = temporaryPrefix;
@@ -73,29 +76,39 @@ final class Openings {
 
     /** What is known of a destination; not opened by this. */
     DestinationState destination(DestinationName name, boolean create) {
-        DestinationState known = registry.findDestination(name, 0);
+        DestinationState known = registry.findHome(name);
         if (known == null) {
             boolean allowed = !name.kind().isTemporary() || name.name().startsWith(temporaryPrefix);
             known = new DestinationState(name, registry.image().partitionOf(name), create && allowed);
+            DestinationState home = known;
+            home.whenWidened = () -> wideningListeners.forEach(each -> each.accept(home));
             registry.add(known);
         }
         return known;
     }
 
-    /** The partitions of a destination that is open at its home, or was. */
-    Spread spreadOf(DestinationState home) {
-        return registry.image().spreadOf(home.name, home.wantedPartitions());
+    /** Calls back with the home of each stream whose layout has changed. */
+    void whenWidened(Consumer<DestinationState> listener) {
+        wideningListeners.add(listener);
     }
 
-    /** A destination on one of its partitions; home is the first. */
+    /** The layout of a destination that is open at its home, or was. */
+    ShareLayout layoutOf(DestinationState home) {
+        return home.layout(registry.image().hashModulus());
+    }
+
+    /** One share of a destination; not opened by this. */
     DestinationState share(DestinationState home, int share) {
-        if (share == 0) {
+        ShareLayout layout = layoutOf(home);
+        if (share == 0 && layout.partitionOf(0) == home.partition) {
             return home;
         }
-        DestinationState known = registry.findDestination(home.name, share);
-        if (known == null || !known.isShareOf(home)) {
-            known = new DestinationState(
-                    home, share, spreadOf(home).partitions().get(share));
+        DestinationState known = registry.findShare(home.name, share);
+        if (known == null
+                || !known.isShareOf(home)
+                || known.partition != layout.partitionOf(share)
+                || known.storedName.share() != (layout.isExplicit() ? share : 0)) {
+            known = new DestinationState(home, share, layout);
             registry.add(known);
         }
         return known;
@@ -109,12 +122,14 @@ final class Openings {
                 Completion.of(
                         partition -> {
                             DestinationState home = destination(queue, true);
-                            int shares = spreadOf(home).size();
+                            int shares = layoutOf(home).size();
                             Countdown all = new Countdown(shares, completion);
                             for (int share = 0; share < shares; share++) {
-                                whenOpen(
-                                        share(home, share),
-                                        Completion.of(open -> all.onDone(Nothing.NOTHING), all::onFailed));
+                                DestinationState each = share(home, share);
+                                if (!each.isHome()) {
+                                    each.lookAgain();
+                                }
+                                whenOpen(each, Completion.of(open -> all.onDone(Nothing.NOTHING), all::onFailed));
                             }
                         },
                         completion::onFailed));

@@ -15,7 +15,7 @@ final class ReceiveWindow {
 
     private final int prefetch;
     private final int prefetchBytes;
-    private final int shares;
+    private int shares;
     private int size;
     private long buffered;
     private long averageBytes = 1;
@@ -38,6 +38,14 @@ final class ReceiveWindow {
     /** Whether so many shares are all: while a consumer is being opened some of it may be missing. */
     boolean isOf(int count) {
         return shares == count;
+    }
+
+    int shares() {
+        return shares;
+    }
+
+    void widen(int count) {
+        shares = count;
     }
 
     /** The consumer is over, though it may not be open everywhere yet. */

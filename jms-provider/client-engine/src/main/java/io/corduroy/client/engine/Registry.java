@@ -25,6 +25,9 @@ final class Registry {
     /** Of these, temporary destinations of other connections: a service may reply to millions of them. */
     private static final int MAX_FOREIGN_TEMPORARIES = 256;
 
+    /** Consumer numbers from here on are for shares that may have a partition in common. */
+    private static final int FIRST_WIRE_ID = 2_000_000_000;
+
     private final NavigableMap<Integer, SessionState> sessions = new TreeMap<>();
     /** By number and share; see {@link #key}. */
     private final NavigableMap<Long, ConsumerState> consumers = new TreeMap<>();
@@ -38,13 +41,18 @@ final class Registry {
     /** Consumers that the broker ended while their sessions held messages that still exist; by {@link #key}. */
     private final NavigableMap<Long, ConsumerState> dispossessed = new TreeMap<>();
 
+    /** Consumers whose number in frames is not their own. */
+    private final Map<Integer, ConsumerState> byWireId = new LinkedHashMap<>();
+
+    private int lastWireId = Integer.MAX_VALUE;
+
     private MetadataImage image = new MetadataImage(-1, List.of());
     private boolean flowing;
 
     private record ProducerKey(int partition, long number) {}
 
-    /** A destination on one of its partitions, counted from home. */
-    private record Place(DestinationName name, int share) {}
+    /** Slot 0 is the home's entry; other shares have their number plus 1. */
+    private record Place(DestinationName name, int slot) {}
 
     MetadataImage image() {
         return image;
@@ -119,6 +127,7 @@ final class Registry {
         sessions.remove(session.id);
         dispossessed.values().removeIf(consumer -> consumer.spec.sessionId() == session.id);
         consumers.values().removeIf(consumer -> consumer.spec.sessionId() == session.id);
+        byWireId.values().removeIf(consumer -> consumer.spec.sessionId() == session.id);
         releasing.removeIf(consumer -> consumer.spec.sessionId() == session.id);
         producersByNumber.values().removeIf(producer -> producer.sessionId == session.id);
         session.producers.values().forEach(producer -> producer.failAll(Failure.sessionClosed()));
@@ -154,6 +163,12 @@ final class Registry {
     }
 
     void add(ConsumerState consumer) {
+        if (consumer.destination.storedName.share() > 0) {
+            do {
+                lastWireId = lastWireId == Integer.MAX_VALUE ? FIRST_WIRE_ID : lastWireId + 1;
+            } while (byWireId.putIfAbsent(lastWireId, consumer) != null);
+            consumer.useWireId(lastWireId);
+        }
         consumers.put(key(consumer.id(), consumer.share()), consumer);
     }
 
@@ -164,12 +179,15 @@ final class Registry {
 
     /** Whom a partition means by a number. */
     Optional<ConsumerState> consumer(int consumerId, int partition) {
+        if (consumerId >= FIRST_WIRE_ID) {
+            return Optional.ofNullable(byWireId.get(consumerId));
+        }
         ConsumerState first = consumers.get(key(consumerId, 0));
         if (first != null && (first.partition() == partition || !first.window.isOfSeveral())) {
             return Optional.of(first);
         }
         return shares(consumerId).stream()
-                .filter(each -> each.partition() == partition)
+                .filter(each -> each.partition() == partition && each.wireId() == consumerId)
                 .findFirst();
     }
 
@@ -231,6 +249,7 @@ final class Registry {
     }
 
     void remove(ConsumerState consumer) {
+        byWireId.remove(consumer.wireId(), consumer);
         consumers.remove(key(consumer.id(), consumer.share()));
         releasing.remove(consumer);
     }
@@ -263,8 +282,13 @@ final class Registry {
     // Destinations
 
     @Nullable
-    DestinationState findDestination(DestinationName name, int share) {
-        return destinations.get(new Place(name, share));
+    DestinationState findHome(DestinationName name) {
+        return destinations.get(new Place(name, 0));
+    }
+
+    @Nullable
+    DestinationState findShare(DestinationName name, int share) {
+        return destinations.get(new Place(name, share + 1));
     }
 
     void add(DestinationState destination) {
@@ -277,7 +301,7 @@ final class Registry {
             }
             foreignTemporaries.add(destination);
         }
-        destinations.put(new Place(destination.name, destination.share), destination);
+        destinations.put(new Place(destination.name, destination.isHome() ? 0 : destination.share + 1), destination);
     }
 
     void forget(DestinationName name) {
@@ -286,7 +310,7 @@ final class Registry {
 
     /** Forgets a destination unless it is being resolved, in which case a fresh response is on its way. */
     void invalidate(DestinationName name) {
-        DestinationState known = findDestination(name, 0);
+        DestinationState known = findHome(name);
         if (known != null && known.waiting.isEmpty() && known.state != DestinationState.State.OPENING) {
             forget(name);
         }

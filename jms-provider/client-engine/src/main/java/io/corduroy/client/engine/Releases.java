@@ -99,7 +99,7 @@ final class Releases {
                             consumer.partition(),
                             id,
                             consumer.spec.sessionId(),
-                            consumer.id(),
+                            consumer.wireId(),
                             seen,
                             release.toList(),
                             unsolicited);

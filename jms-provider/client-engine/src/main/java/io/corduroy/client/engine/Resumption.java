@@ -204,6 +204,7 @@ final class Resumption {
                 producer.pump(wire.uplink, true);
             }
         }
+        boolean wasAway = attachment.wasEverLive();
         attachment.onLive();
         attachment.takeWaiting().forEach(wire::submit);
         registry.producersOn(partition)
@@ -218,7 +219,29 @@ final class Resumption {
         }
         // Not before all have claimed: what one of them holds must not be given to another.
         registry.consumersOn(partition).forEach(consumer -> credits.grantAll(consumer.id(), true));
+        if (wasAway) {
+            registry.destinationsOn(partition).stream()
+                    .filter(each -> each.isHome() && each.isStream())
+                    .forEach(home -> wire.submit(layoutRequest(home, Completion.ignored())));
+        }
         wire.uplink.onServed(partition);
+    }
+
+    /** Reads a stream's layout again, without interrupting its use. */
+    Request layoutRequest(DestinationState home, Completion<Nothing> completion) {
+        return new Request(
+                home.partition,
+                Repetition.REPEATED,
+                id -> new ClientFrame.OpenDestination(home.partition, id, home.name, false),
+                answer -> {
+                    if (answer instanceof DestinationOpened opened && opened.destinationId() == home.id) {
+                        home.onSettings(opened.settings());
+                    } else {
+                        home.lookAgain();
+                    }
+                    completion.onDone(Nothing.NOTHING);
+                },
+                completion::onFailed);
     }
 
     private void reopen(ConsumerState consumer) {
@@ -242,7 +265,7 @@ final class Resumption {
                     consumer.partition(),
                     Repetition.PER_LINK,
                     id -> new ClientFrame.CloseConsumer(
-                            consumer.partition(), id, consumer.id(), consumer.keptBut(List.of())),
+                            consumer.partition(), id, consumer.wireId(), consumer.keptBut(List.of())),
                     answer -> {},
                     failure -> LOG.debug("cannot close consumer {} again: {}", consumer.id(), failure)));
         }
@@ -259,7 +282,7 @@ final class Resumption {
                     consumer.partition(),
                     Repetition.PER_LINK,
                     id -> new ClientFrame.Release(
-                            consumer.partition(), id, consumer.spec.sessionId(), consumer.id(), true, last),
+                            consumer.partition(), id, consumer.spec.sessionId(), consumer.wireId(), true, last),
                     answer -> {},
                     failure -> LOG.debug("cannot report the progress of consumer {}: {}", consumer.id(), failure)));
         }
@@ -270,7 +293,7 @@ final class Resumption {
         return new ClientFrame.OpenConsumer(
                 consumer.partition(),
                 requestId,
-                spec.consumerId(),
+                consumer.wireId(),
                 spec.sessionId(),
                 consumer.destination.id,
                 spec.subscription(),
@@ -289,7 +312,7 @@ final class Resumption {
                 id -> new ClientFrame.OpenDestination(
                         destination.partition,
                         id,
-                        destination.name,
+                        destination.storedName,
                         destination.create,
                         destination.settingsForShare()),
                 answer -> {

@@ -1,6 +1,10 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.Spread;
+import io.corduroy.protocol.message.DuplicateDetection;
+import java.nio.ByteBuffer;
 
 /**
  * Where a session's messages to a destination go. Those of a group go where all of the group do; the others stay with one
@@ -8,8 +12,48 @@ import io.corduroy.protocol.Spread;
  *
  * @param spread the partitions of the destination
  * @param own the one among them that this session sends to
+ * @param ownShare the share on {@code own} that this session sends to
+ * @param explicit whether shares are addressed by number; see {@link ShareLayout}
  */
-public record Route(Spread spread, int own) {
+public record Route(Spread spread, int own, int ownShare, boolean explicit) {
+
+    /**
+     * Where one message goes.
+     *
+     * @param destination the name for the {@link SendRequest}, which includes the share
+     * @param partition the log partition
+     */
+    public record Target(DestinationName destination, int partition) {}
+
+    /** A route with at most one share per partition. */
+    public Route(Spread spread, int own) {
+        this(spread, own, spread.partitions().indexOf(own), false);
+    }
+
+    /** The same route for a session that sends to another share. */
+    public Route withOwnShare(int share) {
+        return new Route(spread, spread.partitions().get(share), share, explicit);
+    }
+
+    /** The target for a message without a duplicate ID. */
+    public Target targetFor(DestinationName name, String groupId) {
+        return targetOf(
+                name,
+                groupId.isEmpty() || !isSpread() ? ownShare : ShareLayout.shareOfKey(name, groupId, spread.size()));
+    }
+
+    /** The target for any message. Ungrouped ones with a duplicate ID meet on the first share. */
+    public Target targetFor(DestinationName name, String groupId, ByteBuffer message) {
+        return isSpread() && groupId.isEmpty() && DuplicateDetection.idOf(message) != null
+                ? targetOf(name, 0)
+                : targetFor(name, groupId);
+    }
+
+    /** The target for a share that the sender has chosen. */
+    public Target targetOf(DestinationName name, int share) {
+        return new Target(
+                name.withShare(explicit ? share : 0), spread.partitions().get(share));
+    }
 
     /** Whether it matters what is sent. */
     public boolean isSpread() {
@@ -17,7 +61,7 @@ public record Route(Spread spread, int own) {
     }
 
     /**
-     * The partition for a message.
+     * The partition for a message, unless the layout is explicit.
      *
      * @param groupId JMSXGroupID, empty if it has none
      */

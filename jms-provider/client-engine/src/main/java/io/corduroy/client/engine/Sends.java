@@ -2,6 +2,7 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.Spread;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -31,11 +32,10 @@ final class Sends {
                 Completion.of(
                         partition -> {
                             DestinationState home = openings.destination(name, create);
-                            Spread spread = openings.spreadOf(home);
-                            int own = spread.size() == 1
-                                    ? partition
-                                    : spread.partitionOfTurn(firstTurn + home.nextTurn());
-                            completion.onDone(new Route(spread, own));
+                            ShareLayout layout = openings.layoutOf(home);
+                            Spread spread = new Spread(layout.partitions().subList(0, layout.writable()));
+                            int own = Math.floorMod(firstTurn + home.nextTurn(), spread.size());
+                            completion.onDone(new Route(spread, layout.partitionOf(own), own, layout.isExplicit()));
                         },
                         completion::onFailed));
     }
@@ -52,8 +52,10 @@ final class Sends {
 
     void send(SendRequest request, SendCompletion completion) {
         SessionState session = registry.session(request.sessionId());
-        DestinationState home = openings.destination(request.destination(), true);
-        boolean plain = !home.isSpread() && request.partition() == home.partition;
+        DestinationState home = openings.destination(request.destination().withShare(0), true);
+        boolean plain = !home.isSpread()
+                && request.partition() == home.partition
+                && request.destination().share() == 0;
         Optional<DestinationState> found = plain ? Optional.of(home) : share(home, request);
         if (found.isEmpty()) {
             Failure failure = Failure.refused(
@@ -81,11 +83,16 @@ final class Sends {
 
     /** The share that a message belongs to; none if its sender has another spread in mind than there is. */
     private Optional<DestinationState> share(DestinationState home, SendRequest request) {
-        Spread spread = openings.spreadOf(home);
-        int share = spread.partitions().indexOf(request.partition());
-        boolean isOfOthers =
-                !request.groupId().isEmpty() && spread.partitionOfGroup(request.groupId()) != request.partition();
-        return share < 0 || isOfOthers ? Optional.empty() : Optional.of(openings.share(home, share));
+        ShareLayout layout = openings.layoutOf(home);
+        int share = layout.isExplicit()
+                ? request.destination().share()
+                : layout.partitions().indexOf(request.partition());
+        boolean exists = share >= 0 && share < layout.writable() && layout.partitionOf(share) == request.partition();
+        // On a stream the producer may choose the share.
+        boolean isOfOthers = home.name.kind().isQueue()
+                && !request.groupId().isEmpty()
+                && layout.shareOfKey(home.name, request.groupId()) != share;
+        return !exists || isOfOthers ? Optional.empty() : Optional.of(openings.share(home, share));
     }
 
     void sendPiece(

@@ -22,7 +22,7 @@ final class Subscriptions {
         List<PartitionInfo> partitions = registry.image().partitions();
         FirstSuccess answers = new FirstSuccess(partitions.size(), completion);
         for (PartitionInfo info : partitions) {
-            unsubscribe(info.partition(), subscription, true, answers);
+            unsubscribe(info.partition(), subscription, true, "", answers);
         }
     }
 
@@ -38,16 +38,20 @@ final class Subscriptions {
         }
         NameClaim claim = new NameClaim(others.size(), completion);
         for (int other : others) {
-            unsubscribe(other, spec.subscription(), false, claim);
+            unsubscribe(other, spec.subscription(), false, spec.destination().name(), claim);
         }
     }
 
     private void unsubscribe(
-            int partition, SubscriptionSpec subscription, boolean anyKind, Completion<Nothing> completion) {
+            int partition,
+            SubscriptionSpec subscription,
+            boolean anyKind,
+            String keptTopic,
+            Completion<Nothing> completion) {
         openings.submit(
                 partition,
                 Repetition.REPEATED_UNLESS_FORGOTTEN,
-                id -> new ClientFrame.Unsubscribe(partition, id, subscription, anyKind),
+                id -> new ClientFrame.Unsubscribe(partition, id, subscription, anyKind, keptTopic),
                 completion);
     }
 }

@@ -19,8 +19,10 @@ public final class SessionRoutes {
     /** Destinations that rejected the latest send; a subset of those with a route. */
     private final Set<DestinationName> rejecting = new HashSet<>();
 
-    /** The session's partition in routes to queues that were removed. */
-    private final Map<DestinationName, Integer> formerPartitions = new LinkedHashMap<>();
+    /** The session's share in routes that were removed. */
+    private final Map<DestinationName, Integer> formerShares = new LinkedHashMap<>();
+
+    private long invalidations;
 
     private Map<DestinationName, Route> tableOf(DestinationName name) {
         return name.kind().isTemporary() ? temporary : named;
@@ -43,20 +45,29 @@ public final class SessionRoutes {
         }
     }
 
-    /** Keeps the session on its former partition if the queue still has it: messages may have been accepted there already. */
+    /** Keeps the session on its former share if the destination still has it: messages may have been accepted there already. */
     public synchronized Route continuing(DestinationName name, Route resolved) {
-        Integer former = formerPartitions.remove(name);
-        return former != null && resolved.spread().partitions().contains(former)
-                ? new Route(resolved.spread(), former)
-                : resolved;
+        Integer former = formerShares.remove(name);
+        return former != null && former < resolved.spread().size() ? resolved.withOwnShare(former) : resolved;
+    }
+
+    /** The broker has announced another layout. */
+    public synchronized void invalidate(DestinationName name) {
+        invalidations++;
+        remove(name);
+    }
+
+    /** A route that was resolved while this number changed may be outdated already. */
+    public synchronized long invalidations() {
+        return invalidations;
     }
 
     public synchronized void remove(DestinationName name) {
         Route removed = tableOf(name).remove(name);
-        if (removed != null && name.kind() == DestinationName.Kind.QUEUE) {
-            formerPartitions.put(name, removed.own());
-            if (formerPartitions.size() > MAX_NAMED) {
-                formerPartitions.remove(formerPartitions.keySet().iterator().next());
+        if (removed != null && !name.kind().isTemporary()) {
+            formerShares.put(name, removed.ownShare());
+            if (formerShares.size() > MAX_NAMED) {
+                formerShares.remove(formerShares.keySet().iterator().next());
             }
         }
         rejecting.remove(name);

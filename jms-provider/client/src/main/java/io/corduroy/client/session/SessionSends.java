@@ -27,7 +27,6 @@ import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.codec.FrameCheck;
-import io.corduroy.protocol.message.DuplicateDetection;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
@@ -216,7 +215,8 @@ public final class SessionSends {
             if (waits && Thread.currentThread().isInterrupted()) {
                 throw new JMSException("message not sent: the thread is interrupted", "INTERRUPTED");
             }
-            int partition = partitionFor(name, ours.groupId(), encoded);
+            Route.Target target = routeOf(name).targetFor(name, ours.groupId(), encoded);
+            int partition = target.partition();
             Lane lane = laneOf(partition);
             lane.lastSequence++;
             sequence = lane.lastSequence;
@@ -230,7 +230,7 @@ public final class SessionSends {
 
             SendRequest request = new SendRequest(
                     sessionId,
-                    name,
+                    target.destination(),
                     partition,
                     sequence,
                     inTransaction,
@@ -332,16 +332,19 @@ public final class SessionSends {
         }
     }
 
-    private int partitionFor(DestinationName name, String groupId, ByteBuffer encoded) throws JMSException {
+    private Route routeOf(DestinationName name) throws JMSException {
         Route known = routes.get(name);
         if (known == null) {
+            long invalidations = routes.invalidations();
             known = core.<Route>askInterruptibly(
                     (engine, completion) -> engine.route(sessionId, name, session.creates(name), completion));
             known = routes.continuing(name, known);
             routes.put(name, known);
+            if (routes.invalidations() != invalidations) {
+                routes.remove(name);
+            }
         }
-        boolean mayBeDuplicate = known.isSpread() && groupId.isEmpty() && DuplicateDetection.idOf(encoded) != null;
-        return mayBeDuplicate ? known.partitionForDuplicates() : known.partitionFor(groupId);
+        return known;
     }
 
     private Lane laneOf(int partition) throws JMSException {
@@ -534,6 +537,6 @@ public final class SessionSends {
     }
 
     void forget(DestinationName name) {
-        routes.remove(name);
+        routes.invalidate(name);
     }
 }

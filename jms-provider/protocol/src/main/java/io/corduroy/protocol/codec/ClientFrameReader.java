@@ -233,7 +233,11 @@ final class ClientFrameReader {
 
     static ClientFrame unsubscribe(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.Unsubscribe(
-                in.number("partition"), in.longNumber("requestId"), in.subscription(), in.bool("anyKind"));
+                in.number("partition"),
+                in.longNumber("requestId"),
+                in.subscription(),
+                in.bool("anyKind"),
+                in.remaining() == 0 ? "" : in.string("keptTopic", Limits.NAME_BYTES));
     }
 
     static ClientFrame admin(FieldReader in) throws MalformedFrameException {

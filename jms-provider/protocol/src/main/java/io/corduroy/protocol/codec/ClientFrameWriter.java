@@ -243,6 +243,9 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
         out.number("requestId", command.requestId())
                 .subscription(command.subscription())
                 .bool(command.anyKind());
+        if (!command.keptTopic().isEmpty()) {
+            out.string("keptTopic", command.keptTopic(), Limits.NAME_BYTES);
+        }
     }
 
     @Override

@@ -237,6 +237,11 @@ public sealed interface ClientFrame extends Frame {
         }
 
         @Override
+        public int sinceVersion() {
+            return destination.share() == 0 ? ProtocolVersion.ofFrameType(typeNumber()) : ProtocolVersion.V2;
+        }
+
+        @Override
         public int typeNumber() {
             return 12;
         }
@@ -828,9 +833,25 @@ public sealed interface ClientFrame extends Frame {
      * have its name.
      *
      * @param anyKind whether shared or not makes no difference; else one of the other kind is a conflict
+     * @param keptTopic from version 2: the topic for which the name is claimed, whose shares keep the subscription; or empty
      */
-    record Unsubscribe(int partition, long requestId, SubscriptionSpec subscription, boolean anyKind)
+    record Unsubscribe(int partition, long requestId, SubscriptionSpec subscription, boolean anyKind, String keptTopic)
             implements Command {
+        /** Keeps the subscription on no topic. */
+        public Unsubscribe(int partition, long requestId, SubscriptionSpec subscription, boolean anyKind) {
+            this(partition, requestId, subscription, anyKind, "");
+        }
+
+        @Override
+        public int sinceVersion() {
+            return keptTopic.isEmpty() ? ProtocolVersion.ofFrameType(typeNumber()) : ProtocolVersion.V2;
+        }
+
+        @Override
+        public Frame forVersion(int version) {
+            return version >= ProtocolVersion.V2 ? this : new Unsubscribe(partition, requestId, subscription, anyKind);
+        }
+
         @Override
         public int typeNumber() {
             return 27;

@@ -6,9 +6,8 @@ import io.corduroy.broker.access.Subject;
 import io.corduroy.broker.access.VerbRules;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.protocol.AdminRequest;
-import io.corduroy.protocol.AdminVerb;
-import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.link.AdminEndpoint;
 import io.corduroy.server.link.LinkContext;
@@ -138,8 +137,7 @@ public final class AdminService implements AdminEndpoint {
             AdminEndpoint.askCluster(cluster, request, completion);
         } else if (request.verb().isOfConnections()) {
             new ConnectionCommand(clients, request, completion).run(cluster);
-        } else if (request.verb() == AdminVerb.QUEUE_ALTER
-                && request.arguments().containsKey(DestinationSetting.PARTITIONS.key())) {
+        } else if (AdminOperation.needsOwnClient(request)) {
             clients.runAlone(request, completion);
         } else {
             clients.run(operation -> operation.execute(request), completion);

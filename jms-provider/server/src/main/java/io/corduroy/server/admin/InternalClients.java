@@ -8,7 +8,6 @@ import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.client.engine.admin.Transfer;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.link.FrontDoor;
@@ -125,16 +124,15 @@ public final class InternalClients implements Forwarder {
     }
 
     @Override
-    public void confirmLayout(DestinationName queue, String partitions, Consumer<Layout> whenEnded) {
-        String key = DestinationSetting.PARTITIONS.key();
+    public void confirmLayout(DestinationName name, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
         run(
-                operation -> operation.confirmHome(queue.name()),
+                operation -> operation.confirmHome(name, create),
                 Completion.of(
-                        rows -> whenEnded.accept(
-                                partitions.equals(rows.get(0).get(key)) ? Layout.CURRENT : Layout.OUTDATED),
-                        // A reconnecting client may be creating the home at the same time.
+                        rows -> whenEnded.accept(Optional.of(rows.get(0))),
                         failure -> whenEnded.accept(
-                                failure.code() == ErrorCode.DESTINATION_UNKNOWN ? Layout.CURRENT : Layout.UNKNOWN)));
+                                failure.code() == ErrorCode.DESTINATION_UNKNOWN
+                                        ? Optional.of(Map.of())
+                                        : Optional.empty())));
     }
 
     /** Executes a request on its own client, so that partitions can tell its steps from those of other requests. */
@@ -143,7 +141,10 @@ public final class InternalClients implements Forwarder {
             InternalClient client = newClient();
             Completion<List<Map<String, String>>> closing = after(client::end, completion);
             client.whenOpen(Completion.of(
-                    open -> new AdminOperation(client.engine, true, closing).execute(request), closing::onFailed));
+                    open -> new AdminOperation(client.engine, true, closing)
+                            .withTimer(loop::schedule)
+                            .execute(request),
+                    closing::onFailed));
         });
     }
 

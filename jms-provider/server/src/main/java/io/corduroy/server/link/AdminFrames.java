@@ -19,6 +19,9 @@ import java.util.Map;
 record AdminFrames(AdminEndpoint endpoint, FrameCodec<Frame> codec, ClientLogin client, Link<Frame> link) {
     /** Answers a request, unless it is permitted and addressed to a partition; returns whether it is taken care of. */
     boolean handle(ClientFrame.Admin asked) {
+        if (asked.partition() != 0 && client.instance().isInternal()) {
+            return false; // a step of an operation that is authorized already; only these may address a share
+        }
         try {
             AdminRequest request = AdminVerb.named(asked.verb()).parse(asked.arguments());
             if (asked.partition() == 0) {

@@ -1,5 +1,7 @@
 package io.corduroy.server.metrics;
 
+import java.util.List;
+
 /**
  * A destination at a moment, or the sum of those that have no figures of their own.
  *
@@ -88,6 +90,26 @@ public record DestinationSnapshot(
                     sum.dispatch.plus(each.dispatch));
         }
         return sum;
+    }
+
+    /** With another share of the same destination. */
+    public DestinationSnapshot plusShare(DestinationSnapshot other) {
+        DestinationSnapshot sum = others(List.of(this, other));
+        return new DestinationSnapshot(
+                kind,
+                name,
+                sum.messages,
+                Math.max(subscriptions, other.subscriptions),
+                Math.max(oldestMessageAgeMs, other.oldestMessageAgeMs),
+                sum.retained,
+                sum.retainedBytes,
+                sum.rates,
+                sum.sent,
+                sum.acknowledged,
+                sum.redelivered,
+                sum.expired,
+                sum.deadLettered,
+                dispatch.plusShare(other.dispatch));
     }
 
     /** The same with the age of its oldest message. */

@@ -11,6 +11,15 @@ public record DispatchSnapshot(long consumers, long inFlight, long scheduled, lo
     /** All zero. */
     public static final DispatchSnapshot NONE = new DispatchSnapshot(0, 0, 0, 0);
 
+    /** With another share of the same destination, which has the same consumers. */
+    DispatchSnapshot plusShare(DispatchSnapshot other) {
+        return new DispatchSnapshot(
+                Math.max(consumers, other.consumers),
+                inFlight + other.inFlight,
+                scheduled + other.scheduled,
+                Math.max(paused, other.paused));
+    }
+
     /** The sum of both. */
     public DispatchSnapshot plus(DispatchSnapshot other) {
         return new DispatchSnapshot(

@@ -6,4 +6,11 @@ package io.corduroy.server.metrics;
  * @param messages not yet acknowledged
  */
 public record SubscriptionSnapshot(
-        String topic, String name, String clientId, boolean durable, long messages, DispatchSnapshot dispatch) {}
+        String topic, String name, String clientId, boolean durable, long messages, DispatchSnapshot dispatch) {
+
+    /** With the same subscription on another share. */
+    public SubscriptionSnapshot plusShare(SubscriptionSnapshot other) {
+        return new SubscriptionSnapshot(
+                topic, name, clientId, durable, messages + other.messages, dispatch.plusShare(other.dispatch));
+    }
+}

@@ -5,14 +5,20 @@ import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Traffic;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.server.metrics.DestinationSnapshot;
 import io.corduroy.server.metrics.DispatchSnapshot;
 import io.corduroy.server.metrics.Rates;
 import io.corduroy.server.metrics.SubscriptionSnapshot;
+import io.corduroy.server.metrics.TrafficCounts;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** All destinations of a partition at a moment, the deepest first: a monitor cannot show ten thousand, but must show the one that grows. */
 final class DestinationRanking {
@@ -23,18 +29,27 @@ final class DestinationRanking {
     private long messages;
     private Rates rates = Rates.NONE;
 
-    private record Ranked(Destination destination, DestinationSnapshot snapshot) {}
+    /** The shares of one destination on this partition, which have one series. */
+    private record Ranked(List<Destination> shares, DestinationSnapshot snapshot) {}
 
     DestinationRanking(PartitionEngine engine, TrafficRates traffic, long nowMs) {
         this.engine = engine;
         this.nowMs = nowMs;
         traffic.begin(nowMs);
+        Map<DestinationName, Ranked> byName = new LinkedHashMap<>();
         engine.state().destinations().forEach(destination -> {
             DestinationSnapshot snapshot = snapshot(destination, traffic.of(destination));
-            all.add(new Ranked(destination, snapshot));
+            byName.merge(
+                    destination.name().withShare(0),
+                    new Ranked(List.of(destination), snapshot),
+                    (one, other) -> new Ranked(
+                            Stream.concat(one.shares.stream(), other.shares.stream())
+                                    .toList(),
+                            one.snapshot.plusShare(other.snapshot)));
             messages += snapshot.messages();
             rates = rates.plus(snapshot.rates());
         });
+        all.addAll(byName.values());
     }
 
     private static DestinationSnapshot snapshot(Destination destination, Rates rates) {
@@ -73,7 +88,8 @@ final class DestinationRanking {
     /** So many named subscriptions, by their depth. */
     List<SubscriptionSnapshot> deepestSubscriptions(int count) {
         return all.stream()
-                .flatMap(ranked -> ranked.destination.subscriptions().stream())
+                .flatMap(ranked -> ranked.shares.stream())
+                .flatMap(share -> share.subscriptions().stream())
                 .filter(each -> !each.spec().name().isEmpty())
                 .map(each -> new SubscriptionSnapshot(
                         each.destination().name().name(),
@@ -82,6 +98,13 @@ final class DestinationRanking {
                         each.isDurable(),
                         each.depth(),
                         dispatchOf(each)))
+                .collect(Collectors.toMap(
+                        each -> List.of(each.topic(), each.name(), each.clientId(), each.durable()),
+                        each -> each,
+                        SubscriptionSnapshot::plusShare,
+                        LinkedHashMap::new))
+                .values()
+                .stream()
                 .sorted(Comparator.comparingLong(SubscriptionSnapshot::messages)
                         .reversed()
                         .thenComparing(SubscriptionSnapshot::name))
@@ -109,8 +132,15 @@ final class DestinationRanking {
         counters.sample(
                 engine.state(),
                 engine.isLeading(),
-                all.stream().limit(own).map(Ranked::destination).toList());
-        all.subList(0, own).forEach(ranked -> shown.add(withAge(ranked).withCounts(counters.of(ranked.destination))));
+                all.stream()
+                        .limit(own)
+                        .flatMap(ranked -> ranked.shares.stream())
+                        .toList());
+        all.subList(0, own)
+                .forEach(ranked -> shown.add(withAge(ranked)
+                        .withCounts(ranked.shares.stream()
+                                .map(counters::of)
+                                .reduce(TrafficCounts.NONE, TrafficCounts::plus))));
         if (all.size() > own) {
             shown.add(DestinationSnapshot.others(all.subList(own, all.size()).stream()
                             .map(Ranked::snapshot)
@@ -121,7 +151,9 @@ final class DestinationRanking {
     }
 
     private DestinationSnapshot withAge(Ranked ranked) {
-        OptionalLong cameMs = engine.oldestMessageMs(ranked.destination);
+        OptionalLong cameMs = ranked.shares.stream()
+                .flatMapToLong(share -> engine.oldestMessageMs(share).stream())
+                .min();
         long ageMs = cameMs.isPresent() ? Math.max(0, nowMs - cameMs.getAsLong()) : 0;
         return ranked.snapshot.withOldestMessageAgeMs(ageMs);
     }

@@ -2,6 +2,7 @@ package io.corduroy.server.partition;
 
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.protocol.DestinationName;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -21,8 +22,8 @@ record PartitionForwarder(CompletionStage<Forwarder> node, Consumer<Runnable> on
     }
 
     @Override
-    public void confirmLayout(DestinationName queue, String partitions, Consumer<Layout> whenEnded) {
+    public void confirmLayout(DestinationName name, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
         node.thenAccept(started ->
-                started.confirmLayout(queue, partitions, layout -> onPartition.accept(() -> whenEnded.accept(layout))));
+                started.confirmLayout(name, create, layout -> onPartition.accept(() -> whenEnded.accept(layout))));
     }
 }

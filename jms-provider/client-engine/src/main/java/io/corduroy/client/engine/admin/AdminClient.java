@@ -7,7 +7,6 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ProtocolVersion;
@@ -68,7 +67,8 @@ public final class AdminClient {
                 Completion.of(
                         rows -> {
                             if (request.verb() == AdminVerb.QUEUE_CREATE
-                                    || request.settings().containsKey(DestinationSetting.PARTITIONS.key())) {
+                                    || (request.verb() == AdminVerb.QUEUE_ALTER
+                                            && AdminOperation.needsOwnClient(request))) {
                                 engine.invalidateDestination(new DestinationName(
                                         DestinationName.Kind.QUEUE, request.required(AdminArgument.NAME)));
                             }

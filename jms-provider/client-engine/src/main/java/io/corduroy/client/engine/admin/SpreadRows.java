@@ -3,9 +3,11 @@ package io.corduroy.client.engine.admin;
 import io.corduroy.protocol.AdminColumn;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Makes one row of those that the partitions of a queue have about their shares. */
 final class SpreadRows {
@@ -26,7 +28,8 @@ final class SpreadRows {
             AdminColumn.AFFECTED);
 
     /** What is the same for all: a consumer consumes from each, the oldest message is the oldest of all. */
-    private static final Set<AdminColumn> GREATEST = Set.of(AdminColumn.CONSUMERS, AdminColumn.OLDEST_MS);
+    private static final Set<AdminColumn> GREATEST =
+            Set.of(AdminColumn.CONSUMERS, AdminColumn.SUBSCRIPTIONS, AdminColumn.OLDEST_MS);
 
     private SpreadRows() {}
 
@@ -57,7 +60,7 @@ final class SpreadRows {
             if (column == AdminColumn.PAUSED) {
                 whole.put(key, String.valueOf(texts.contains("true")));
             } else if (column == AdminColumn.PARTITION) {
-                whole.put(key, String.join(",", texts));
+                whole.put(key, String.join(",", new LinkedHashSet<>(texts)));
             } else if (!texts.isEmpty() && SUMS.contains(column)) {
                 whole.put(
                         key,
@@ -70,6 +73,22 @@ final class SpreadRows {
             }
         }
         return List.of(whole);
+    }
+
+    /** A row for each subscription; those without a name are listed once already. */
+    static List<Map<String, String>> mergeSubscriptions(List<Map<String, String>> rows) {
+        Map<Object, List<Map<String, String>>> byName = new LinkedHashMap<>();
+        for (Map<String, String> row : rows) {
+            List<String> name = Stream.of(
+                            AdminColumn.SUBSCRIPTION, AdminColumn.TOPIC, AdminColumn.CLIENT_ID, AdminColumn.KIND)
+                    .map(column -> row.getOrDefault(column.key(), ""))
+                    .toList();
+            byName.computeIfAbsent(name.get(0).isEmpty() ? byName.size() : name, any -> new ArrayList<>())
+                    .add(row);
+        }
+        return byName.values().stream()
+                .flatMap(shares -> merge(shares).stream())
+                .toList();
     }
 
     /** A row for each queue of a list that several partitions have contributed to. */

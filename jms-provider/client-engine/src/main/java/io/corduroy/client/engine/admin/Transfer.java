@@ -15,17 +15,16 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
-import io.corduroy.protocol.Spread;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.Times;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -73,11 +72,7 @@ public final class Transfer {
                 ClientFrame.OpenConsumer.Mode.EXCLUSIVE,
                 BATCH_MESSAGES,
                 BATCH_BYTES);
-        engine.route(
-                SESSION,
-                target,
-                true,
-                then(route -> engine.openConsumer(spec, then(open -> nextBatch(route.spread())))));
+        engine.route(SESSION, target, true, then(route -> engine.openConsumer(spec, then(open -> nextBatch(route)))));
     }
 
     /** The engine delivers a message. */
@@ -108,11 +103,11 @@ public final class Transfer {
                 this::fail);
     }
 
-    private void nextBatch(Spread spread) {
-        engine.drain(CONSUMER, then(drained -> moveBatch(spread)));
+    private void nextBatch(Route route) {
+        engine.drain(CONSUMER, then(drained -> moveBatch(route)));
     }
 
-    private void moveBatch(Spread spread) {
+    private void moveBatch(Route route) {
         int count = received.size();
         if (count == 0) {
             if (batches == 0) {
@@ -122,37 +117,35 @@ public final class Transfer {
             }
             return;
         }
-        Map<Integer, List<Delivery>> byPartition = new TreeMap<>();
-        received.forEach(each -> byPartition
-                .computeIfAbsent(partitionFor(each, spread), any -> new ArrayList<>())
+        Map<Route.Target, List<Delivery>> byShare = new LinkedHashMap<>();
+        received.forEach(each -> byShare.computeIfAbsent(targetFor(each, route), any -> new ArrayList<>())
                 .add(each));
         received.clear();
         batches++;
-        commitEach(byPartition.entrySet().iterator(), () -> {
+        commitEach(byShare.entrySet().iterator(), () -> {
             if (batches == MAX_BATCHES) {
                 finish();
             } else {
                 engine.taken(CONSUMER, count);
-                nextBatch(spread);
+                nextBatch(route);
             }
         });
     }
 
     /** The same for every transfer, which keeps the outbox's order. */
-    private static int partitionFor(Delivery delivery, Spread spread) {
-        int own = spread.partitions().contains(delivery.partition())
-                ? delivery.partition()
-                : spread.partitionOfTurn(delivery.partition());
-        return new Route(spread, own).partitionFor(delivery.groupId().orElse(""));
+    private Route.Target targetFor(Delivery delivery, Route route) {
+        int local = route.spread().partitions().indexOf(delivery.partition());
+        int own = local >= 0 ? local : delivery.partition() % route.spread().size();
+        return route.withOwnShare(own).targetFor(target, delivery.groupId().orElse(""));
     }
 
-    /** One transaction per target partition, which decides it. */
-    private void commitEach(Iterator<Map.Entry<Integer, List<Delivery>>> parts, Runnable done) {
+    /** One transaction per target share, whose partition decides it. */
+    private void commitEach(Iterator<Map.Entry<Route.Target, List<Delivery>>> parts, Runnable done) {
         if (!parts.hasNext()) {
             done.run();
             return;
         }
-        Map.Entry<Integer, List<Delivery>> part = parts.next();
+        Map.Entry<Route.Target, List<Delivery>> part = parts.next();
         sendEach(part.getKey(), part.getValue().iterator(), () -> {
             LaneRangeSet sent = new LaneRangeSet();
             part.getValue().forEach(each -> sent.add(each.lane(), each.sequence()));
@@ -161,18 +154,19 @@ public final class Transfer {
         });
     }
 
-    private void sendEach(int partition, Iterator<Delivery> deliveries, Runnable done) {
+    private void sendEach(Route.Target to, Iterator<Delivery> deliveries, Runnable done) {
+        int partition = to.partition();
         while (deliveries.hasNext()) {
             Delivery next = deliveries.next();
             long sequence = lastSequences.merge(partition, 1L, Long::sum);
             if (next.pieces() > 0) {
                 copyPieces(partition, sequence, next, 0, () -> {
-                    send(partition, sequence, next);
-                    sendEach(partition, deliveries, done);
+                    send(to, sequence, next);
+                    sendEach(to, deliveries, done);
                 });
                 return;
             }
-            send(partition, sequence, next);
+            send(to, sequence, next);
         }
         if (!ended) {
             done.run();
@@ -194,7 +188,7 @@ public final class Transfer {
                         engine.sendPiece(SESSION, partition, sequence, piece, delivery.persistent(), bytes, stored)));
     }
 
-    private void send(int partition, long sequence, Delivery delivery) {
+    private void send(Route.Target to, long sequence, Delivery delivery) {
         long sentMs = delivery.timestampMs();
         Origin origin = new Origin(
                 delivery.origin().destination(),
@@ -205,8 +199,8 @@ public final class Transfer {
                                 delivery.logId(), delivery.producer(), delivery.producerSequence()))));
         SendRequest request = new SendRequest(
                 SESSION,
-                target,
-                partition,
+                to.destination(),
+                to.partition(),
                 sequence,
                 true,
                 delivery.persistent(),

@@ -1,0 +1,39 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.state.Destination;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.ShareLayout;
+import java.util.Map;
+
+/**
+ * What an administrative request says beyond its verb's arguments when it is one step of an operation on several shares.
+ *
+ * @param given whether the request names a share
+ * @param layoutId if not empty, the share must belong to this layout
+ * @param owner the user of a subscription that is copied to a new share, or empty
+ */
+record ShareAddress(boolean given, int share, String layoutId, String owner) {
+
+    /** Removes the address from the arguments of a request. */
+    static ShareAddress takeFrom(Map<String, String> arguments) throws InvalidArgumentException {
+        String text = arguments.remove(ShareLayout.SHARE_ARGUMENT);
+        if (text == null) {
+            return new ShareAddress(false, 0, "", "");
+        }
+        if (!text.matches("[0-9]{1,2}(@[0-9a-f]*)?")) {
+            throw new InvalidArgumentException("invalid share \"" + text + '"');
+        }
+        String owner = arguments.remove(AdminColumn.USER.key());
+        return new ShareAddress(
+                true, Integer.parseInt(text.split("@", -1)[0]), ShareLayout.idIn(text), owner == null ? "" : owner);
+    }
+
+    boolean matches(Destination destination) {
+        return !given
+                || (destination.name().share() == share
+                        && (layoutId.isEmpty()
+                                || layoutId.equals(
+                                        ShareLayout.idIn(destination.settings().layout()))));
+    }
+}

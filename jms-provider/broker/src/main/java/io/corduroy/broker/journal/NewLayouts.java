@@ -1,0 +1,69 @@
+package io.corduroy.broker.journal;
+
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.Spread;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Chooses the layout of a destination that its home is about to create. */
+final class NewLayouts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NewLayouts.class);
+    private static final String PARTITIONS = DestinationSetting.PARTITIONS.key();
+    private static final String LAYOUT = DestinationSetting.LAYOUT.key();
+
+    private NewLayouts() {}
+
+    /** Replaces the requested count and layout in the settings by those to record. */
+    static void resolve(DestinationName name, Map<String, String> settings, int level, Effects shell, String id) {
+        boolean stream = "true".equals(settings.get(DestinationSetting.STREAM.key()));
+        boolean divisible = stream
+                || (name.kind() == DestinationName.Kind.QUEUE
+                        && !"true".equals(settings.get(DestinationSetting.EXCLUSIVE.key())));
+        if (!divisible) {
+            settings.remove(PARTITIONS);
+        }
+        String requested = ShareLayout.textIn(settings);
+        settings.remove(LAYOUT);
+        int count = Integer.parseInt(settings.getOrDefault(PARTITIONS, "1").strip());
+        if (name.kind().isTemporary() || (requested.isEmpty() && !(stream && count > 1))) {
+            return;
+        }
+        if (level < ClusterLevel.L2) {
+            LOG.warn("{} is placed by its name: {}", name, ClusterLevel.required("a layout", ClusterLevel.L2));
+            return;
+        }
+        List<Integer> candidates = candidates(name, requested, count, shell);
+        if (divisible && !settings.containsKey(PARTITIONS)) {
+            count = Math.max(1, ShareLayout.partitionsIn(requested).size());
+        }
+        List<Integer> partitions = IntStream.range(0, count)
+                .mapToObj(share -> candidates.get(share % candidates.size()))
+                .toList();
+        settings.put(PARTITIONS, String.valueOf(count));
+        settings.put(LAYOUT, new ShareLayout(partitions, count, id).text());
+    }
+
+    private static List<Integer> candidates(DestinationName name, String requested, int count, Effects shell) {
+        List<Integer> listed = ShareLayout.partitionsIn(requested);
+        int available = shell.partitionCount();
+        if (listed.stream().anyMatch(each -> each > available)) {
+            LOG.warn("{} is placed by its name: its layout {} exceeds the {} log partitions", name, listed, available);
+        } else if (!listed.isEmpty()) {
+            return listed;
+        }
+        // A repartitioned queue keeps its duplicate IDs only if share 0 stays on the home.
+        int first = name.kind().isQueue() && count > 1
+                ? shell.partitionOf(name)
+                : MetadataImage.partitionOf(name, available);
+        return Spread.of(first, available, available).partitions();
+    }
+}

@@ -1,0 +1,186 @@
+package io.corduroy.client.engine.admin;
+
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ShareLayout;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Creates, alters and deletes a destination with all its shares. It exists as long as its home has it: that entry is created
+ * first and deleted last, so an interrupted change can be repeated.
+ *
+ * @param onServer whether a server at cluster level 2 runs the change
+ */
+record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, AdminOperation.Timer timer) {
+
+    private static final String PARTITIONS = DestinationSetting.PARTITIONS.key();
+    private static final String LAYOUT = DestinationSetting.LAYOUT.key();
+    private static final String UPGRADE =
+            "requires cluster level 2; upgrade all nodes, then run \"corduroy cluster upgrade\"";
+
+    void create(DestinationName name) {
+        int count = requestedCount(1);
+        int logs = steps.engine().hashModulus();
+        if (!onServer && name.kind().isQueue() && count > logs) {
+            steps.refuse(
+                    ErrorCode.INVALID_ARGUMENT,
+                    name,
+                    "cannot have " + count + " partitions: more than " + logs + " " + UPGRADE);
+        } else {
+            writeHome(name, count, new LinkedHashMap<>(request.arguments()));
+        }
+    }
+
+    private int requestedCount(int otherwise) {
+        int listed = ShareLayout.partitionsIn(requestedLayout()).size();
+        return Integer.parseInt(request.arguments()
+                .getOrDefault(PARTITIONS, String.valueOf(listed == 0 ? otherwise : listed))
+                .strip());
+    }
+
+    private String requestedLayout() {
+        return ShareLayout.textIn(request.arguments());
+    }
+
+    private void writeHome(DestinationName name, int count, Map<String, String> arguments) {
+        arguments.replace(PARTITIONS, String.valueOf(count));
+        Runnable write = () -> steps.ask(
+                steps.homeOf(name),
+                request.verb(),
+                arguments,
+                rows -> steps.openShares(name, () -> steps.finish(rows)));
+        if (onServer && requestedLayout().equals(ShareLayout.EVEN)) {
+            EvenPlacement.extend(steps, List.of(), count, layout -> {
+                arguments.put(LAYOUT, layout);
+                write.run();
+            });
+        } else {
+            write.run();
+        }
+    }
+
+    void alter(DestinationInfo destination) {
+        int present = Integer.parseInt(destination.settings().getOrDefault(PARTITIONS, "1"));
+        String layout = ShareLayout.textIn(destination.settings());
+        int count = requestedCount(present);
+        if (count == present && request.arguments().getOrDefault(LAYOUT, layout).equals(layout)) {
+            alterShares(destination);
+        } else if (!onServer) {
+            steps.refuse(
+                    ErrorCode.INVALID_ARGUMENT,
+                    destination.name(),
+                    "keeps its partitions: changing them without losing concurrent sends " + UPGRADE
+                            + ", or stop its clients, delete it and create it again");
+        } else if (destination.name().kind().isQueue()) {
+            repartition(destination, count);
+        } else {
+            new Widening(
+                            steps,
+                            timer,
+                            destination.name(),
+                            count,
+                            () -> steps.stat(destination.name(), this::alterShares))
+                    .start(destination, requestedLayout());
+        }
+    }
+
+    /** Missing shares are created first, or one could later be created with the former settings. */
+    private void alterShares(DestinationInfo destination) {
+        Map<String, String> changes = new LinkedHashMap<>(request.arguments());
+        changes.remove(PARTITIONS);
+        changes.remove(LAYOUT);
+        Runnable alter = () -> steps.ask(
+                destination.home(),
+                request.verb(),
+                changes,
+                rows -> steps.askEach(destination.others(), request.verb(), changes, steps::finish));
+        if (destination.rows().size() <= destination.others().size()) {
+            steps.openShares(destination.name(), alter);
+        } else {
+            alter.run();
+        }
+    }
+
+    /** Empty shares are created on demand, so the queue is unchanged until its home is replaced. */
+    private void repartition(DestinationInfo queue, int count) {
+        Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
+        arguments.put(PARTITIONS, String.valueOf(count));
+        Map<String, String> settings = queue.settings();
+        settings.putAll(arguments);
+        long retained = queue.count(AdminColumn.RETAINED);
+        if ("true".equals(settings.get(DestinationSetting.EXCLUSIVE.key())) && count > 1) {
+            steps.refuse(
+                    ErrorCode.INVALID_ARGUMENT, queue.name(), "has an exclusive consumer and cannot be partitioned");
+        } else if (retained > 0) {
+            steps.refuse(ErrorCode.IN_USE, queue.name(), "has " + retained + " retained messages, which would be lost");
+        } else {
+            announce(queue, () -> deleteOthers(queue, false, () -> writeHome(queue.name(), count, arguments)));
+        }
+    }
+
+    /** A server announces a repartitioning by altering the count to its present value. */
+    private void announce(DestinationInfo queue, Runnable then) {
+        String count = queue.settings().getOrDefault(PARTITIONS, "1");
+        if (count.equals("1") && !queue.layout().isExplicit()) {
+            then.run();
+            return;
+        }
+        Map<String, String> unchanged =
+                Map.of(AdminArgument.NAME.key(), queue.name().name(), PARTITIONS, count);
+        steps.openShares(
+                queue.name(),
+                () -> steps.ask(
+                        queue.home(),
+                        AdminVerb.QUEUE_ALTER,
+                        unchanged,
+                        home -> steps.askEach(queue.others(), AdminVerb.QUEUE_ALTER, unchanged, rows -> then.run())));
+    }
+
+    /** If a client creates a share again meanwhile, the home refuses an unforced deletion; a forced one deletes the share again. */
+    void delete(DestinationInfo destination) {
+        boolean force = request.flag(AdminArgument.FORCE);
+        deleteOthers(
+                destination,
+                force,
+                () -> steps.ask(destination.home(), request.verb(), request.arguments(), rows -> {
+                    if (force) {
+                        deleteOthers(destination, true, () -> steps.finish(rows));
+                    } else {
+                        steps.finish(rows);
+                    }
+                }));
+    }
+
+    private void deleteOthers(DestinationInfo destination, boolean force, Runnable then) {
+        boolean queue = destination.name().kind().isQueue();
+        long messages = destination.count(AdminColumn.MESSAGES);
+        long consumers = destination.count(AdminColumn.CONSUMERS);
+        long subscriptions = destination.count(AdminColumn.SUBSCRIPTIONS);
+        long delayed = destination.count(AdminColumn.DELAYED);
+        if (!destination.others().isEmpty() && !force && messages + consumers + subscriptions + delayed > 0) {
+            steps.refuse(
+                    ErrorCode.IN_USE,
+                    destination.name(),
+                    queue
+                            ? "has " + consumers + " consumers and " + messages + " messages"
+                            : "has " + subscriptions + " subscriptions and " + delayed + " delayed messages");
+            return;
+        }
+        steps.askEach(
+                destination.others(),
+                queue ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE,
+                Map.of(
+                        AdminArgument.NAME.key(),
+                        destination.name().name(),
+                        AdminArgument.FORCE.key(),
+                        String.valueOf(force)),
+                deleted -> then.run());
+    }
+}

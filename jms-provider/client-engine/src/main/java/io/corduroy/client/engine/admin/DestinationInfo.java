@@ -1,0 +1,47 @@
+package io.corduroy.client.engine.admin;
+
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ShareLayout;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * A queue or topic as its partitions describe it.
+ *
+ * @param rows the home's, then those of the other shares that were asked and exist
+ */
+record DestinationInfo(DestinationName name, int homePartition, ShareLayout layout, List<Map<String, String>> rows) {
+
+    /** The entry that records the layout; usually share 0. */
+    Share home() {
+        return share(homePartition, 0);
+    }
+
+    List<Share> shares() {
+        return IntStream.range(0, layout.size())
+                .mapToObj(share -> share(layout.partitionOf(share), share))
+                .toList();
+    }
+
+    List<Share> others() {
+        return shares().stream().filter(each -> !each.equals(home())).toList();
+    }
+
+    private Share share(int partition, int number) {
+        return new Share(partition, layout.isExplicit() ? number + "@" + layout.id() : "");
+    }
+
+    Map<String, String> settings() {
+        Map<String, String> settings = new LinkedHashMap<>(rows.get(0));
+        settings.keySet().retainAll(DestinationSetting.keys());
+        return settings;
+    }
+
+    long count(AdminColumn column) {
+        return SpreadRows.number(SpreadRows.merge(rows).get(0), column);
+    }
+}

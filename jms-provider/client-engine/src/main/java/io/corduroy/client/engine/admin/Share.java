@@ -1,0 +1,25 @@
+package io.corduroy.client.engine.admin;
+
+import io.corduroy.protocol.ShareLayout;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The recipient of one request of an operation.
+ *
+ * @param address which of a destination's shares on the partition is meant; empty if there can be only one
+ */
+record Share(int partition, String address) {
+
+    static Share on(int partition) {
+        return new Share(partition, "");
+    }
+
+    Map<String, String> addressed(Map<String, String> arguments) {
+        Map<String, String> all = new TreeMap<>(arguments);
+        if (!address.isEmpty()) {
+            all.put(ShareLayout.SHARE_ARGUMENT, address);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,127 @@
+package io.corduroy.client.engine.admin;
+
+import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ShareLayout;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The requests that administrative operations consist of. A request that fails ends the operation. */
+record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completion) {
+
+    static Map<String, String> named(DestinationName name) {
+        return Map.of(AdminArgument.NAME.key(), name.name());
+    }
+
+    Share homeOf(DestinationName name) {
+        return Share.on(engine.partitionOfName(name.name()));
+    }
+
+    void ask(Share share, AdminVerb verb, Map<String, String> arguments, Consumer<List<Map<String, String>>> then) {
+        engine.admin(
+                share.partition(), verb.key(), share.addressed(arguments), Completion.of(then, completion::onFailed));
+    }
+
+    /** Collects the rows of all partitions. */
+    void askAll(AdminVerb verb, Map<String, String> arguments, Consumer<List<Map<String, String>>> then) {
+        askEach(engine.partitions().stream().map(Share::on).toList(), verb, arguments, then);
+    }
+
+    /** Collects the rows of one share after the other, skipping those that were never created. */
+    void askEach(
+            List<Share> shares,
+            AdminVerb verb,
+            Map<String, String> arguments,
+            Consumer<List<Map<String, String>>> then) {
+        askEach(shares, verb, arguments, Set.of(ErrorCode.DESTINATION_UNKNOWN), then);
+    }
+
+    /** The same, skipping the shares that fail with one of some codes. */
+    void askEach(
+            List<Share> shares,
+            AdminVerb verb,
+            Map<String, String> arguments,
+            Set<ErrorCode> skipped,
+            Consumer<List<Map<String, String>>> then) {
+        List<Map<String, String>> rows = new ArrayList<>();
+        inTurn(
+                shares.iterator(),
+                (share, next) -> engine.admin(
+                        share.partition(),
+                        verb.key(),
+                        share.addressed(arguments),
+                        Completion.of(
+                                answer -> {
+                                    rows.addAll(answer);
+                                    next.run();
+                                },
+                                failure -> {
+                                    if (skipped.contains(failure.code())) {
+                                        next.run();
+                                    } else {
+                                        completion.onFailed(failure);
+                                    }
+                                })),
+                () -> then.accept(rows));
+    }
+
+    /** Runs an asynchronous step for one item after the other. */
+    static <T> void inTurn(Iterator<T> items, BiConsumer<T, Runnable> step, Runnable done) {
+        if (items.hasNext()) {
+            step.accept(items.next(), () -> inTurn(items, step, done));
+        } else {
+            done.run();
+        }
+    }
+
+    /** Asks only the home. */
+    void statHome(DestinationName name, Consumer<DestinationInfo> then) {
+        Share home = homeOf(name);
+        ask(
+                home,
+                statVerb(name),
+                named(name),
+                rows -> then.accept(new DestinationInfo(
+                        name,
+                        home.partition(),
+                        ShareLayout.of(rows.get(0), home.partition(), engine.hashModulus()),
+                        rows)));
+    }
+
+    /** Asks all shares. */
+    void stat(DestinationName name, Consumer<DestinationInfo> then) {
+        statHome(
+                name,
+                home -> askEach(home.others(), statVerb(name), named(name), rows -> {
+                    rows.addAll(0, home.rows());
+                    then.accept(new DestinationInfo(name, home.homePartition(), home.layout(), rows));
+                }));
+    }
+
+    private static AdminVerb statVerb(DestinationName name) {
+        return name.kind().isQueue() ? AdminVerb.QUEUE_STAT : AdminVerb.TOPIC_STAT;
+    }
+
+    /** Creates the missing shares. */
+    void openShares(DestinationName name, Runnable then) {
+        engine.openShares(name, Completion.of(open -> then.run(), completion::onFailed));
+    }
+
+    void finish(List<Map<String, String>> rows) {
+        completion.onDone(rows);
+    }
+
+    void refuse(ErrorCode code, DestinationName name, String problem) {
+        completion.onFailed(new Failure(Failure.Kind.REFUSED, code, name + " " + problem));
+    }
+}

@@ -1,0 +1,61 @@
+package io.corduroy.client.engine.admin;
+
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.ErrorCode;
+import java.util.List;
+import java.util.Set;
+
+/** Creates, reads and deletes a durable subscription on all shares of its topic. An interrupted change can be repeated. */
+record SubscriptionShares(Steps steps, AdminRequest request) {
+
+    private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
+
+    void create(DestinationInfo topic) {
+        Runnable create =
+                () -> steps.askEach(topic.shares(), request.verb(), request.arguments(), Set.of(), existing -> {
+                    if (existing.size() == topic.layout().size()) {
+                        steps.refuse(
+                                ErrorCode.SUBSCRIPTION_CONFLICT,
+                                topic.name(),
+                                "has subscription \"" + request.required(AdminArgument.SUBSCRIPTION) + "\" already");
+                    } else {
+                        steps.statHome(
+                                topic.name(),
+                                now -> createOnAdded(now, topic.layout().size()));
+                    }
+                });
+        if (topic.others().isEmpty()) {
+            create.run();
+        } else {
+            steps.openShares(topic.name(), create);
+        }
+    }
+
+    /** A widening that began earlier may have missed the subscription on share 0. */
+    private void createOnAdded(DestinationInfo topic, int from) {
+        List<Share> added = topic.shares().stream().skip(from).toList();
+        if (added.isEmpty()) {
+            steps.finish(List.of());
+        } else {
+            steps.openShares(
+                    topic.name(),
+                    () -> steps.askEach(
+                            added, request.verb(), request.arguments(), Set.of(), existing -> steps.finish(List.of())));
+        }
+    }
+
+    /** Asks share 0 last; only its failure means that the subscription is unknown. */
+    void statOrDelete(DestinationInfo topic) {
+        List<Share> shares = topic.shares();
+        steps.askEach(
+                shares.subList(1, shares.size()),
+                request.verb(),
+                request.arguments(),
+                MISSING,
+                rows -> steps.ask(shares.get(0), request.verb(), request.arguments(), first -> {
+                    rows.addAll(0, first);
+                    steps.finish(SpreadRows.merge(rows));
+                }));
+    }
+}
