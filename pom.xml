@@ -75,6 +75,10 @@
         <activemq-javax.version>5.16.7</activemq-javax.version>
         <selenium.version>4.51.0</selenium.version>
         <h2.version>2.3.232</h2.version>
+        <kafka3.version>3.9.1</kafka3.version>
+        <flink.version>2.2.1</flink.version>
+        <flink-kafka.version>5.0.0-2.2</flink-kafka.version>
+        <spark.version>4.3.0</spark.version>
         <tck-common.version>11.1.0</tck-common.version>
 
         <!-- Error Prone 2.43 and later need JDK 21 to run; we build on 17. -->
