@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -278,5 +279,46 @@ class ClusterAtRestTest {
         assertThat(run("cluster", "recover", "--data", directory.toString()).err())
                 .contains("not a Corduroy data directory");
         assertThat(run("cluster", "found").err()).contains("--data DIR is missing");
+    }
+
+    @Test
+    @Tag("full")
+    void addedPartitionsSurviveFoundingBackupAndRecovery() throws Exception {
+        start(alone(1));
+        succeed("cluster grow 3", "queue create third --layout 3");
+        send("third", 5);
+        stop(1);
+        assertThat(run("cluster", "found", "--data", data(1).toString()).status())
+                .isZero();
+        for (int node = 1; node <= COUNT; node++) {
+            start(amongOthers(node));
+        }
+        join(2);
+        join(3);
+        stop(3); // it misses the second growth
+        succeed("cluster replication-factor 2 --force", "cluster grow 4", "queue create fourth --layout 4");
+        send("fourth", 5);
+        CommandRun backup = run("backup", "grown", "--url", "corduroy://127.0.0.1:" + clientPorts.get(0));
+        assertThat(backup.status()).as(backup.err()).isZero();
+        stopAll();
+
+        int writer = Files.exists(data(1).resolve("backups/grown")) ? 1 : 2;
+        start(alone(writer).with(Settings.NODE_DATA, Optional.of(data(writer).resolve("backups/grown"))));
+        consume("fourth", 5);
+        stopAll();
+
+        CommandRun recovered =
+                run("cluster", "recover", "--data", data(3).toString(), "--also", data(2).toString(), "--yes");
+        assertThat(recovered.status()).as(recovered.err()).isZero();
+        start(amongOthers(3));
+        consume("third", 5);
+        consume("fourth", 5);
+    }
+
+    private void succeed(String... commands) {
+        for (String command : commands) {
+            CommandRun done = ask(command.split(" ", -1));
+            assertThat(done.status()).as("%s: %s", command, done.err()).isZero();
+        }
     }
 }

@@ -33,6 +33,15 @@ final class VersionOneClient implements LinkHandler<Frame> {
         }
     }
 
+    MetadataImage image() {
+        return image;
+    }
+
+    Frame send(ClientFrame frame) throws InterruptedException {
+        link.send(frame);
+        return answers.take();
+    }
+
     Frame ask(AdminRequest request) throws InterruptedException {
         int partition = request.verb()
                 .destinationArgument()

@@ -14,10 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -71,6 +73,84 @@ class GrowingClusterTest {
             }
         }
         assertThat(history.violations()).as("logs in %s", directory).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    void growsToSixPartitionsAndFiveNodesWithoutAClientError() throws Exception {
+        Path directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "growing-");
+        DeliveryHistory old = new DeliveryHistory();
+        DeliveryHistory added = new DeliveryHistory();
+        try (Servers servers = Servers.onLoopback(
+                directory, 3, 2, List.of("-Xmx256m"), "node.partitions=" + PARTITIONS, "log.segment-size=8MiB")) {
+            for (int founder = 1; founder <= 3; founder++) {
+                servers.start(founder);
+            }
+            String url = servers.url();
+            List<String> first = servers.urls().subList(0, 1);
+            await(() -> column(first, AdminVerb.CLUSTER_PARTITIONS, AdminColumn.HEALTH), Collections.nCopies(3, "ok"));
+            corduroy(url, "queue", "create", "old", "--partitions", "3");
+            try (Workload onOld = load(url, "old", old)) {
+                work(old, 300);
+                servers.start(4);
+                servers.start(5);
+                await(
+                        () -> column(first, AdminVerb.CLUSTER_STATUS, AdminColumn.NODE),
+                        List.of("1", "2", "3", "4", "5"));
+                corduroy(url, "cluster", "grow", "6");
+                corduroy(url, "queue", "create", "added", "--partitions", "3", "--layout", "4,5,6");
+                try (Workload onAdded = load(url, "added", added)) {
+                    work(added, 300);
+                    corduroy(url, "cluster", "replication-factor", "5");
+                    await(() -> replicaCounts(first), Collections.nCopies(6, "5"));
+                    await(
+                            () -> column(first, AdminVerb.CLUSTER_PARTITIONS, AdminColumn.HEALTH),
+                            Collections.nCopies(6, "ok"));
+
+                    servers.kill(2); // five replicas tolerate two failures
+                    servers.kill(4);
+                    work(old, 300);
+                    work(added, 300);
+                    servers.start(2);
+                    servers.start(4);
+                    await(
+                            () -> column(first, AdminVerb.CLUSTER_PARTITIONS, AdminColumn.HEALTH),
+                            Collections.nCopies(6, "ok"));
+                    corduroy(url, "cluster", "replication-factor", "3", "--force");
+                    await(() -> replicaCounts(first), Collections.nCopies(6, "3"));
+                    work(added, 300);
+
+                    onOld.stopProducing();
+                    onAdded.stopProducing();
+                    UnderFire.drain(old);
+                    UnderFire.drain(added);
+                    assertThat(onOld.exceptions() + onAdded.exceptions())
+                            .as("calls that threw; logs in %s", directory)
+                            .isZero();
+                }
+            }
+        }
+        System.out.printf("original partitions: %s%nadded partitions: %s%n", old.summary(), added.summary());
+        assertThat(old.violations()).as("logs in %s", directory).isEmpty();
+        assertThat(added.violations()).as("logs in %s", directory).isEmpty();
+    }
+
+    private static Workload load(String url, String queue, DeliveryHistory history) {
+        Workload work =
+                new Workload(new CorduroyConnectionFactory(url), queue, history, TimeUnit.MILLISECONDS.toNanos(20));
+        work.startProducer("p1");
+        work.startProducer("p2");
+        work.startTransactedProducer("t1");
+        work.startConsumer("auto", Session.AUTO_ACKNOWLEDGE);
+        work.startConsumer("transacted", Session.SESSION_TRANSACTED);
+        return work;
+    }
+
+    private static List<String> replicaCounts(List<String> urls) {
+        return column(urls, AdminVerb.CLUSTER_PARTITIONS, AdminColumn.REPLICAS).stream()
+                .map(nodes -> String.valueOf(nodes.split(" ", -1).length))
+                .toList();
     }
 
     /** Until so many more messages have come. */

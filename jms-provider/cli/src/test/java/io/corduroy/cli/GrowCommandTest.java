@@ -1,0 +1,119 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.transport.Loops;
+import jakarta.jms.JMSException;
+import jakarta.jms.Session;
+import jakarta.jms.XAConnection;
+import jakarta.jms.XASession;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Adds partitions to a standalone server. */
+@Timeout(90)
+class GrowCommandTest {
+    @TempDir
+    private Path directory;
+
+    private record TestXid() implements Xid {
+        @Override
+        public int getFormatId() {
+            return 1;
+        }
+
+        @Override
+        public byte[] getGlobalTransactionId() {
+            return new byte[] {1};
+        }
+
+        @Override
+        public byte[] getBranchQualifier() {
+            return new byte[] {1};
+        }
+    }
+
+    @Test
+    void addedPartitionsHaveTheAccessRulesAndSurviveRestartAndRestore() throws Exception {
+        try (SecuredNode server = new SecuredNode("node.data=" + directory, "node.partitions=1")) {
+            server.administer("acl grant user:admin admin", "acl enable", "message send old --text before");
+            Session open = server.connect("admin", "").createSession(Session.SESSION_TRANSACTED);
+            open.createProducer(open.createQueue("old")).send(open.createTextMessage("during"));
+
+            server.administer("cluster grow 2", "cluster grow 2", "queue create placed --layout 2");
+            open.createProducer(open.createQueue("placed")).send(open.createTextMessage("after"));
+            open.commit();
+            server.administer("backup grown");
+
+            assertThat(server.run("admin", "cluster grow 1").err()).contains("cannot be removed");
+            assertDeniedOnPartition2(server);
+        }
+        for (Path data : List.of(directory, directory.resolve("backups/grown"))) {
+            try (SecuredNode server = new SecuredNode("node.data=" + data, "node.partitions=1")) {
+                assertThat(server.run("admin", "cluster settings --output json").out())
+                        .contains("\"partition-count\": 2", "\"hash-modulus\": 1");
+                assertThat(consume(server, "old", 2)).containsExactly("before", "during");
+                assertThat(consume(server, "placed", 1)).containsExactly("after");
+            }
+        }
+    }
+
+    /** A client would be stopped by the queue's home, so this asks the added partition directly. */
+    private static void assertDeniedOnPartition2(SecuredNode server) throws InterruptedException {
+        try (Loops loops = Loops.start("test", 1)) {
+            VersionOneClient client =
+                    new VersionOneClient(server.node, loops.all().get(0), "eve");
+
+            assertThat(client.image().partitions()).hasSize(1);
+            assertThat(client.send(new ClientFrame.Attach(2, 1))).isInstanceOf(ServerFrame.Attached.class);
+            assertThat(client.send(new ClientFrame.Admin(2, 2, "node.stat", Map.of())))
+                    .asString()
+                    .contains("NOT_AUTHORIZED");
+            assertThat(client.send(new ClientFrame.Attach(3, 3))).asString().contains("NOT_LEADER", "not active");
+        }
+    }
+
+    @Test
+    void anOpenConnectionRecoversABranchOnAnAddedPartition() throws Exception {
+        try (SecuredNode server = new SecuredNode("node.partitions=1");
+                XAConnection recovering = connectXa(server)) {
+            XAResource recovery = recovering.createXASession().getXAResource();
+            assertThat(recovery.recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN))
+                    .isEmpty();
+            server.administer("cluster grow 2", "queue create placed --layout 2");
+            try (XAConnection working = connectXa(server)) {
+                XASession session = working.createXASession();
+                session.getXAResource().start(new TestXid(), XAResource.TMNOFLAGS);
+                session.createProducer(session.createQueue("placed")).send(session.createTextMessage("prepared"));
+                session.getXAResource().end(new TestXid(), XAResource.TMSUCCESS);
+                session.getXAResource().prepare(new TestXid());
+            }
+
+            Xid[] found = recovery.recover(XAResource.TMSTARTRSCAN | XAResource.TMENDRSCAN);
+
+            assertThat(found).hasSize(1);
+            recovery.commit(found[0], false);
+            assertThat(consume(server, "placed", 1)).containsExactly("prepared");
+        }
+    }
+
+    private static XAConnection connectXa(SecuredNode server) throws JMSException {
+        return new CorduroyXAConnectionFactory(server.url).createXAConnection("admin", SecuredNode.PASSWORD);
+    }
+
+    private static List<String> consume(SecuredNode server, String queue, int count) {
+        return server.run("admin", "message consume " + queue + " --wait 20s --body-only --count " + count)
+                .out()
+                .lines()
+                .toList();
+    }
+}
