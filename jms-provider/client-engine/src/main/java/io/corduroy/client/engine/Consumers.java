@@ -31,6 +31,8 @@ final class Consumers {
     /** Consumers of streams that are opening further shares. */
     private final Set<Integer> widening = new HashSet<>();
 
+    private int partitionCount;
+
     Consumers(
             Registry registry,
             Openings openings,
@@ -69,7 +71,9 @@ final class Consumers {
     private void openAll(ConsumerSpec spec, Completion<Nothing> completion) {
         DestinationState home = openings.destination(spec.destination(), true);
         int shares = openings.layoutOf(home).size();
-        if (home.isStream() && !spec.mode().isBrowser() && (shares == 1 || spec.mode() != Mode.EXCLUSIVE)) {
+        if ((home.isStream() || home.isWildcard())
+                && !spec.mode().isBrowser()
+                && (shares == 1 || spec.mode() != Mode.EXCLUSIVE)) {
             openStream(spec, home, completion);
             return;
         }
@@ -113,6 +117,19 @@ final class Consumers {
                 openings.share(home, 0),
                 window,
                 Completion.of(open -> openings.submit(resumption.layoutRequest(home, current)), whole::onFailed));
+    }
+
+    /** Extends the consumers of wildcard topics to partitions that were added. */
+    void followPartitions() {
+        int count = registry.image().partitions().size();
+        if (count != partitionCount) {
+            partitionCount = count;
+            registry.consumers().stream()
+                    .map(consumer -> consumer.destination)
+                    .filter(each -> each.isHome() && each.isWildcard())
+                    .distinct()
+                    .forEach(this::onWidened);
+        }
     }
 
     /** Extends the open consumers of a stream to its new shares. */
@@ -161,6 +178,9 @@ final class Consumers {
 
     private void openShare(
             ConsumerSpec spec, DestinationState share, ReceiveWindow window, Completion<Nothing> completion) {
+        if (share.isWildcard()) {
+            share.lookAgain(); // keeps its partition from deleting it as unused
+        }
         openings.whenOpen(
                 share,
                 Completion.of(

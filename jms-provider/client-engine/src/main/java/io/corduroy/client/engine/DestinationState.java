@@ -3,6 +3,7 @@ package io.corduroy.client.engine;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -94,8 +95,12 @@ final class DestinationState {
         }
     }
 
+    boolean isWildcard() {
+        return TopicPattern.isWildcardTopic(name);
+    }
+
     boolean isSpread() {
-        return !home.settings.isEmpty();
+        return !home.settings.isEmpty() || isWildcard();
     }
 
     /** Sessions that send to it take turns, so that its partitions have as many of them. */

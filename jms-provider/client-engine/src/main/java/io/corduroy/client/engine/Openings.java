@@ -4,6 +4,7 @@ import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -94,7 +95,9 @@ final class Openings {
 
     /** The layout of a destination that is open at its home, or was. */
     ShareLayout layoutOf(DestinationState home) {
-        return home.layout(registry.image().hashModulus());
+        return home.isWildcard()
+                ? TopicPattern.layout(home.partition, registry.partitions())
+                : home.layout(registry.image().hashModulus());
     }
 
     /** One share of a destination; not opened by this. */

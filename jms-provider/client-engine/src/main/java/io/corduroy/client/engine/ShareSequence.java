@@ -11,15 +11,15 @@ import java.util.TreeMap;
  * of its shares, and every partition numbers the messages of its own. So the share goes with the sequence:
  *
  * <pre>
- *   bits 62…56  number of the share, 0 at home and for all that lives on one partition
- *   bits 55…0   sequence in the lane there
+ *   bits 62…55  number of the share, 0 at home and for all that lives on one partition
+ *   bits 54…0   sequence in the lane there
  * </pre>
  *
  * Only what passes the engine's door is named like this.
  */
 final class ShareSequence {
 
-    private static final int SHIFT = 56;
+    private static final int SHIFT = 55;
     private static final long IN_LANE = (1L << SHIFT) - 1;
 
     private ShareSequence() {}

@@ -2,11 +2,13 @@ package io.corduroy.protocol.routing;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.ShareLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Comma-separated alternatives of dot-separated words. {@code *} matches one word; {@code #}, and {@code >} at the
@@ -70,6 +72,13 @@ public final class TopicPattern {
     /** Whether a name is reserved for a wildcard topic. */
     public static boolean isWildcardTopic(DestinationName name) {
         return name.kind() == DestinationName.Kind.TOPIC && name.name().startsWith(PREFIX);
+    }
+
+    /** The shares of a wildcard topic: its home first, then all other partitions, so added ones extend the list. */
+    public static ShareLayout layout(int home, List<Integer> partitions) {
+        List<Integer> all =
+                Stream.concat(Stream.of(home), partitions.stream()).distinct().toList();
+        return new ShareLayout(all, all.size(), "");
     }
 
     /** Whether a whole word of a name is a wildcard. */

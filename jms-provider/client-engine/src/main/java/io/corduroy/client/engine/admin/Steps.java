@@ -8,6 +8,7 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -94,7 +95,9 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
                 rows -> then.accept(new DestinationInfo(
                         name,
                         home.partition(),
-                        ShareLayout.of(rows.get(0), home.partition(), engine.hashModulus()),
+                        TopicPattern.isWildcardTopic(name)
+                                ? TopicPattern.layout(home.partition(), engine.partitions())
+                                : ShareLayout.of(rows.get(0), home.partition(), engine.hashModulus()),
                         rows)));
     }
 
