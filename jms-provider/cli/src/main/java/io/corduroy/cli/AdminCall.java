@@ -3,6 +3,7 @@ package io.corduroy.cli;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -23,7 +24,8 @@ import picocli.CommandLine.ParameterException;
 /** Runs one administrative verb with what was typed. */
 final class AdminCall implements Callable<Integer> {
 
-    private static final Set<String> READ_ONLY = Set.of("list", "stat", "status", "partitions", "moves", "diagnose");
+    private static final Set<String> READ_ONLY =
+            Set.of("list", "stat", "status", "partitions", "moves", "diagnose", "trace");
 
     final ConnectionOptions server = new ConnectionOptions();
     final OutputOption output = new OutputOption();
@@ -50,6 +52,7 @@ final class AdminCall implements Callable<Integer> {
     }
 
     private int execute(AdminConnection connection, Map<String, String> arguments) throws JMSException {
+        RewindPrompt.confirm(connection, new AdminRequest(verb, arguments), spec);
         List<Map<String, String>> rows = new ArrayList<>(connection.administer(verb, arguments));
         if (MovesWatch.isOf(verb)) {
             new MovesWatch(connection, spec.commandLine().getErr()).await();
@@ -61,7 +64,8 @@ final class AdminCall implements Callable<Integer> {
             throw new JMSException("unknown XA branch " + arguments.get(AdminArgument.BRANCH.key())
                     + "; see \"corduroy transaction list\"");
         }
-        if (verb.destinationArgument().isEmpty()) { // the rows of several partitions, each sorted and limited by itself
+        if (verb.destinationArgument().isEmpty() && verb != AdminVerb.MESSAGE_TRACE) {
+            // the rows of several partitions, each sorted and limited by itself
             String first = verb.columns().get(0);
             rows.sort(Comparator.comparing(row -> row.getOrDefault(first, "")));
             String limit = arguments.get(AdminArgument.LIMIT.key());

@@ -52,6 +52,12 @@ final class AdminCommands {
             Map.entry(
                     AdminVerb.MESSAGE_RETRY,
                     List.of("corduroy message retry DLQ --dry-run", "corduroy message retry DLQ --only-to orders")),
+            Map.entry(
+                    AdminVerb.QUEUE_REWIND,
+                    List.of(
+                            "corduroy queue rewind orders --to 15m --dry-run",
+                            "corduroy queue rewind orders --to earliest --yes")),
+            Map.entry(AdminVerb.QUEUE_FORK, List.of("corduroy queue fork orders orders.test --from 1h")),
             Map.entry(AdminVerb.QUEUE_STAT, List.of("corduroy queue stat orders")),
             Map.entry(AdminVerb.QUEUE_DELETE, List.of("corduroy queue delete orders --force")),
             Map.entry(AdminVerb.MESSAGE_MOVE, List.of("corduroy message move DLQ orders --limit 100")),
@@ -122,6 +128,9 @@ final class AdminCommands {
         spec.usageMessage().description(verb.description());
         if (verb == AdminVerb.CLUSTER_STATUS) {
             spec.addOption(ClusterCheck.option());
+        }
+        if (RewindPrompt.isFor(verb)) {
+            spec.addOption(RewindPrompt.option());
         }
         List<AdminArgument> required = verb.required();
         for (int i = 0; i < required.size(); i++) {

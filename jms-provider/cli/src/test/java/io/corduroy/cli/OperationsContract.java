@@ -184,6 +184,93 @@ abstract class OperationsContract {
         session.commit();
     }
 
+    @Test
+    void queuesOfAnyLayoutAreRewoundForkedAndTraced() throws Exception {
+        for (String partitions : List.of("1", "3", "5")) {
+            String name = "kept" + partitions;
+            run("queue", "create", name, "--partitions", partitions, "--retention-time", "1h");
+            Session session = session(Session.AUTO_ACKNOWLEDGE);
+            List<String> ids = sendGroups(session, session.createQueue(name));
+            MessageConsumer consumer = session.createConsumer(session.createQueue(name));
+            assertThatThrownBy(() -> table(AdminVerb.QUEUE_REWIND, Map.of("name", name, "to", "earliest")))
+                    .hasMessageContaining("has consumers");
+            assertReceives(consumer, ids);
+
+            CommandRun unconfirmed = CommandRun.of("queue", "rewind", name, "--to", "1m", "--url", urls().get(0));
+            assertThat(unconfirmed.err()).contains("12 messages", "--yes");
+            run("queue", "rewind", name, "--to", ids.get(7), "--yes");
+            run("queue", "fork", name, name + ".rest");
+            run("queue", "fork", name, name + ".all", "--from", "earliest");
+
+            assertReceives(session.createConsumer(session.createQueue(name)), ids.subList(7, 12));
+            assertReceives(session.createConsumer(session.createQueue(name + ".rest")), ids.subList(7, 12));
+            assertReceives(session.createConsumer(session.createQueue(name + ".all")), ids);
+            assertThat(run("message", "trace", ids.get(7)))
+                    .containsSubsequence("sent", "acknowledged", "rewound", "forked", "retained");
+            assertThatThrownBy(() -> table(AdminVerb.QUEUE_FORK, Map.of("name", name, "new", name + ".all")))
+                    .hasMessageContaining("exists already");
+        }
+    }
+
+    @Test
+    void aSubscriptionOfAStreamIsRewoundBeyondItsCreation() throws Exception {
+        run("topic", "create", "events", "--stream", "true", "--partitions", "4");
+        Session session = session(Session.AUTO_ACKNOWLEDGE);
+        List<String> ids = sendGroups(session, session.createTopic("events"));
+        run("subscription", "create", "events", "late", "--shared");
+
+        run("subscription", "rewind", "events", "late", "--shared", "--to", ids.get(2), "--yes");
+        assertReceives(session.createSharedDurableConsumer(session.createTopic("events"), "late"), ids.subList(2, 12));
+
+        run("subscription", "rewind", "events", "late", "--shared", "--to", "1", "--stream-partition", "1", "--yes");
+        List<String> later = new ArrayList<>();
+        for (String id : ids) {
+            if (table(AdminVerb.MESSAGE_TRACE, Map.of("id", id), "detail").stream()
+                    .anyMatch(detail -> detail.matches("stream partition 1, offset [1-9]"))) {
+                later.add(id);
+            }
+        }
+        assertThat(later).isNotEmpty();
+        assertReceives(session.createSharedDurableConsumer(session.createTopic("events"), "late"), later);
+    }
+
+    @Test
+    void aTraceFollowsAMessageToAnotherPartition() throws Exception {
+        run("queue", "create", "here", "--layout", "1");
+        run("queue", "create", "there", "--layout", "2");
+        Session session = session(Session.AUTO_ACKNOWLEDGE);
+        String id = sendGroups(session, session.createQueue("here")).get(0);
+
+        run("message", "move", "here", "there");
+
+        assertThat(table(AdminVerb.MESSAGE_TRACE, Map.of("id", id), "partition", "event", "name"))
+                .containsSubsequence("1 sent here", "1 moved here", "2 forwarded there", "2 waiting there");
+        assertThat(run("message", "trace", "ID:0000000000000001-1-1")).contains("unknown", "issued this ID");
+    }
+
+    /** Sends twelve messages with different groups and timestamps, and returns their IDs. */
+    private static List<String> sendGroups(Session session, jakarta.jms.Destination to) throws Exception {
+        List<String> ids = new ArrayList<>();
+        for (int group = 0; group < 12; group++) {
+            Message message = session.createMessage();
+            message.setStringProperty("JMSXGroupID", "group-" + group);
+            session.createProducer(to).send(message);
+            ids.add(message.getJMSMessageID());
+            TimeUnit.MILLISECONDS.sleep(2);
+        }
+        return ids;
+    }
+
+    private static void assertReceives(MessageConsumer consumer, List<String> ids) throws JMSException {
+        List<String> received = new ArrayList<>();
+        while (received.size() < ids.size()) {
+            received.add(consumer.receive(30_000).getJMSMessageID());
+        }
+        assertThat(received).containsExactlyInAnyOrderElementsOf(ids);
+        assertThat(consumer.receiveNoWait()).isNull();
+        consumer.close();
+    }
+
     /** Sends two messages, rolls back their delivery and returns their IDs. */
     private static List<String> failTwice(Session session, MessageConsumer consumer, jakarta.jms.Destination to)
             throws JMSException {

@@ -65,15 +65,32 @@ public enum AdminArgument {
     /** Which connections to list. */
     CLIENT("client", Type.TEXT, "Only connections whose ID, client ID, user or address contains this text."),
     /** Count only. */
-    DRY_RUN("dry-run", Type.FLAG, "Show what would be moved and change nothing."),
+    DRY_RUN("dry-run", Type.FLAG, "Show what would be done and change nothing."),
     /** How many log partitions. */
     PARTITION_COUNT("partition-count", Type.COUNT, "Total number of log partitions, including the existing ones."),
     /** How many replicas. */
     FACTOR("factor", Type.COUNT, "Number of replicas of each partition."),
     /** Which dead letters. */
-    ONLY_TO("only-to", Type.DESTINATION, "Only messages that were originally sent to this queue.");
+    ONLY_TO("only-to", Type.DESTINATION, "Only messages that were originally sent to this queue."),
+    /** Where a rewind goes back to. */
+    REWIND_TO("to", Type.POINT, "Required: " + ReplayPoint.FORMS + "."),
+    /** Which partition of a stream is rewound. */
+    REWIND_PARTITION("stream-partition", Type.TEXT, "Only this partition of the stream, counted from 0."),
+    /** What a fork is called. */
+    FORK_NAME("new", Type.DESTINATION, "Name of the queue to create."),
+    /** Where a fork starts. */
+    FORK_FROM(
+            "from",
+            Type.POINT,
+            "Take all messages, consumed or not, from earliest, a time, an age or a JMSMessageID. Default: the unconsumed ones."),
+    /** Validate only. */
+    CHECK("check", Type.FLAG, "Only check that the source allows it now; count and change nothing."),
+    /** Which message. */
+    MESSAGE_ID("id", Type.MESSAGE_ID, "JMSMessageID.");
 
     private enum Type {
+        POINT,
+        MESSAGE_ID,
         TEXT,
         DESTINATION,
         FLAG,
@@ -119,6 +136,12 @@ public enum AdminArgument {
     void check(String value) throws InvalidArgumentException {
         switch (type) {
             case TEXT -> {}
+            case POINT -> require(ReplayPoint.parse(value).isPresent(), value, ReplayPoint.FORMS);
+            case MESSAGE_ID ->
+                require(
+                        MessageIdentity.parse(value).isPresent(),
+                        value,
+                        "a JMSMessageID such as ID:5f3a91c0d2e4b687-12-340");
             case DESTINATION ->
                 require(
                         !value.isEmpty() && value.length() <= DestinationName.MAX_NAME_LENGTH,

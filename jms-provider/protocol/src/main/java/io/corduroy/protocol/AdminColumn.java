@@ -47,7 +47,7 @@ public enum AdminColumn {
     /** A subscription's filter. */
     SELECTOR("selector", "Selector of the subscription; empty if it has none."),
     /** Answer of a purge or move. */
-    AFFECTED("affected", "How many messages were removed or moved."),
+    AFFECTED("affected", "How many messages were removed, moved or replayed."),
     /** A node. */
     NODE("node", "Node ID."),
     /** A leader's reign. */
@@ -75,7 +75,9 @@ public enum AdminColumn {
     /** A partition. */
     TRANSACTIONS("transactions", "Open transactions."),
     /** A transaction. */
-    TRANSACTION("transaction", "Connection, session and number of the transaction: the same on all partitions."),
+    TRANSACTION(
+            "transaction",
+            "Connection, session and number of the transaction: the same on all partitions. In a trace, its number on the partition."),
     /** A transaction. */
     STATE(
             "state",
@@ -172,7 +174,11 @@ public enum AdminColumn {
     /** A retry. */
     TARGET("target", "Destination that the messages were originally sent to."),
     /** A retry. */
-    SKIPPED("skipped", "Messages that cannot be moved back and stay where they are.");
+    SKIPPED("skipped", "Messages that cannot be moved back or replayed, and stay where they are."),
+    /** A trace, rewind or fork. */
+    TIME("time", "Time of the event, or from which messages are replayed, in UTC."),
+    /** A trace. */
+    EVENT("event", "What happened to the message; without a time, its present state or \"unknown\".");
 
     private final String key;
     private final String description;

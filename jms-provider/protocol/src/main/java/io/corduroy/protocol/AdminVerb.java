@@ -481,7 +481,53 @@ public enum AdminVerb {
             Settings.OF_LAYOUT,
             List.of(),
             List.of(NAME),
-            List.of(AdminColumn.NAME, AdminColumn.TOPIC_ID));
+            List.of(AdminColumn.NAME, AdminColumn.TOPIC_ID)),
+    /** Needs retention and no consumers. Not atomic across partitions. One row. */
+    QUEUE_REWIND(
+            "queue.rewind",
+            "Deliver a queue's retained messages again.",
+            Settings.NONE,
+            List.of(NAME),
+            List.of(AdminArgument.REWIND_TO, SELECTOR, AdminArgument.DRY_RUN, AdminArgument.CHECK),
+            Columns.OF_REPLAY),
+    /** As {@link #QUEUE_REWIND}. */
+    SUBSCRIPTION_REWIND(
+            "subscription.rewind",
+            "Deliver a topic's retained messages to a durable subscription again.",
+            Settings.NONE,
+            List.of(TOPIC, SUBSCRIPTION),
+            List.of(
+                    CLIENT_ID,
+                    SHARED,
+                    AdminArgument.REWIND_TO,
+                    AdminArgument.REWIND_PARTITION,
+                    SELECTOR,
+                    AdminArgument.DRY_RUN,
+                    AdminArgument.CHECK),
+            Columns.OF_REPLAY),
+    /** The new queue has the settings and partitions of the source. One row. */
+    QUEUE_FORK(
+            "queue.fork",
+            "Create a queue with the messages of another one, without copying their bodies.",
+            Settings.NONE,
+            List.of(NAME, AdminArgument.FORK_NAME),
+            List.of(AdminArgument.FORK_FROM, SELECTOR, AdminArgument.DRY_RUN, AdminArgument.CHECK),
+            Columns.OF_REPLAY),
+    /** A row per event, oldest first, then rows without a time for the present state and for what is unknown. */
+    MESSAGE_TRACE(
+            "message.trace",
+            "Show what the log knows about a message.",
+            Settings.NONE,
+            List.of(AdminArgument.MESSAGE_ID),
+            List.of(),
+            List.of(
+                    AdminColumn.TIME,
+                    AdminColumn.PARTITION,
+                    AdminColumn.EVENT,
+                    AdminColumn.NAME,
+                    AdminColumn.SUBSCRIPTION,
+                    AdminColumn.TRANSACTION,
+                    AdminColumn.DETAIL));
 
     private enum Settings {
         NONE,
@@ -535,6 +581,8 @@ public enum AdminVerb {
                 AdminColumn.DELAYED,
                 AdminColumn.OLDEST_MS,
                 AdminColumn.CONSUMERS);
+        static final List<AdminColumn> OF_REPLAY =
+                List.of(AdminColumn.AFFECTED, AdminColumn.SKIPPED, AdminColumn.TIME, AdminColumn.DETAIL);
         static final List<AdminColumn> OF_NODE = List.of(
                 AdminColumn.NODE,
                 AdminColumn.PARTITION,

@@ -26,6 +26,15 @@ public final class VerbRules {
             case QUEUE_DIAGNOSE ->
                 user.has(Right.MONITOR) ? Optional.empty() : user.denial(Right.MANAGE, queue(request));
             case CONNECTION_LIST, CONSUMER_LIST -> user.denial(Right.MONITOR);
+            case QUEUE_REWIND -> user.denial(Right.MANAGE, queue(request));
+            case SUBSCRIPTION_REWIND -> user.denial(Right.MANAGE, topic(request));
+            case QUEUE_FORK -> {
+                DestinationName fork = new DestinationName(Kind.QUEUE, request.required(AdminArgument.FORK_NAME));
+                yield user.denial(Right.MANAGE, queue(request))
+                        .or(() -> user.denial(Right.CREATE, fork))
+                        .or(() -> user.denial(Right.SEND, fork));
+            }
+            case MESSAGE_TRACE -> user.denial(Right.MONITOR);
             case CONNECTION_CLOSE -> user.denial(Right.ADMIN);
             // Unless it is restricted to one queue, a retry can reach any.
             case MESSAGE_RETRY ->
@@ -74,6 +83,7 @@ public final class VerbRules {
     public static boolean isReadOnly(AdminVerb verb) {
         return isOpen(verb)
                 || verb == AdminVerb.QUEUE_DIAGNOSE
+                || verb == AdminVerb.MESSAGE_TRACE
                 || verb == AdminVerb.ACL_STATUS
                 || verb == AdminVerb.TOPIC_LAYOUT
                 || verb.key().endsWith(".list")

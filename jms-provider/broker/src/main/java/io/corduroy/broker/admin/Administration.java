@@ -17,6 +17,8 @@ import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.record.StreamSettings;
+import io.corduroy.broker.replay.ReplayService;
+import io.corduroy.broker.replay.Response;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -73,6 +75,7 @@ public final class Administration {
     private final LayoutChanges layouts;
     private final Outboxes outboxes;
     private final PolicyReplication policies;
+    private final ReplayService replays;
     private final Effects shell;
 
     public Administration(
@@ -91,6 +94,7 @@ public final class Administration {
             LayoutFence fence,
             Outboxes outboxes,
             PolicyReplication policies,
+            ReplayService replays,
             Effects shell) {
         this.partition = partition;
         this.state = state;
@@ -109,6 +113,7 @@ public final class Administration {
         this.layouts = new LayoutChanges(state, journal, clients, placement, shell);
         this.outboxes = outboxes;
         this.policies = policies;
+        this.replays = replays;
         this.shell = shell;
     }
 
@@ -181,6 +186,13 @@ public final class Administration {
             case SUBSCRIPTION_STAT -> statSubscription(asked);
             case MESSAGE_PURGE -> chores.add(purge(asked, count -> answerAffected(asked, count)));
             case MESSAGE_MOVE -> chores.add(move(asked, AdminArgument.FROM, AdminArgument.TO));
+            case QUEUE_REWIND, QUEUE_FORK ->
+                replays.replay(
+                        asked.request(),
+                        destination(asked, AdminArgument.NAME).subscriptions().get(0),
+                        response(asked));
+            case SUBSCRIPTION_REWIND -> replays.replay(asked.request(), subscription(asked), response(asked));
+            case MESSAGE_TRACE -> replays.trace(asked.request(), response(asked));
             case MESSAGE_RETRY -> chores.add(retry(asked));
             case TRANSACTION_LIST -> answer(asked, transactions.rows(limit(asked), journal.nowMs()));
             case TRANSACTION_COMMIT, TRANSACTION_ROLLBACK -> decide(asked);
@@ -210,6 +222,13 @@ public final class Administration {
                     CLUSTER_MOVES ->
                 throw new Refused(ErrorCode.INVALID_ARGUMENT, "cluster commands must be sent to partition 0");
         }
+    }
+
+    private Response response(Asked asked) {
+        return new Response(
+                asked.verb(),
+                rows -> answer(asked, rows),
+                (code, text) -> asked.link().failed(asked.requestId(), code, text));
     }
 
     private void answer(Asked asked, List<Map<String, String>> rows) {
@@ -443,7 +462,8 @@ public final class Administration {
     private static boolean isOfQueues(AdminVerb verb) {
         return switch (verb) {
             case TOPIC_CREATE, TOPIC_DELETE, TOPIC_ALTER, TOPIC_LIST, TOPIC_STAT -> false;
-            case SUBSCRIPTION_LIST, SUBSCRIPTION_CREATE, SUBSCRIPTION_DELETE, SUBSCRIPTION_STAT -> false;
+            case SUBSCRIPTION_LIST, SUBSCRIPTION_CREATE, SUBSCRIPTION_DELETE, SUBSCRIPTION_STAT, SUBSCRIPTION_REWIND ->
+                false;
             default -> true;
         };
     }

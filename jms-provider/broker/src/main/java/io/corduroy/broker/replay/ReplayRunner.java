@@ -5,14 +5,20 @@ import io.corduroy.broker.record.ReplayKind;
 import io.corduroy.broker.record.ReplayRecords;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.Replay;
+import io.corduroy.broker.state.Subscription;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Drives the replays that the log holds to their end, whichever leader started them. Each has one record in flight. */
 final class ReplayRunner {
     private final LogWork work;
     private final Map<Replay, Run> runs = new LinkedHashMap<>();
+
+    /** Subscriptions whose replay is decided and not yet applied; never iterated. */
+    final Set<Subscription> starting = new HashSet<>();
 
     private static final class Run {
         final Selection selection;

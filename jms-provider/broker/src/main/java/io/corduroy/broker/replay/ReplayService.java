@@ -4,18 +4,54 @@ import io.corduroy.broker.delivery.DeliveryPort;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MessageIdentity;
+import java.util.function.Consumer;
 
 /** Rewind, fork and trace on the leader of a partition. */
 public final class ReplayService {
+    private static final int MAX_REQUESTS = 256;
+
     private final LogWork work;
     private final ReplayRunner runner;
+    private int requests;
 
     public ReplayService(
             PartitionState state, Journal journal, Dispatcher dispatcher, DeliveryPort port, PartitionLog log) {
         work = new LogWork(state, journal, dispatcher, port, log);
         runner = new ReplayRunner(work);
         state.traceIndex().zones().watch(log::segments);
+    }
+
+    /** Rewinds a subscription, or forks its queue. */
+    public void replay(AdminRequest request, Subscription subscription, Response response) {
+        admit(response, counted -> new ReplayRequest(work, runner, request, subscription, counted).run());
+    }
+
+    /** Responds with the events of a message on this partition. */
+    public void trace(AdminRequest request, Response response) {
+        MessageIdentity id = MessageIdentity.parse(request.required(AdminArgument.MESSAGE_ID))
+                .orElseThrow();
+        admit(response, counted -> work.journal.whenApplied(new MessageTrace(work, id, counted)::start));
+    }
+
+    private void admit(Response response, Consumer<Response> start) {
+        if (requests == MAX_REQUESTS) {
+            response.failure()
+                    .accept(
+                            ErrorCode.RESOURCE_EXHAUSTED,
+                            MAX_REQUESTS + " rewinds, forks and traces are running on this partition; retry later");
+            return;
+        }
+        requests++;
+        start.accept(new Response(
+                response.verb(),
+                response.rows().andThen(rows -> requests--),
+                response.failure().andThen((code, text) -> requests--)));
     }
 
     /**

@@ -89,6 +89,9 @@ public final class AdminOperation {
             case MESSAGE_PURGE -> steps.stat(name, queue -> remove(request, queue.shares(), 0));
             case MESSAGE_MOVE -> moveBetween(request, name.name(), request.required(AdminArgument.TO));
             case QUEUE_DIAGNOSE -> askShares(request);
+            case QUEUE_REWIND, SUBSCRIPTION_REWIND, QUEUE_FORK ->
+                steps.statHome(name, new ReplayOperation(engine, onServer, request, completion)::start);
+            case MESSAGE_TRACE -> steps.askAll(verb, arguments, rows -> steps.finish(TraceRows.merge(rows)));
             case MESSAGE_RETRY ->
                 new Retry(request, step -> new AdminOperation(engine, onServer, step), completion).start();
             case CONNECTION_LIST, CONNECTION_CLOSE -> executeOnConnections(request, List.of());

@@ -1,0 +1,137 @@
+package io.corduroy.broker.replay;
+
+import io.corduroy.broker.index.LaneEntry;
+import io.corduroy.broker.index.RemovedEntries;
+import io.corduroy.broker.index.Span;
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.record.RecordType;
+import io.corduroy.broker.record.RelocatedRecord;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.TraceIndex;
+import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.MessageIdentity;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Finds the records of a JMSMessageID on this partition, and the lane entries that refer or lately referred to them. */
+final class MessageSearch {
+    private static final int LANES_PER_STEP = 64;
+
+    final List<Copy> copies = new ArrayList<>();
+    final Set<LaneEntry> entries = new LinkedHashSet<>();
+    /** Whether a part of the log was left unread. */
+    boolean truncated;
+
+    private final LogWork work;
+    private final MessageIdentity id;
+    private final MessageRecord message = new MessageRecord();
+    private final ArrayDeque<LaneEntry> cursors = new ArrayDeque<>();
+    private final ArrayDeque<Destination> destinations = new ArrayDeque<>();
+
+    /**
+     * A record of the message.
+     *
+     * @param writtenMs when this record was written
+     * @param storedMs when the first one was, which is earlier if this one is relocated
+     */
+    record Copy(long position, int index, boolean relocated, long writtenMs, long storedMs, MessageRecord message) {}
+
+    MessageSearch(LogWork work, MessageIdentity id) {
+        this.work = work;
+        this.id = id;
+    }
+
+    void find(List<Destination> among, Runnable then) {
+        TraceIndex index = work.state.traceIndex();
+        Runnable searchLanes = () -> {
+            destinations.addAll(copies.isEmpty() ? List.of() : among);
+            findEntries(then);
+        };
+        scan(index.ofMessage(id), () -> scan(copies.isEmpty() ? List.of(unindexedFrom(0)) : List.of(), searchLanes));
+    }
+
+    /** The part of the log from a batch on that the index does not cover. */
+    Span unindexedFrom(long position) {
+        return new Span(position, work.state.traceIndex().zones().indexedFrom() - 1);
+    }
+
+    private void scan(List<Span> spans, Runnable then) {
+        scan(spans, this::visit, then);
+    }
+
+    void scan(List<Span> spans, LogScan.Visitor visitor, Runnable then) {
+        work.later(new LogScan(work, spans, visitor, complete -> {
+            truncated |= !complete;
+            then.run();
+        }));
+    }
+
+    private void visit(RecordBatch batch, int index, int type) {
+        if (type != RecordType.MESSAGE && type != RecordType.RELOCATED) {
+            return;
+        }
+        ByteBuffer record = batch.record(index);
+        long storedMs = batch.baseTimestampMs() + RelocatedRecord.skipHead(record);
+        if (record.get(record.position()) != RecordType.MESSAGE) {
+            return;
+        }
+        message.read(record.slice(), storedMs);
+        if (message.identity(work.state.logId()).equals(id)) {
+            // Only the head is kept, so that the batch can leave the memory.
+            byte[] head = new byte[record.remaining() - message.message().remaining()];
+            record.get(head);
+            MessageRecord found = new MessageRecord();
+            found.read(ByteBuffer.wrap(head), storedMs);
+            copies.add(new Copy(
+                    batch.position(), index, type == RecordType.RELOCATED, batch.baseTimestampMs(), storedMs, found));
+        }
+    }
+
+    private void findEntries(Runnable then) {
+        for (int step = 0; step < LANES_PER_STEP; step++) {
+            if (!cursors.isEmpty()) {
+                search(cursors.remove());
+            } else if (!destinations.isEmpty()) {
+                Destination next = destinations.remove();
+                IntStream.range(0, LaneRange.FIRST_VOLATILE)
+                        .filter(lane -> next.laneIfPresent(lane) != null)
+                        .forEach(lane -> cursors.add(new LaneEntry(next.id(), lane, 0)));
+            } else {
+                RemovedEntries removed = work.state.traceIndex().removed();
+                copies.forEach(
+                        copy -> entries.addAll(removed.find(RelocatedRecord.address(copy.position(), copy.index()))));
+                then.run();
+                return;
+            }
+        }
+        work.later(() -> findEntries(then));
+    }
+
+    private void search(LaneEntry cursor) {
+        Destination destination = work.state.destination(cursor.destination());
+        Lane lane = destination == null ? null : destination.laneIfPresent(cursor.lane());
+        if (lane == null) {
+            return;
+        }
+        long resumeAt = Long.MAX_VALUE;
+        for (Copy copy : copies) {
+            long next = lane.visitBetween(
+                    cursor.sequence(), copy.position(), copy.position() + 1, (sequence, position, index) -> {
+                        if (index == copy.index()) {
+                            entries.add(new LaneEntry(cursor.destination(), cursor.lane(), sequence));
+                        }
+                    });
+            resumeAt = next < 0 ? resumeAt : Math.min(resumeAt, next);
+        }
+        if (resumeAt != Long.MAX_VALUE) {
+            cursors.add(new LaneEntry(cursor.destination(), cursor.lane(), resumeAt));
+        }
+    }
+}

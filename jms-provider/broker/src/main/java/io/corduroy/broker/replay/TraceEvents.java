@@ -1,0 +1,104 @@
+package io.corduroy.broker.replay;
+
+import io.corduroy.broker.record.RelocatedRecord;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.ReplayPoint;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of a trace: events in log order, followed by the present state and by what is unknown. */
+final class TraceEvents {
+    static final int MAX_ROWS = 500;
+
+    private final int partition;
+    private final List<Event> events = new ArrayList<>();
+    private long omitted;
+
+    /** A row in the making. */
+    static final class Event {
+        private final Map<AdminColumn, String> cells = new LinkedHashMap<>();
+        private long address = Long.MAX_VALUE;
+        private long transaction;
+
+        Event at(long recordAddress, long timeMs) {
+            address = recordAddress;
+            cells.put(AdminColumn.TIME, ReplayPoint.textOf(timeMs));
+            return this;
+        }
+
+        Event at(RecordBatch batch, int index) {
+            return at(RelocatedRecord.address(batch.position(), index), batch.baseTimestampMs());
+        }
+
+        Event on(@Nullable Destination destination) {
+            cells.put(
+                    AdminColumn.NAME,
+                    destination == null ? "(deleted)" : destination.name().name());
+            return this;
+        }
+
+        Event of(Subscription subscription) {
+            cells.put(AdminColumn.SUBSCRIPTION, subscription.spec().name());
+            return on(subscription.destination());
+        }
+
+        /** 0 is no transaction. */
+        Event in(long transactionId) {
+            transaction = transactionId;
+            if (transactionId != 0) {
+                cells.put(AdminColumn.TRANSACTION, "#" + transactionId);
+            }
+            return this;
+        }
+    }
+
+    TraceEvents(int partition) {
+        this.partition = partition;
+    }
+
+    Event add(String name, String detail) {
+        Event event = eventOf(name, detail);
+        if (events.size() < MAX_ROWS) {
+            events.add(event);
+        } else {
+            omitted++;
+        }
+        return event;
+    }
+
+    private Event eventOf(String name, String detail) {
+        Event event = new Event();
+        event.cells.put(AdminColumn.PARTITION, Integer.toString(partition));
+        event.cells.put(AdminColumn.EVENT, name);
+        event.cells.put(AdminColumn.DETAIL, detail);
+        return event;
+    }
+
+    Set<Long> transactions() {
+        return events.stream()
+                .map(event -> event.transaction)
+                .filter(id -> id != 0)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    List<Map<AdminColumn, String>> rows() {
+        Stream<Event> limit = omitted == 0
+                ? Stream.of()
+                : Stream.of(
+                        eventOf("unknown", omitted + " more rows exceed the limit of " + MAX_ROWS + " per partition"));
+        return Stream.concat(events.stream().sorted(Comparator.comparingLong(event -> event.address)), limit)
+                .map(event -> event.cells)
+                .toList();
+    }
+}
