@@ -2,6 +2,7 @@ package io.corduroy.kafka;
 
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.Brokers;
+import io.corduroy.kafka.data.DataApis;
 import io.corduroy.kafka.topic.TopicApis;
 import io.corduroy.server.listener.ListenerContext;
 
@@ -13,7 +14,8 @@ final class KafkaApis {
     static Apis of(ListenerContext context) {
         Apis apis = new Apis();
         Brokers brokers = new Brokers(context.advertised());
-        TopicApis.register(apis, brokers);
+        TopicApis.register(apis, brokers, context);
+        DataApis.register(apis, context.config());
         return apis;
     }
 }

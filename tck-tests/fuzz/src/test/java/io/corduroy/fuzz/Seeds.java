@@ -37,6 +37,10 @@ final class Seeds {
         }
         if (target == Target.MESSAGE) {
             addMessages(seeds);
+        } else if (target == Target.KAFKA_REQUEST) {
+            KafkaParsers.requestSeeds().forEach(seed -> seeds.add(array(seed)));
+        } else if (target == Target.KAFKA_BATCH) {
+            KafkaParsers.batchSeeds().forEach(seed -> seeds.add(array(seed)));
         }
         return seeds;
     }

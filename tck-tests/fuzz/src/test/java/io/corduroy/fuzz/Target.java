@@ -15,7 +15,9 @@ public enum Target {
     MESSAGE,
     SELECTOR,
     URL,
-    IMPORT_FILE;
+    IMPORT_FILE,
+    KAFKA_REQUEST,
+    KAFKA_BATCH;
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
@@ -51,6 +53,8 @@ public enum Target {
             case SELECTOR -> Parsers.selector(new String(input, StandardCharsets.UTF_8));
             case URL -> Parsers.url(new String(input, StandardCharsets.UTF_8));
             case IMPORT_FILE -> Parsers.importFile(input);
+            case KAFKA_REQUEST -> KafkaParsers.request(input);
+            case KAFKA_BATCH -> KafkaParsers.batch(input);
         };
     }
 }

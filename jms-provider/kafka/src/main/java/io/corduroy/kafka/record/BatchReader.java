@@ -11,6 +11,7 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -25,6 +26,7 @@ public final class BatchReader {
     private static final int MIN_RECORD_BYTES = 7;
 
     private final Decompression decompression;
+    private final int maxRecordBytes;
     private final String sender;
     private long remainingBytes;
     private ByteBuffer out = ByteBuffer.allocate(0);
@@ -35,8 +37,9 @@ public final class BatchReader {
      * @param maxBytes the limit for all batches together, after decompression
      * @param sender the value of JMSXUserID; empty for none
      */
-    public BatchReader(int maxBytes, String sender) {
+    public BatchReader(int maxBytes, int maxRecordBytes, String sender) {
         this.decompression = new Decompression(maxBytes);
+        this.maxRecordBytes = maxRecordBytes;
         this.sender = sender;
         this.remainingBytes = 2L * maxBytes; // small records grow when they become messages
     }
@@ -85,6 +88,7 @@ public final class BatchReader {
             throw new InvalidRecordException("a partition's records must be exactly one batch of format version 2");
         }
         batch.ensureValid();
+        require(batch.timestampType() == TimestampType.CREATE_TIME, "a producer cannot set LogAppendTime");
         require(!batch.isTransactional() && !batch.isControlBatch(), "Kafka transactions are not supported");
         require(
                 !batch.hasProducerId() || (batch.baseSequence() >= 0 && batch.producerEpoch() >= 0),
@@ -94,6 +98,10 @@ public final class BatchReader {
 
     private void readRecord(ByteBuffer in, long baseTimestampMs) {
         int length = ByteUtils.readVarint(in);
+        if (length > maxRecordBytes) {
+            throw Errors.MESSAGE_TOO_LARGE.exception(
+                    "a record has " + length + " bytes; message.whole-size allows " + maxRecordBytes);
+        }
         int start = in.position();
         in.get(); // attributes, unused
         long timestampMs = baseTimestampMs + ByteUtils.readVarlong(in);

@@ -2,10 +2,14 @@ package io.corduroy.kafka.topic;
 
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.Brokers;
-import java.util.concurrent.CompletableFuture;
+import io.corduroy.server.listener.ListenerContext;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Registers the APIs of this package. */
@@ -13,17 +17,21 @@ public final class TopicApis {
 
     private TopicApis() {}
 
-    public static void register(Apis apis, Brokers brokers) {
-        apis.add(ApiKeys.METADATA, 0, 9, MetadataRequestData.class, (call, request) -> {
-            MetadataResponseData response =
-                    new MetadataResponseData().setControllerId(call.session().node());
-            brokers.all()
-                    .forEach(each -> response.brokers()
-                            .add(new MetadataResponseBroker()
-                                    .setNodeId(each.id())
-                                    .setHost(each.host())
-                                    .setPort(each.port())));
-            return CompletableFuture.completedFuture(response);
-        });
+    public static void register(Apis apis, Brokers brokers, ListenerContext context) {
+        TopicConfigs configs = new TopicConfigs(context.config(), context.topology());
+        TopicAdministration admin = new TopicAdministration(context.config(), configs);
+        ConfigHandlers settings = new ConfigHandlers(configs);
+        apis.add(
+                ApiKeys.METADATA,
+                0,
+                9,
+                MetadataRequestData.class,
+                new MetadataHandler(context.config(), context.topology(), brokers));
+        apis.add(ApiKeys.CREATE_TOPICS, 2, 5, CreateTopicsRequestData.class, admin::createTopics);
+        apis.add(ApiKeys.DELETE_TOPICS, 1, 5, DeleteTopicsRequestData.class, admin::deleteTopics);
+        apis.add(ApiKeys.CREATE_PARTITIONS, 0, 2, CreatePartitionsRequestData.class, admin::createPartitions);
+        apis.add(ApiKeys.DESCRIBE_CONFIGS, 1, 2, DescribeConfigsRequestData.class, settings::describe);
+        apis.add(ApiKeys.ALTER_CONFIGS, 0, 2, AlterConfigsRequestData.class, settings::replace);
+        apis.add(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 0, 1, IncrementalAlterConfigsRequestData.class, settings::alter);
     }
 }

@@ -1,0 +1,30 @@
+package io.corduroy.kafka.data;
+
+import io.corduroy.kafka.api.Apis;
+import io.corduroy.server.config.KafkaSettings;
+import io.corduroy.server.config.NodeConfig;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** Registers the APIs of this package. */
+public final class DataApis {
+
+    private DataApis() {}
+
+    public static void register(Apis apis, NodeConfig config) {
+        ProduceHandler produce = new ProduceHandler(Math.toIntExact(config.get(KafkaSettings.MAX_REQUEST_SIZE)));
+        // Clients use version 3 or later, but librdkafka compresses only if version 0 is advertised.
+        apis.add(ApiKeys.PRODUCE, 0, 8, ProduceRequestData.class, produce);
+        apis.add(ApiKeys.INIT_PRODUCER_ID, 0, 4, InitProducerIdRequestData.class, produce::initProducerId);
+        apis.add(
+                ApiKeys.FETCH,
+                4,
+                11,
+                FetchRequestData.class,
+                (call, request) -> new FetchOperation(call, request).start());
+        apis.add(ApiKeys.LIST_OFFSETS, 1, 5, ListOffsetsRequestData.class, new ListOffsetsHandler());
+    }
+}

@@ -1,0 +1,135 @@
+package io.corduroy.kafka.data;
+
+import io.corduroy.kafka.api.Call;
+import io.corduroy.kafka.api.Futures;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.transport.Loop;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * One Fetch request. It reads its partitions a few at a time, which bounds the memory in use. If all are at their end and
+ * the response is below the client's minimum, it waits on each and reads those again that get records.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // failures of the callbacks complete the response
+final class FetchOperation {
+
+    private static final int MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
+    private static final int PARALLEL_READS = 4;
+
+    private final Loop loop;
+    private final int minBytes;
+    private final int maxBytes;
+    private final long deadlineNs;
+    private final FetchResponseData response = new FetchResponseData();
+    private final CompletableFuture<FetchResponseData> done = new CompletableFuture<>();
+    private final List<PartitionFetch> partitions = new ArrayList<>();
+    private final ArrayDeque<PartitionFetch> toRead = new ArrayDeque<>();
+    private final ArrayDeque<PartitionFetch> toAwait = new ArrayDeque<>();
+    private CompletableFuture<?> lastRead = Futures.done();
+    private int reading;
+    private int sizeBytes;
+    private boolean mayWait;
+
+    FetchOperation(Call call, FetchRequestData request) {
+        if (request.sessionEpoch() > 0) {
+            throw Errors.FETCH_SESSION_ID_NOT_FOUND.exception();
+        }
+        loop = call.session().loop();
+        maxBytes = Math.max(1, Math.min(request.maxBytes(), MAX_RESPONSE_BYTES));
+        minBytes = Math.min(request.minBytes(), maxBytes);
+        deadlineNs = loop.nowNs() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs());
+        for (FetchTopic topic : request.topics()) {
+            FetchableTopicResponse ofTopic = new FetchableTopicResponse().setTopic(topic.topic());
+            response.responses().add(ofTopic);
+            for (FetchPartition wanted : topic.partitions()) {
+                PartitionData result = new PartitionData();
+                ofTopic.partitions().add(result);
+                partitions.add(new PartitionFetch(call, topic.topic(), wanted, result));
+            }
+        }
+        mayWait = !partitions.isEmpty();
+    }
+
+    CompletableFuture<FetchResponseData> start() {
+        toRead.addAll(partitions);
+        advance();
+        return done;
+    }
+
+    private void advance() {
+        while (reading < PARALLEL_READS && !toRead.isEmpty()) {
+            read(toRead.remove());
+        }
+        if (reading > 0) {
+            return;
+        }
+        long waitMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - loop.nowNs());
+        if (!mayWait || sizeBytes >= minBytes || waitMs <= 0) {
+            partitions.forEach(PartitionFetch::finish);
+            done.complete(response);
+            return;
+        }
+        while (!toAwait.isEmpty()) {
+            await(toAwait.remove(), (int) waitMs);
+        }
+    }
+
+    /** Results are added in the order of the request, which clients rotate so that no partition starves. */
+    private void read(PartitionFetch partition) {
+        reading++;
+        CompletableFuture<ServerFrame.Fetched> read = partition.read(roomBytes());
+        lastRead = after(lastRead.thenCompose(added -> read), (fetched, failure) -> {
+            reading--;
+            if (failure == null) {
+                sizeBytes += partition.add(fetched, roomBytes(), sizeBytes == 0);
+            } else {
+                partition.fail(failure);
+            }
+            mayWait &= partition.isAtEnd();
+            toAwait.add(partition);
+        });
+    }
+
+    private void await(PartitionFetch partition, int waitMs) {
+        after(partition.await(waitMs), (changed, failure) -> {
+            if (changed) {
+                toRead.add(partition);
+            } else {
+                mayWait = false;
+            }
+        });
+    }
+
+    private int roomBytes() {
+        return Math.max(0, maxBytes - sizeBytes);
+    }
+
+    /** A step that is already complete continues in a later task, so that {@link #advance} is never re-entered. */
+    private <T> CompletableFuture<?> after(CompletableFuture<T> step, BiConsumer<T, Throwable> action) {
+        return step.handleAsync(
+                (result, failure) -> {
+                    try {
+                        if (!done.isDone()) {
+                            action.accept(result, failure);
+                            advance();
+                        }
+                    } catch (RuntimeException e) {
+                        done.completeExceptionally(e);
+                    }
+                    return done;
+                },
+                step.isDone() ? loop : Runnable::run);
+    }
+}

@@ -1,0 +1,62 @@
+package io.corduroy.kafka.data;
+
+import io.corduroy.kafka.api.Call;
+import io.corduroy.kafka.api.KafkaErrors;
+import io.corduroy.kafka.topic.Topic;
+import io.corduroy.kafka.topic.Topics;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+
+/** The shares that one connection has opened. */
+final class OpenShares {
+
+    private static final int MAX_TOPICS = 10_000;
+
+    private record OpenTopic(CompletableFuture<Topic> topic, Map<Integer, CompletableFuture<Share>> shares) {}
+
+    private final Map<String, OpenTopic> topics = new HashMap<>();
+
+    private OpenShares() {}
+
+    private static Map<String, OpenTopic> of(Call call) {
+        return call.connection().get(OpenShares.class, OpenShares::new).topics;
+    }
+
+    /** The caller passes a failure, of this or of a request to the share, to {@link #onFailure}. */
+    static CompletableFuture<Share> open(Call call, String name, int partition) {
+        Map<String, OpenTopic> topics = of(call);
+        if (topics.size() > MAX_TOPICS) {
+            topics.clear();
+        }
+        OpenTopic open =
+                topics.computeIfAbsent(name, missing -> new OpenTopic(Topics.find(call, name), new HashMap<>()));
+        return open.shares()
+                .computeIfAbsent(
+                        partition, missing -> open.topic().thenCompose(topic -> openShare(call, topic, partition)));
+    }
+
+    /** Forgets the topic, which may have been widened or re-created, and returns the error for the client. */
+    static ApiError onFailure(Call call, String name, Throwable failure) {
+        of(call).remove(name);
+        return KafkaErrors.of(failure);
+    }
+
+    private static CompletableFuture<Share> openShare(Call call, Topic topic, int partition) {
+        if (partition < 0 || partition >= topic.partitionCount()) {
+            throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
+                    "topic \"" + topic.name() + "\" has no partition " + partition);
+        }
+        int log = topic.layout().partitionOf(partition);
+        return call.session()
+                .request(
+                        log,
+                        ServerFrame.DestinationOpened.class,
+                        id -> new ClientFrame.OpenDestination(log, id, topic.shareName(partition), false))
+                .thenApply(opened -> new Share(log, opened.destinationId()));
+    }
+}

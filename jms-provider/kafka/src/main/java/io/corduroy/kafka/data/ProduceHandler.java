@@ -1,0 +1,134 @@
+package io.corduroy.kafka.data;
+
+import io.corduroy.kafka.api.ApiHandler;
+import io.corduroy.kafka.api.Call;
+import io.corduroy.kafka.api.Futures;
+import io.corduroy.kafka.record.BatchReader;
+import io.corduroy.kafka.record.ProducedBatch;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+
+/** Appends each partition's batch with one frame. Requests of a connection overlap, and are appended in their order. */
+final class ProduceHandler implements ApiHandler<ProduceRequestData> {
+
+    private static final String NO_TRANSACTIONS = "Kafka transactions are not supported; remove transactional.id";
+
+    /** Completes when a connection's latest batch has been submitted, which may have to wait for its share to open. */
+    private static final class Order {
+        CompletableFuture<?> submitted = Futures.done();
+    }
+
+    private final int maxRequestBytes;
+    private final SecureRandom random = new SecureRandom();
+
+    ProduceHandler(int maxRequestBytes) {
+        this.maxRequestBytes = maxRequestBytes;
+    }
+
+    /** Random IDs need no coordinator, so a producer can start whenever its partitions are available. */
+    CompletableFuture<InitProducerIdResponseData> initProducerId(Call call, InitProducerIdRequestData request) {
+        if (request.transactionalId() != null) {
+            throw Errors.UNSUPPORTED_VERSION.exception(NO_TRANSACTIONS);
+        }
+        return CompletableFuture.completedFuture(
+                new InitProducerIdResponseData().setProducerId(random.nextLong() >>> 1));
+    }
+
+    @Override
+    public CompletableFuture<ProduceResponseData> handle(Call call, ProduceRequestData request) {
+        if (request.acks() < -1 || request.acks() > 1) {
+            throw Errors.INVALID_REQUIRED_ACKS.exception("acks is " + request.acks() + "; allowed: 0, 1 and -1");
+        }
+        ServerFrame.Welcome login = call.session().welcome();
+        BatchReader reader =
+                new BatchReader(maxRequestBytes, login.wholeBytes(), login.userIdRequired() ? login.user() : "");
+        ProduceResponseData response = new ProduceResponseData();
+        List<CompletableFuture<PartitionProduceResponse>> results = new ArrayList<>();
+        for (TopicProduceData topic : request.topicData()) {
+            String name = topic.name();
+            TopicProduceResponse ofTopic = new TopicProduceResponse().setName(name);
+            response.responses().add(ofTopic);
+            for (PartitionProduceData partition : topic.partitionData()) {
+                PartitionProduceResponse result = new PartitionProduceResponse().setIndex(partition.index());
+                ofTopic.partitionResponses().add(result);
+                results.add(Futures.attempt(
+                                () -> append(call, name, partition.index(), reader.read(partition.records())))
+                        .handle((appended, failure) -> failure == null
+                                ? report(result, appended)
+                                : report(result, OpenShares.onFailure(call, name, failure))));
+            }
+        }
+        return Futures.all(results).thenApply(all -> {
+            for (PartitionProduceResponse result : all) {
+                if (request.acks() == 0 && result.errorCode() != 0) { // closes the connection: the only way to tell
+                    throw Errors.forCode(result.errorCode()).exception(result.errorMessage());
+                }
+            }
+            return response;
+        });
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the outer future is the submission, the inner one its response
+    private static CompletableFuture<ServerFrame.Appended> append(
+            Call call, String topic, int partition, ProducedBatch batch) {
+        int bytes = batch.messages().capacity();
+        call.connection().hold(bytes);
+        CompletableFuture<Share> opening = OpenShares.open(call, topic, partition);
+        Order order = call.connection().get(Order.class, Order::new);
+        CompletableFuture<CompletableFuture<ServerFrame.Appended>> submitted = CompletableFuture.allOf(
+                        order.submitted, opening)
+                .handle((ready, failure) -> opening.thenCompose(share -> submit(call, share, batch)));
+        order.submitted = submitted;
+        return submitted
+                .thenCompose(Function.identity())
+                .whenComplete((appended, failure) -> call.connection().hold(-bytes));
+    }
+
+    private static CompletableFuture<ServerFrame.Appended> submit(Call call, Share share, ProducedBatch batch) {
+        return call.session()
+                .request(
+                        share.logPartition(),
+                        ServerFrame.Appended.class,
+                        id -> new ClientFrame.Append(
+                                share.logPartition(),
+                                id,
+                                share.destinationId(),
+                                batch.producerId(),
+                                batch.producerEpoch(),
+                                batch.baseSequence(),
+                                batch.messages()));
+    }
+
+    private static PartitionProduceResponse report(PartitionProduceResponse result, ServerFrame.Appended appended) {
+        Errors error = switch (appended.status()) {
+            case STORED, DUPLICATE -> Errors.NONE;
+            case OUT_OF_ORDER -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+            case STALE_EPOCH -> Errors.INVALID_PRODUCER_EPOCH;
+            case UNKNOWN_PRODUCER -> Errors.UNKNOWN_PRODUCER_ID;
+        };
+        return result.setErrorCode(error.code())
+                .setBaseOffset(appended.baseOffset())
+                .setLogStartOffset(appended.startOffset());
+    }
+
+    private static PartitionProduceResponse report(PartitionProduceResponse result, ApiError error) {
+        return result.setErrorCode(error.error().code())
+                .setErrorMessage(error.message())
+                .setBaseOffset(-1);
+    }
+}

@@ -1,0 +1,90 @@
+package io.corduroy.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.server.Node;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("full")
+@Timeout(180)
+class FailoverTest {
+
+    private static final int RECORDS = 30_000;
+    private static final int PARTITIONS = 6;
+
+    @Test
+    void clientsFollowLeadersWhenTheirBootstrapNodeStops(@TempDir Path directory) throws Exception {
+        int port = new Random()
+                .ints(100, 20_000, 30_000)
+                .filter(first -> IntStream.range(first, first + 6).allMatch(FailoverTest::isFree))
+                .findFirst()
+                .orElseThrow();
+        String members =
+                "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
+        List<Node> nodes = new ArrayList<>();
+        try {
+            for (int id = 1; id <= 3; id++) {
+                nodes.add(TestNodes.start(
+                        "node.id=" + id,
+                        members,
+                        "node.partitions=3",
+                        "kafka.default-partitions=" + PARTITIONS,
+                        "node.data=" + directory.resolve("node-" + id)));
+            }
+            produceAndReadWhileStopping(nodes.get(0));
+        } finally {
+            nodes.forEach(Node::close);
+        }
+    }
+
+    private static void produceAndReadWhileStopping(Node node) throws Exception {
+        Map<String, Object> config = TestNodes.clientConfig(node);
+        try (var producer = TestNodes.producer(config);
+                var consumer = TestNodes.consumer(config)) {
+            producer.send(record(0)).get();
+            var records = Clients.read(consumer, "moving", 1);
+            CompletableFuture<Void> stopped = CompletableFuture.runAsync(node::close);
+            for (int i = 1; i < RECORDS; i++) {
+                Future<RecordMetadata> sent = producer.send(record(i));
+                if (i % 500 == 0) {
+                    assertThat(sent.get().offset()).isEqualTo(i / PARTITIONS);
+                }
+            }
+            stopped.get();
+            records.addAll(Clients.read(consumer, "moving", RECORDS - 1));
+
+            assertThat(records)
+                    .hasSize(RECORDS)
+                    .allMatch(each -> Long.parseLong(Clients.text(each.value()))
+                            == each.offset() * PARTITIONS + each.partition());
+        }
+    }
+
+    private static ProducerRecord<byte[], byte[]> record(int number) {
+        return new ProducerRecord<>("moving", number % PARTITIONS, null, Clients.utf8(String.valueOf(number)));
+    }
+
+    private static boolean isFree(int port) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return socket.isBound();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package io.corduroy.kafka.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.message.BodyType;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.MessageBatch;
+import io.corduroy.protocol.message.MessageEncoder;
+import io.corduroy.protocol.message.MessageFields;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.CorruptRecordException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class RecordMappingTest {
+
+    private static final int LIMIT = 1 << 20;
+    private static final List<String> NAMES = List.of(
+            "a",
+            "b",
+            "c-d",
+            "ü",
+            "",
+            "JMSType",
+            "JMSReplyTo",
+            "JMSCorrelationID",
+            "JMSXUserID",
+            "JMSXGroupID",
+            "_AMQ_DUPL_ID",
+            JmsHeaders.BODY_TYPE);
+
+    private static byte @Nullable [] field(Random random) {
+        byte[] binary = new byte[random.nextInt(200)];
+        random.nextBytes(binary);
+        List<String> texts = List.of("", "text", "queue://q", "é\uFFFD\0", "k".repeat(200), "k".repeat(2_000));
+        return switch (random.nextInt(6)) {
+            case 0 -> null;
+            case 1 -> binary;
+            case 2 -> HexFormat.of().parseHex("eda080"); // a lone surrogate
+            default -> texts.get(random.nextInt(texts.size())).getBytes(UTF_8);
+        };
+    }
+
+    private static SimpleRecord record(Random random) {
+        Header[] headers = Stream.generate(
+                        () -> new RecordHeader(NAMES.get(random.nextInt(NAMES.size())), field(random)))
+                .limit(random.nextInt(4))
+                .toArray(Header[]::new);
+        return new SimpleRecord(
+                random.nextBoolean() ? random.nextLong() >>> 1 : random.nextInt(3) - 1,
+                field(random),
+                field(random),
+                headers);
+    }
+
+    private static MessageBatch store(MemoryRecords records) {
+        return new MessageBatch(new BatchReader(LIMIT, LIMIT, "").read(records).messages());
+    }
+
+    private static List<SimpleRecord> contents(BatchWriter writer) {
+        MemoryRecords built = writer.build();
+        built.firstBatch().ensureValid();
+        List<SimpleRecord> records = new ArrayList<>();
+        built.records().forEach(each -> records.add(new SimpleRecord(each)));
+        return records;
+    }
+
+    private static SimpleRecord fetch(ByteBuffer message) {
+        BatchWriter writer = new BatchWriter(0);
+        writer.add(0, message, 0, message.remaining(), LIMIT);
+        return contents(writer).get(0);
+    }
+
+    @Test
+    void everyRecordComesBackExactly() {
+        Random random = new Random(Long.getLong("property.seed", 1));
+        for (int round = 0; round < 100; round++) {
+            SimpleRecord[] sent = Stream.generate(() -> record(random))
+                    .limit(1 + random.nextInt(40))
+                    .toArray(SimpleRecord[]::new);
+            MessageBatch stored = store(MemoryRecords.withRecords(
+                    Compression.of(CompressionType.forId(round % 5)).build(), sent));
+
+            BatchWriter writer = new BatchWriter(round);
+            while (stored.next()) {
+                ByteBuffer message = stored.message();
+                EncodedMessage.of(message).validate();
+                assertThat(EncodedMessage.of(message).propertyNames()).isSubsetOf("a", "b", "c-d", "ü");
+                writer.add(stored.timestampMs(), message, message.position(), message.remaining(), LIMIT);
+            }
+            assertThat(contents(writer)).isEqualTo(List.of(sent));
+        }
+    }
+
+    @Test
+    void theStoredFormIsFixed() {
+        MessageBatch stored = store(MemoryRecords.withRecords(
+                Compression.NONE, new SimpleRecord(0, new byte[] {-1}, new byte[] {9}, new Header[] {
+                    new RecordHeader("h", new byte[] {-2})
+                })));
+
+        assertThat(stored.next()).isTrue();
+        assertThat(HexFormat.of().formatHex(Buffers.toArray(stored.message())))
+                .isEqualTo("82100b03010b01ff0a01680b01fe09");
+    }
+
+    @Test
+    void jmsHeadersSurviveAKafkaApplicationThatForwardsThem() {
+        DestinationName replyTo = new DestinationName(DestinationName.Kind.TEMPORARY_QUEUE, "r");
+        MessageFields fields = new MessageFields()
+                .correlationId("c")
+                .type("t")
+                .replyTo(replyTo)
+                .groupId("g")
+                .property("p", "v");
+        ByteBuffer original = MessageEncoder.encode(fields);
+
+        SimpleRecord record = fetch(original);
+        MessageBatch stored = store(MemoryRecords.withRecords(Compression.NONE, record));
+
+        assertThat(record.value()).isNull();
+        assertThat(record.headers()).contains(JmsHeaders.of("JMSReplyTo", "temp-queue://r"));
+        assertThat(stored.next()).isTrue();
+        assertThat(EncodedMessage.withoutOpaque(stored.message())).isEqualTo(original);
+    }
+
+    @Test
+    void aHeaderSelectsATextMessageButNeverAnObjectMessage() {
+        Function<String, BodyType> typeFor = type -> EncodedMessage.of(RecordToMessage.encode(
+                        new KafkaRecord(null, UTF_8.encode("x"), List.of(JmsHeaders.of(JmsHeaders.BODY_TYPE, type))),
+                        ""))
+                .bodyType();
+
+        assertThat(Stream.of("text", "object").map(typeFor)).containsExactly(BodyType.TEXT, BodyType.BYTES);
+    }
+
+    @Test
+    void labelsBodiesThatArePassedOnAsStored() {
+        assertThat(fetch(MessageEncoder.encode(new MessageFields().body(BodyType.MAP)))
+                        .headers())
+                .containsExactly(JmsHeaders.of(JmsHeaders.BODY_TYPE, "map"));
+        assertThat(fetch(MessageEncoder.encode(new MessageFields().text("x").compression(9)))
+                        .headers())
+                .containsExactly(JmsHeaders.of(JmsHeaders.COMPRESSION, 9));
+        assertThat(fetch(ByteBuffer.wrap(new byte[] {-1})).headers())
+                .containsExactly(JmsHeaders.of(JmsHeaders.BODY_TYPE, "malformed"));
+    }
+
+    @Test
+    void theBatchesOfARequestShareTheDecompressionLimit() {
+        for (String codec : List.of("gzip", "snappy", "lz4", "zstd")) {
+            MemoryRecords records =
+                    MemoryRecords.withRecords(Compression.of(codec).build(), new SimpleRecord(new byte[LIMIT / 2]));
+            BatchReader reader = new BatchReader(LIMIT, LIMIT, "");
+            reader.read(records);
+
+            assertThatThrownBy(() -> reader.read(records)).as(codec).isInstanceOf(RecordTooLargeException.class);
+        }
+    }
+
+    @Test
+    void rejectsASnappyBlockByItsDeclaredLength() {
+        ByteBuffer block = ByteBuffer.wrap(HexFormat.of().parseHex("f0ffffff0700"));
+
+        assertThatThrownBy(() -> new Decompression(LIMIT).apply(CompressionType.SNAPPY, block))
+                .isInstanceOf(RecordTooLargeException.class);
+    }
+
+    @Test
+    void rejectsCorruptTransactionalAndOldBatches() {
+        SimpleRecord record = new SimpleRecord(new byte[10]);
+        MemoryRecords corrupt = MemoryRecords.withRecords(Compression.NONE, record);
+        corrupt.buffer().put(corrupt.sizeInBytes() - 3, (byte) 1);
+
+        assertThatThrownBy(() -> store(corrupt)).isInstanceOf(CorruptRecordException.class);
+        assertThatThrownBy(
+                        () -> store(MemoryRecords.withTransactionalRecords(Compression.NONE, 1, (short) 0, 0, record)))
+                .hasMessageContaining("transactions");
+        assertThatThrownBy(() -> store(MemoryRecords.withRecords((byte) 1, Compression.NONE, record)))
+                .hasMessageContaining("format version 2");
+    }
+}
