@@ -64,6 +64,19 @@ class DriverTest {
     }
 
     @Test
+    void aStreamIsReplayed() throws Exception {
+        String url = "corduroy:embedded:" + directory + "?node.keep-open=false&destinations.defaults.stream=true";
+        Workload workload = Workload.of(Map.of(
+                "shape", "REPLAY", "destination", "STREAM", "messages", "1000", "style", "WINDOW", "window", "64"));
+
+        Result result = Driver.load(new JmsProvider(new CorduroyConnectionFactory(url)), workload, request -> "")
+                .run();
+
+        assertThat(result.received()).isEqualTo(1_000);
+        assertThat(result.isRight()).as(result.asLine()).isTrue();
+    }
+
+    @Test
     void leavesNothingForTheNextRun() throws Exception {
         run("acknowledge-every=1000000");
 

@@ -86,7 +86,7 @@ class StreamTest {
                 .extracting(each -> each.lane() + " " + each.sentLane())
                 .containsExactly("4 0", "4 19");
         assertThat(FrameVersions.fit(client.deliveries().get(1), 1).sentLane())
-                .isEqualTo(ServerFrame.Deliver.NO_STREAM);
+                .isEqualTo(ServerFrame.Deliver.SAME_LANE);
         restart();
         assertThat(readAll()).containsExactly("0 low", "1 high");
     }

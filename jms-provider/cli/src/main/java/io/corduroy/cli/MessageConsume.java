@@ -128,8 +128,8 @@ final class MessageConsume implements Callable<Integer> {
     }
 
     /** Prints a line of JSON, or a header line and the body. Returns only if all of it was written. */
-    private void print(Message message, PrintWriter out) throws JMSException {
-        if (output.isJson() && !bodyOnly) {
+    static void write(Message message, PrintWriter out, boolean json, boolean bodyOnly) throws JMSException {
+        if (json && !bodyOnly) {
             String headers = Json.object(MessageRow.headers(message));
             out.append(headers, 0, headers.length() - 1).print(", \"body\": \"");
             MessageBody.write(message, part -> out.print(Json.stringPart(part)));
@@ -142,6 +142,10 @@ final class MessageConsume implements Callable<Integer> {
             MessageBody.write(message, part -> out.print(interactive ? Printable.lines(part) : part));
             out.println();
         }
+    }
+
+    private void print(Message message, PrintWriter out) throws JMSException {
+        write(message, out, output.isJson(), bodyOnly);
         // checkError flushes first
         if (out.checkError() || (out instanceof StandardOutput standard && !standard.awaitRead())) {
             throw new CommandFailure(

@@ -10,6 +10,7 @@ import io.corduroy.broker.destination.DurableSelectors;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.ReplayRecords;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
@@ -22,12 +23,15 @@ import io.corduroy.protocol.frame.ClientFrame.CloseConsumer;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Unsubscribe;
 import io.corduroy.protocol.routing.VirtualQueue;
+import io.corduroy.protocol.stream.Streams;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Opens and closes consumers, and finds, makes and ends the subscriptions that they ask for (3.1, 4.2 and 8.3). */
@@ -97,7 +101,8 @@ public final class Subscriptions {
         if (journal.level() < ClusterLevel.L2 && VirtualQueue.boundBy(spec).isPresent()) {
             throw new Refused(ErrorCode.UNSUPPORTED_VERSION, ClusterLevel.required("a virtual topic", ClusterLevel.L2));
         }
-        RedeliveryPolicy redelivery = parse(command.redelivery());
+        RedeliveryPolicy redelivery = parse(SubscriptionStart.without(command.redelivery()));
+        OptionalLong start = startOf(command, destination);
         Consumer before = client.consumers.remove(command.consumerId());
         if (before != null) {
             client.stale.put(before.id(), before);
@@ -130,7 +135,11 @@ public final class Subscriptions {
             finish(client, command, consumer, made);
             return;
         }
-        journal.append(journal.write.subscriptionCreated(destination.id(), spec, command.selector()));
+        ByteBuffer record = journal.write.subscriptionCreated(destination.id(), spec, command.selector());
+        journal.append(
+                start.isEmpty()
+                        ? record
+                        : ReplayRecords.subscriptionCreatedAt(Streams.LANE, start.getAsLong(), record));
         recordOwner(client, spec);
         AttachedClient.LinkSide link = client.link;
         journal.whenApplied(() -> {
@@ -149,6 +158,14 @@ public final class Subscriptions {
             }
             finish(client, command, consumer, created);
         });
+    }
+
+    private static OptionalLong startOf(OpenConsumer command, Destination destination) throws Refused {
+        try {
+            return SubscriptionStart.of(command, destination);
+        } catch (InvalidArgumentException e) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
     }
 
     private void recordOwner(AttachedClient client, SubscriptionSpec spec) {

@@ -656,6 +656,7 @@ public final class SubscriptionDelivery
             Origin origin,
             Destination destination,
             MessageRecord message) {
+        int sentLane = message.priority() + (message.persistent() ? 0 : LaneRange.FIRST_VOLATILE);
         return new ServerFrame.Deliver(
                 partition,
                 consumer.id(),
@@ -671,9 +672,8 @@ public final class SubscriptionDelivery
                 message.pieces(),
                 origin,
                 message.message(),
-                destination.settings().stream()
-                        ? message.priority() + (message.persistent() ? 0 : LaneRange.FIRST_VOLATILE)
-                        : ServerFrame.Deliver.NO_STREAM);
+                sentLane == lane % LaneRange.FIRST_PERSISTENT_FOR_NOBODY ? ServerFrame.Deliver.SAME_LANE : sentLane,
+                destination.settings().stream());
     }
 
     /**

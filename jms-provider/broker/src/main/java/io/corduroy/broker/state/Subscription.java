@@ -280,6 +280,15 @@ public final class Subscription {
         return depth;
     }
 
+    /** The depth, and the retained messages that a replay has yet to restore. */
+    public long lag() {
+        long lag = depth();
+        for (LaneProgress progress : lanes) {
+            lag += progress == null ? 0 : progress.replayBacklog();
+        }
+        return lag;
+    }
+
     /** The user who owns it; empty if none is recorded. */
     public String user() {
         return user;

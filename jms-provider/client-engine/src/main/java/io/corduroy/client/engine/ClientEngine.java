@@ -48,6 +48,7 @@ public final class ClientEngine {
     private final Acknowledgments acknowledgments;
     private final Releases releases;
     private final Consumers consumers;
+    private final StreamConsumers streams;
     private final Commits commits;
     private final Branches branches;
 
@@ -72,6 +73,7 @@ public final class ClientEngine {
         consumers = new Consumers(registry, openings, resumption, ends, subscriptions, credits, acknowledgments);
         openings.whenWidened(consumers::onWidened);
         openings.whenWidened(home -> outbox.onDestinationDeleted(home.name)); // sessions resolve their routes again
+        streams = new StreamConsumers(registry, openings, consumers, outbox);
         sessions = new Sessions(outbox, wire, registry, openings, acknowledgments);
         commits = new Commits(wire, registry, acknowledgments);
         branches = new Branches(wire, registry, openings, acknowledgments);
@@ -103,6 +105,7 @@ public final class ClientEngine {
     /** Lets deliveries come: grants credit to all consumers, present and future. */
     public void start() {
         registry.startFlowing();
+        streams.start();
         credits.setStopped(false);
         registry.consumers().forEach(consumer -> credits.grant(consumer, true));
     }
@@ -203,6 +206,7 @@ public final class ClientEngine {
     public void closeSession(int sessionId, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
             waits.onSessionClosed(sessionId);
+            streams.onSessionClosed(sessionId);
             sessions.close(sessionId, completion);
         }
     }
@@ -296,13 +300,14 @@ public final class ClientEngine {
     /** Opens a consumer; deliveries come to {@link EngineOutbox#deliver}, from within this call's answer on. */
     public void openConsumer(ConsumerSpec spec, Completion<Nothing> completion) {
         if (!failsWithout(spec.sessionId(), completion)) {
-            consumers.open(spec, completion);
+            streams.open(spec, completion);
         }
     }
 
     /** Asks for one message, for a consumer without prefetch. */
     public void pull(int consumerId) {
         consumers.pull(consumerId);
+        streams.reader(consumerId).ifPresent(OffsetReader::pull);
     }
 
     /** The application waits for messages of a consumer whose credit was recalled. */
@@ -312,23 +317,27 @@ public final class ClientEngine {
 
     /** The application is about to get a redelivered message; returns whether the broker is being told. */
     public boolean processing(Delivery delivery) {
-        return life.end().isEmpty() && credits.reportProcessing(delivery);
+        return life.end().isEmpty() && !delivery.readByOffset() && credits.reportProcessing(delivery);
     }
 
     /** Nobody waits any more: what a consumer without prefetch is given later goes back unseen. */
     public void endPull(int consumerId) {
         consumers.endPull(consumerId);
+        streams.reader(consumerId).ifPresent(OffsetReader::endPull);
     }
 
     /** The application has taken messages from what waits: there is room for others. */
     public void taken(int consumerId, int count) {
         consumers.taken(consumerId, count);
+        streams.reader(consumerId).ifPresent(offsets -> offsets.taken(count));
     }
 
     /** Done when everything that the broker can deliver now, within the credit, has been delivered. */
     public void drain(int consumerId, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
-            consumers.drain(consumerId, completion);
+            streams.reader(consumerId)
+                    .ifPresentOrElse(
+                            offsets -> offsets.drain(completion), () -> consumers.drain(consumerId, completion));
         }
     }
 
@@ -341,7 +350,7 @@ public final class ClientEngine {
      */
     public void acknowledge(
             int consumerId, boolean transacted, List<LaneRange> ranges, Completion<Nothing> completion) {
-        if (!life.failsAtOnce(completion)) {
+        if (!life.failsAtOnce(completion) && !streams.acknowledges(consumerId, completion)) {
             acknowledgments.acknowledge(consumerId, transacted, ranges, waits.track(sessionOf(consumerId), completion));
         }
     }
@@ -353,7 +362,7 @@ public final class ClientEngine {
      */
     public void acknowledgeThrough(
             int sessionId, int consumerId, boolean transacted, List<LaneRange> ranges, Completion<Nothing> completion) {
-        if (!failsWithout(sessionId, completion)) {
+        if (!failsWithout(sessionId, completion) && !streams.acknowledges(consumerId, completion)) {
             acknowledgments.acknowledgeThrough(
                     sessionId, consumerId, transacted, ranges, waits.track(sessionId, completion));
         }
@@ -368,7 +377,7 @@ public final class ClientEngine {
      * @param completion done when they are the broker's
      */
     public void release(int consumerId, boolean seen, List<LaneRange> ranges, Completion<Nothing> completion) {
-        if (!life.failsAtOnce(completion)) {
+        if (!life.failsAtOnce(completion) && !streams.releases(consumerId, seen, ranges, completion)) {
             releases.release(consumerId, seen, ranges, waits.track(sessionOf(consumerId), completion));
         }
     }
@@ -380,6 +389,7 @@ public final class ClientEngine {
      */
     public void closeConsumer(int consumerId, List<LaneRange> unseen, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
+            streams.close(consumerId);
             consumers.close(consumerId, unseen, completion);
         }
     }

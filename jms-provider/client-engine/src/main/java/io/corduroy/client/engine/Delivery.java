@@ -2,6 +2,7 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
 import java.nio.ByteBuffer;
@@ -28,6 +29,9 @@ import java.util.Optional;
  * @param pieces how many pieces it has; 0 if it is whole
  * @param origin where it was sent to, if it was moved
  * @param message its bytes; they stay valid and do not change
+ * @param sentLane see {@link ServerFrame.Deliver#sentLane}
+ * @param fromStream whether it has a stream partition and an offset
+ * @param readByOffset whether it was read without a subscription, so that it neither expires nor needs an acknowledgment
  */
 public record Delivery(
         int partition,
@@ -44,7 +48,68 @@ public record Delivery(
         long bodyBytes,
         int pieces,
         Origin origin,
-        ByteBuffer message) {
+        ByteBuffer message,
+        int sentLane,
+        boolean fromStream,
+        boolean readByOffset) {
+
+    /** A message that does not come from a stream. */
+    public Delivery(
+            int partition,
+            int consumerId,
+            int lane,
+            long sequence,
+            int deliveryCount,
+            long logId,
+            long producer,
+            long producerSequence,
+            long timestampMs,
+            long expirationMs,
+            long deliveryTimeMs,
+            long bodyBytes,
+            int pieces,
+            Origin origin,
+            ByteBuffer message) {
+        this(
+                partition,
+                consumerId,
+                lane,
+                sequence,
+                deliveryCount,
+                logId,
+                producer,
+                producerSequence,
+                timestampMs,
+                expirationMs,
+                deliveryTimeMs,
+                bodyBytes,
+                pieces,
+                origin,
+                message,
+                ServerFrame.Deliver.SAME_LANE,
+                false,
+                false);
+    }
+
+    /** The partition of the stream, from 0. */
+    public int streamPartition() {
+        return ShareSequence.shareOf(sequence);
+    }
+
+    /** The offset in the stream partition. */
+    public long offset() {
+        return ShareSequence.inLane(sequence);
+    }
+
+    /** JMSPriority. */
+    public int sentPriority() {
+        return sentLane != ServerFrame.Deliver.SAME_LANE ? sentLane % 10 : priority();
+    }
+
+    /** JMSDeliveryMode. */
+    public boolean sentPersistent() {
+        return sentLane != ServerFrame.Deliver.SAME_LANE ? sentLane < LaneRange.FIRST_VOLATILE : persistent();
+    }
 
     /** About what it costs to keep it waiting. */
     public int sizeBytes() {
@@ -98,7 +163,7 @@ public record Delivery(
         return new LaneRange(lane, sequence, sequence);
     }
 
-    /** JMSPriority. */
+    /** The priority that orders it: JMSPriority, except in a stream. */
     public int priority() {
         return lane % 10;
     }
@@ -112,7 +177,7 @@ public record Delivery(
         }
     }
 
-    /** JMSDeliveryMode. */
+    /** JMSDeliveryMode, except that all messages of a stream count as persistent. */
     public boolean persistent() {
         return lane < LaneRange.FIRST_VOLATILE || lane >= LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
     }

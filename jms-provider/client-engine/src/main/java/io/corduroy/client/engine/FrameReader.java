@@ -149,7 +149,10 @@ final class FrameReader implements ServerFrame.Handler {
                 frame.bodyBytes(),
                 frame.pieces(),
                 frame.origin(),
-                copy(frame.message()));
+                copy(frame.message()),
+                frame.sentLane(),
+                frame.fromStream(),
+                false);
         registry.onDelivered(consumer, delivery);
         boolean wanted = consumer.wants() && consumer.takesDeliveries();
         consumer.onDelivered(delivery);
@@ -177,6 +180,16 @@ final class FrameReader implements ServerFrame.Handler {
     private static boolean isBrowsed(List<ConsumerState> shares) {
         return shares.isEmpty()
                 || (shares.get(0).window.isOf(shares.size()) && shares.stream().allMatch(ConsumerState::isBrowsed));
+    }
+
+    @Override
+    public void onFetched(ServerFrame.Fetched frame) {
+        wire.onAnswer(frame.requestId(), frame);
+    }
+
+    @Override
+    public void onOffsetFound(ServerFrame.OffsetFound frame) {
+        wire.onAnswer(frame.requestId(), frame);
     }
 
     @Override

@@ -169,6 +169,11 @@ public class CorduroyMessage implements Message {
         properties.setDeliveryValues(values);
     }
 
+    /** Sets the partition and offset properties of a message that was received from a stream. */
+    public final void setStreamPosition(int partition, long offset) {
+        properties.setStreamPosition(partition, offset);
+    }
+
     /**
      * Returns JMSXGroupID.
      *

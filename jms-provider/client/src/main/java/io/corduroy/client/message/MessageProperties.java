@@ -4,6 +4,7 @@ import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.protocol.message.SenderProperties;
+import io.corduroy.protocol.stream.Streams;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageFormatException;
 import jakarta.jms.MessageNotWriteableException;
@@ -21,6 +22,8 @@ final class MessageProperties {
     private Map<String, @Nullable Object> values = Map.of(); // replaced at the first change: most messages are read
     private @Nullable EncodedMessage received;
     private int deliveryCount;
+    private int streamPartition;
+    private long streamOffset = -1; // negative unless it was received from a stream
     private Origin origin = Origin.HERE;
     private Map<String, Object> delivery = Map.of(); // what the provider sets on receive, but for the count
     private @Nullable Map<String, String> sender; // what it set on send here; null: what was received counts
@@ -42,6 +45,12 @@ final class MessageProperties {
     void setDelivery(int count, Origin from) {
         deliveryCount = count;
         origin = from;
+        streamOffset = -1;
+    }
+
+    void setStreamPosition(int partition, long offset) {
+        streamPartition = partition;
+        streamOffset = offset;
     }
 
     /** Sets what this side says about the delivery: values of {@link PropertyNames#OF_DELIVERY}. */
@@ -71,6 +80,7 @@ final class MessageProperties {
         sender = null;
         delivery = Map.of();
         deliveryCount = 0;
+        streamOffset = -1;
         origin = Origin.HERE;
         values = Map.of();
     }
@@ -90,6 +100,12 @@ final class MessageProperties {
         }
         if (name.equals(PropertyNames.DELIVERY_COUNT)) {
             return deliveryCount > 0 ? deliveryCount : null;
+        }
+        if (streamOffset >= 0 && name.equals(Streams.OFFSET_PROPERTY)) {
+            return streamOffset;
+        }
+        if (streamOffset >= 0 && name.equals(Streams.PARTITION_PROPERTY)) {
+            return streamPartition;
         }
         if (PropertyNames.OF_DELIVERY.contains(name)) {
             return delivery.get(name);
@@ -138,6 +154,10 @@ final class MessageProperties {
             names.addAll(sender.keySet());
         }
         names.addAll(delivery.keySet());
+        if (streamOffset >= 0) {
+            names.removeAll(PropertyNames.STREAM_POSITION);
+            names.addAll(PropertyNames.STREAM_POSITION);
+        }
         if (deliveryCount > 0) {
             names.add(PropertyNames.DELIVERY_COUNT);
         }

@@ -3,6 +3,7 @@ package io.corduroy.client.message;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.message.SenderProperties;
+import io.corduroy.protocol.stream.Streams;
 import jakarta.jms.JMSException;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,9 @@ final class PropertyNames {
     /** What the broker says about a message that was moved. Programs that copy all properties may set them, too. */
     static final List<String> ORIGIN = List.of(Origin.DESTINATION_PROPERTY, Origin.REASON_PROPERTY);
 
+    /** Where a received message is in its stream. */
+    static final List<String> STREAM_POSITION = List.of(Streams.PARTITION_PROPERTY, Streams.OFFSET_PROPERTY);
+
     private static final Set<String> RESERVED_WORDS =
             Set.of("NULL", "TRUE", "FALSE", "NOT", "AND", "OR", "BETWEEN", "LIKE", "IN", "IS", "ESCAPE");
 
@@ -41,7 +45,10 @@ final class PropertyNames {
         if (name == null || name.isEmpty()) {
             throw new IllegalArgumentException("the name of a property is " + (name == null ? "null" : "empty"));
         }
-        if (name.startsWith(VENDOR_PREFIX) && !isOrigin(name) && !name.equals(DuplicateDetection.PROPERTY)) {
+        if (name.startsWith(VENDOR_PREFIX)
+                && !isOrigin(name)
+                && !STREAM_POSITION.contains(name)
+                && !name.equals(DuplicateDetection.PROPERTY)) {
             throw refused(name, "begins with " + VENDOR_PREFIX + ", but no such property is known for this message");
         }
         if (strict) {
@@ -66,6 +73,9 @@ final class PropertyNames {
 
     /** Whether the provider sets this property on send or receive, so that an application's value has no effect. */
     static boolean isSetByProvider(String name) {
+        if (STREAM_POSITION.contains(name)) {
+            return true;
+        }
         return name.startsWith("JMSX")
                 && (name.equals(DELIVERY_COUNT)
                         || name.equals("JMSXState")

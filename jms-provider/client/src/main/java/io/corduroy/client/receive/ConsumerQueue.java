@@ -166,7 +166,7 @@ public final class ConsumerQueue implements DeliveryTarget {
      * comes again has not expired by the broker's clock, which counts (3.4.9).
      */
     public boolean givesBackExpired(Delivery delivery, long nowMs) {
-        if (delivery.expirationMs() == 0 || delivery.expirationMs() > nowMs) {
+        if (delivery.expirationMs() == 0 || delivery.expirationMs() > nowMs || delivery.readByOffset()) {
             return false;
         }
         if (returnedAsExpired.contains(delivery.lane(), delivery.sequence())) {

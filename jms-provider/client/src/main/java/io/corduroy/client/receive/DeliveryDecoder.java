@@ -40,8 +40,8 @@ public final class DeliveryDecoder {
                         .orElseGet(() -> new MessageIdentity(
                                 delivery.logId(), delivery.producer(), delivery.producerSequence())),
                 topic.isEmpty() ? destination : CorduroyDestination.of(DestinationNames.topic(topic)),
-                delivery.persistent(),
-                delivery.priority(),
+                delivery.sentPersistent(),
+                delivery.sentPriority(),
                 delivery.timestampMs(),
                 delivery.expirationMs(),
                 delivery.deliveryTimeMs(),
@@ -49,6 +49,9 @@ public final class DeliveryDecoder {
                 wildcard ? Origin.HERE : delivery.origin());
         CorduroyMessage message = decode(delivery, headers);
         message.setStrictPropertyNames(strictPropertyNames);
+        if (delivery.fromStream()) {
+            message.setStreamPosition(delivery.streamPartition(), delivery.offset());
+        }
         return message;
     }
 

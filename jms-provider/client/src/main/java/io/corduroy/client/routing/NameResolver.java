@@ -70,16 +70,17 @@ public final class NameResolver {
     /** The destinations that a send goes to. */
     public List<CorduroyDestination> targetsOf(CorduroyDestination destination) throws JMSException {
         DestinationName name = destination.destinationName();
-        if (!interprets(name)) {
+        if (!StreamOptions.areIn(name) && !interprets(name)) {
             return List.of(destination);
         }
         List<CorduroyDestination> targets = producerTargets.get(name);
         if (targets == null) {
             targets = isStoredLiterally(name)
                     ? List.of(destination)
-                    : resolveTargets(ForeignName.parse(name)).stream()
-                            .map(CorduroyDestination::of)
-                            .toList();
+                    : (StreamOptions.areIn(name)
+                                    ? List.of(StreamOptions.forProducer(name))
+                                    : resolveTargets(ForeignName.parse(name)))
+                            .stream().map(CorduroyDestination::of).toList();
             if (producerTargets.size() >= MAX_CACHED) {
                 producerTargets.clear();
             }
@@ -155,6 +156,9 @@ public final class NameResolver {
 
     private ConsumerTarget resolveConsumer(ConsumerTarget asked) throws JMSException {
         DestinationName name = asked.name();
+        if (StreamOptions.areIn(name)) {
+            return isStoredLiterally(name) ? asked : StreamOptions.applyTo(asked);
+        }
         if (!ForeignName.isForeign(name)) {
             return asked;
         }
@@ -227,7 +231,8 @@ public final class NameResolver {
     }
 
     private boolean isStoredLiterally(DestinationName name) throws JMSException {
-        boolean stored = !sourceOf(name).equals(Optional.of(name)) && catalog.exists(name);
+        boolean stored =
+                (StreamOptions.areIn(name) || !sourceOf(name).equals(Optional.of(name))) && catalog.exists(name);
         if (stored) {
             NameProblems.warn(name, STORED);
         }

@@ -34,6 +34,7 @@ final class ConnectionConsumers {
     CorduroyConnectionConsumer open(
             CorduroyDestination destination, ConsumerTarget target, @Nullable ServerSessionPool pool, int maxMessages)
             throws JMSException {
+        target.requireSubscription("a connection consumer");
         if (pool == null) {
             throw new JMSException("a connection consumer needs a ServerSessionPool");
         }

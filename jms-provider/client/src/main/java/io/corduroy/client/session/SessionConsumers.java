@@ -10,6 +10,7 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
+import jakarta.jms.XASession;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the consumers and browsers of a session. */
@@ -51,6 +52,9 @@ final class SessionConsumers {
     }
 
     private CorduroyConsumer openOnce(CorduroyDestination ours, ConsumerTarget target) throws JMSException {
+        if (session instanceof XASession) {
+            target.requireSubscription("an XA session");
+        }
         int consumerId = connection.nextConsumerId();
         String condition = target.selector();
         CorduroyConsumer consumer = new CorduroyConsumer(

@@ -151,7 +151,9 @@ final class UnacknowledgedMessages {
     }
 
     private void acknowledge(CorduroyConsumer consumer, Delivery delivery) {
-        if (ownMode == Session.DUPS_OK_ACKNOWLEDGE) {
+        if (delivery.readByOffset()) {
+            consumer.onTaken();
+        } else if (ownMode == Session.DUPS_OK_ACKNOWLEDGE) {
             synchronized (gate.lock) {
                 consumer.addLazy(delivery, LAZY_ACKNOWLEDGMENTS);
             }

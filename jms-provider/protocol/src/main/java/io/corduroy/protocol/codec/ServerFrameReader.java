@@ -13,8 +13,10 @@ import io.corduroy.transport.MalformedFrameException;
  */
 final class ServerFrameReader {
 
-    /** The lane field of a delivery is {@code lane + SENT_LANE_FACTOR * (sentLane + 1)}. */
-    static final int SENT_LANE_FACTOR = 32;
+    /** The lane field of a delivery is {@code lane + SENT_LANE_FACTOR * (sentLane + 1)}, plus {@link #FROM_STREAM}. */
+    static final int SENT_LANE_FACTOR = 64;
+
+    static final int FROM_STREAM = 32;
 
     private ServerFrameReader() {}
 
@@ -127,7 +129,7 @@ final class ServerFrameReader {
         int partition = in.number("partition");
         int consumerId = in.number("consumerId");
         int lanes = in.number("lane", SENT_LANE_FACTOR * (LaneRange.LANES + 1) - 1);
-        int lane = lanes % SENT_LANE_FACTOR;
+        int lane = lanes % FROM_STREAM;
         if (lane >= LaneRange.LANES) {
             throw new MalformedFrameException("lane " + lane + " does not exist");
         }
@@ -151,7 +153,8 @@ final class ServerFrameReader {
                 in.number("pieces"),
                 in.origin(),
                 in.payload(),
-                lanes / SENT_LANE_FACTOR - 1);
+                lanes / SENT_LANE_FACTOR - 1,
+                (lanes & FROM_STREAM) != 0);
     }
 
     static ServerFrame drained(FieldReader in) throws MalformedFrameException {

@@ -114,7 +114,11 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     public void onDeliver(ServerFrame.Deliver frame) {
         out.number("partition", frame.partition())
                 .number("consumerId", frame.consumerId())
-                .number("lane", frame.lane() + ServerFrameReader.SENT_LANE_FACTOR * (frame.sentLane() + 1L))
+                .number(
+                        "lane",
+                        frame.lane()
+                                + ServerFrameReader.SENT_LANE_FACTOR * (frame.sentLane() + 1L)
+                                + (frame.fromStream() ? ServerFrameReader.FROM_STREAM : 0))
                 .number("sequence", frame.sequence())
                 .number("deliveryCount", frame.deliveryCount())
                 .number("producer", frame.producer())

@@ -404,7 +404,7 @@ public sealed interface ClientFrame extends Frame {
      *     {@link io.corduroy.protocol.DestinationSettings}; of those, the ones about deliveries that come back and dead letters.
      *     Empty: the destination's own hold. A server from before there was this field refuses the frame and ends the link,
      *     rather than deliver otherwise than it was asked to. Since protocol version 2, the key {@code stream.start} gives
-     *     the offset at which a new subscription of a stream begins
+     *     the position at which a new durable subscription of a stream begins
      */
     record OpenConsumer(
             int partition,

@@ -369,8 +369,9 @@ public sealed interface ServerFrame extends Frame {
      * @param pieces how many pieces it has; 0 if it is whole
      * @param origin where it was sent to, if it was moved here
      * @param message the bytes that were sent
-     * @param sentLane for a stream, which has one lane: the lane that expresses the message's priority and delivery mode;
-     *     otherwise {@link #NO_STREAM}. Since protocol version 2
+     * @param sentLane the lane that expresses the message's priority and delivery mode, or {@link #SAME_LANE}. They differ
+     *     if it was sent to a stream, which has one lane. Since protocol version 2
+     * @param fromStream whether the sequence is a stream's offset. Since protocol version 2
      */
     record Deliver(
             int partition,
@@ -387,10 +388,11 @@ public sealed interface ServerFrame extends Frame {
             int pieces,
             Origin origin,
             ByteBuffer message,
-            int sentLane)
+            int sentLane,
+            boolean fromStream)
             implements ServerFrame {
-        /** The {@link #sentLane} of a message that does not come from a stream. */
-        public static final int NO_STREAM = -1;
+        /** The {@link #sentLane} of a message whose lane expresses its priority and delivery mode. */
+        public static final int SAME_LANE = -1;
 
         /** A delivery that does not come from a stream. */
         public Deliver(
@@ -423,27 +425,30 @@ public sealed interface ServerFrame extends Frame {
                     pieces,
                     origin,
                     message,
-                    NO_STREAM);
+                    SAME_LANE,
+                    false);
         }
 
         @Override
         public int sinceVersion() {
-            return origin.identity().isPresent() || sentLane != NO_STREAM ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+            return origin.identity().isPresent() || sentLane != SAME_LANE || fromStream
+                    ? ProtocolVersion.V2
+                    : ProtocolVersion.OLDEST;
         }
 
         @Override
         public Frame forVersion(int version) {
             return version >= sinceVersion()
                     ? this
-                    : with(new Origin(origin.destination(), origin.reason()), message, NO_STREAM);
+                    : with(new Origin(origin.destination(), origin.reason()), message, SAME_LANE, false);
         }
 
         /** The same delivery with another origin and other message bytes. */
         public Deliver with(Origin newOrigin, ByteBuffer newMessage) {
-            return with(newOrigin, newMessage, sentLane);
+            return with(newOrigin, newMessage, sentLane, fromStream);
         }
 
-        private Deliver with(Origin newOrigin, ByteBuffer newMessage, int newSentLane) {
+        private Deliver with(Origin newOrigin, ByteBuffer newMessage, int newSentLane, boolean stream) {
             return new Deliver(
                     partition,
                     consumerId,
@@ -459,7 +464,8 @@ public sealed interface ServerFrame extends Frame {
                     pieces,
                     newOrigin,
                     newMessage,
-                    newSentLane);
+                    newSentLane,
+                    stream);
         }
 
         @Override

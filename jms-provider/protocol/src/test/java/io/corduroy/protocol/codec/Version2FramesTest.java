@@ -36,6 +36,8 @@ class Version2FramesTest {
                 send,
                 "Deliver-forwarded",
                 deliver,
+                "Deliver-stream",
+                new ServerFrame.Deliver(1, 2, 4, 5, 1, 6, 7, 1, 0, 1, 0, 0, Origin.HERE, message, 0, true),
                 "Deliver-returned",
                 deliver.with(new Origin("", "", FORWARDED.identity()), message),
                 "Release-unsolicited",

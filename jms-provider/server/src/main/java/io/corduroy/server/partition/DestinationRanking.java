@@ -96,7 +96,7 @@ final class DestinationRanking {
                         each.spec().name(),
                         each.spec().clientId(),
                         each.isDurable(),
-                        each.depth(),
+                        each.lag(),
                         dispatchOf(each)))
                 .collect(Collectors.toMap(
                         each -> List.of(each.topic(), each.name(), each.clientId(), each.durable()),

@@ -204,7 +204,7 @@ public final class Transfer {
                 sequence,
                 true,
                 delivery.persistent(),
-                delivery.priority(),
+                delivery.sentPriority(),
                 sentMs,
                 Times.until(sentMs, delivery.expirationMs()),
                 Times.until(sentMs, delivery.deliveryTimeMs()),

@@ -1,0 +1,229 @@
+package io.corduroy.client.engine;
+
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.stream.StreamStart;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A consumer that reads a stream by offset. Its position is on this side only, so it needs no acknowledgments and continues
+ * exactly where it was after any reconnection or failover.
+ */
+final class OffsetReader {
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetReader.class);
+    private static final int WAIT_MS = 5_000;
+    private static final int MAX_READ_BYTES = 1 << 20;
+
+    final ConsumerSpec spec;
+
+    private final Registry registry;
+    private final Openings openings;
+    private final EngineOutbox outbox;
+    private final ReceiveWindow window;
+    private final List<ReadPosition> positions = new ArrayList<>();
+    private final List<Completion<Nothing>> drains = new ArrayList<>();
+
+    /** How many partitions are read or being opened; unlimited if the reader is restricted to one. */
+    private int knownShares;
+
+    private int turn;
+    private long reads;
+    private boolean closed;
+
+    OffsetReader(
+            ConsumerSpec spec, List<ReadPosition> first, Registry registry, Openings openings, EngineOutbox outbox) {
+        this.spec = spec;
+        this.registry = registry;
+        this.openings = openings;
+        this.outbox = outbox;
+        window = new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1);
+        positions.addAll(first);
+        knownShares = spec.redelivery().containsKey(StreamStart.PARTITION_OPTION) ? Integer.MAX_VALUE : first.size();
+    }
+
+    void pull() {
+        window.onPull();
+        pump();
+    }
+
+    void endPull() {
+        window.onPullEnded();
+    }
+
+    void taken(int count) {
+        window.onTaken(count);
+        pump();
+    }
+
+    /** Done when a message was delivered, or every partition has confirmed that it has none. */
+    void drain(Completion<Nothing> completion) {
+        drains.add(completion);
+        for (ReadPosition position : positions) {
+            position.probing = true;
+            position.pendingRead = 0;
+        }
+        pump();
+    }
+
+    void release(boolean seen, List<LaneRange> ranges) {
+        Map<Integer, List<LaneRange>> byShare = ShareSequence.byShare(ranges);
+        for (ReadPosition position : positions) {
+            List<LaneRange> released = byShare.get(position.share);
+            if (released != null) {
+                List<LaneRange> prefetched =
+                        outbox.drop(spec.consumerId(), each -> each.streamPartition() == position.share);
+                window.onDropped(prefetched.stream().mapToLong(LaneRange::count).sum());
+                position.rewind(released, seen, ShareSequence.inLanes(prefetched));
+            }
+        }
+        pump();
+    }
+
+    /** Pending reads end at the broker by their timeout. */
+    void close() {
+        closed = true;
+        positions.clear();
+        endDrains();
+    }
+
+    /** Delivers what there is room for, and reads on. */
+    void pump() {
+        if (closed || !registry.isFlowing()) {
+            endDrains();
+            return;
+        }
+        boolean delivered;
+        try {
+            delivered = deliver();
+        } catch (IllegalArgumentException e) {
+            fail(Failure.refused(ErrorCode.PROTOCOL, "cannot read " + spec.destination() + ": " + e.getMessage()));
+            return;
+        }
+        if (!drains.isEmpty()
+                && (delivered
+                        || window.dueTo(0, true) == 0
+                        || positions.stream().noneMatch(each -> each.probing))) {
+            endDrains();
+        }
+        for (int i = 0; i < positions.size(); i++) {
+            if (positions.get(i).needsRead()) {
+                read(positions.get(i));
+            }
+        }
+    }
+
+    private boolean deliver() {
+        boolean delivered = false;
+        long room = window.dueTo(0, true);
+        for (int i = 0; i < positions.size() && room > 0; i++) {
+            turn = (turn + 1) % positions.size();
+            ReadPosition position = positions.get(turn);
+            long logId = registry.logIdOf(position.partition);
+            while (room > 0) {
+                Delivery next = position.next(spec.consumerId(), logId);
+                if (next == null) {
+                    break;
+                }
+                window.onDelivered(next.sizeBytes(), room == 1);
+                delivered |= outbox.deliver(next);
+                room = window.dueTo(0, true);
+            }
+        }
+        return delivered;
+    }
+
+    private void read(ReadPosition position) {
+        long number = ++reads;
+        long offset = position.nextOffset;
+        int bytes = position.nextReadBytes(Math.min(MAX_READ_BYTES, spec.prefetchBytes() / 2 / positions.size()));
+        int waitMs = position.probing ? 0 : WAIT_MS;
+        position.pendingRead = number;
+        openings.submit(new Request(
+                position.partition,
+                Request.Repetition.REPEATED,
+                id -> new ClientFrame.Read(
+                        position.partition,
+                        id,
+                        position.destinationId,
+                        spec.consumerId(),
+                        offset,
+                        bytes,
+                        waitMs,
+                        spec.selector()),
+                response -> {
+                    if (!closed && position.pendingRead == number) {
+                        onResponse(position, response);
+                    }
+                },
+                this::fail));
+    }
+
+    private void onResponse(ReadPosition position, ServerFrame response) {
+        position.pendingRead = 0;
+        if (!(response instanceof ServerFrame.Fetched fetched)) {
+            fail(Wire.unexpected(response));
+            return;
+        }
+        if (!fetched.isOutOfRange()) {
+            position.onFetched(fetched);
+        } else if (fetched.offset() < fetched.startOffset()) {
+            LOG.warn(
+                    "retention removed messages before they were read: stream={} partition={} offsets={}..{}",
+                    spec.destination().name(),
+                    position.share,
+                    fetched.offset(),
+                    fetched.startOffset() - 1);
+            position.skipTo(fetched.startOffset());
+        } else {
+            fail(Failure.refused(
+                    ErrorCode.INVALID_ARGUMENT,
+                    StreamStart.outOfRange(
+                            spec.destination().name(),
+                            position.share,
+                            fetched.offset(),
+                            fetched.startOffset(),
+                            fetched.endOffset())));
+            return;
+        }
+        position.probing &= position.nextOffset < fetched.endOffset();
+        pump();
+    }
+
+    /** A partition that is added to the stream is read from its beginning. */
+    void onWidened(DestinationState home) {
+        while (!closed
+                && home.name.equals(spec.destination())
+                && knownShares < openings.layoutOf(home).size()) {
+            int share = knownShares++;
+            DestinationState added = openings.share(home, share);
+            openings.whenOpen(
+                    added,
+                    Completion.of(
+                            partition -> {
+                                positions.add(new ReadPosition(share, partition, added.id, 0));
+                                pump();
+                            },
+                            this::fail));
+        }
+    }
+
+    private void endDrains() {
+        List<Completion<Nothing>> ended = List.copyOf(drains);
+        drains.clear();
+        positions.forEach(each -> each.probing = false);
+        ended.forEach(each -> each.onDone(Nothing.NOTHING));
+    }
+
+    private void fail(Failure failure) {
+        if (!closed && failure.kind() == Failure.Kind.REFUSED) { // the end of the connection is reported elsewhere
+            outbox.onConsumerClosed(spec.consumerId(), failure);
+        }
+        close();
+    }
+}

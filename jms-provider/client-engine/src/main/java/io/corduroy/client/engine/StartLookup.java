@@ -1,0 +1,103 @@
+package io.corduroy.client.engine;
+
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.stream.StreamStart;
+import io.corduroy.protocol.stream.Streams;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Finds the offset at which a consumer starts in each partition of a stream. */
+final class StartLookup {
+    private final Openings openings;
+    private final ConsumerSpec spec;
+    private final StreamStart start;
+    private final TreeMap<Integer, ReadPosition> found = new TreeMap<>();
+
+    StartLookup(Openings openings, ConsumerSpec spec, StreamStart start) {
+        this.openings = openings;
+        this.spec = spec;
+        this.start = start;
+    }
+
+    void run(Completion<List<ReadPosition>> completion) {
+        openings.openDestination(
+                spec.destination(), true, Completion.of(home -> askAll(completion), completion::onFailed));
+    }
+
+    private void askAll(Completion<List<ReadPosition>> completion) {
+        DestinationState home = openings.destination(spec.destination(), true);
+        int count = openings.layoutOf(home).size();
+        String only = spec.redelivery().get(StreamStart.PARTITION_OPTION);
+        int[] shares = IntStream.range(0, count)
+                .filter(share -> only == null || only.equals(String.valueOf(share)))
+                .toArray();
+        if (shares.length == 0) {
+            completion.onFailed(
+                    invalid(spec.destination() + " has no partition \"" + only + "\"; it has 0 to " + (count - 1)));
+            return;
+        }
+        Countdown all = new Countdown(
+                shares.length,
+                Completion.of(done -> completion.onDone(List.copyOf(found.values())), completion::onFailed));
+        for (int share : shares) {
+            DestinationState destination = openings.share(home, share);
+            openings.whenOpen(
+                    destination,
+                    Completion.of(
+                            partition -> ask(new ReadPosition(share, partition, destination.id, 0), all),
+                            all::onFailed));
+        }
+    }
+
+    private void ask(ReadPosition position, Completion<Nothing> completion) {
+        found.put(position.share, position);
+        openings.submit(new Request(
+                position.partition,
+                Request.Repetition.REPEATED,
+                id -> new ClientFrame.FindOffset(
+                        position.partition,
+                        id,
+                        position.destinationId,
+                        start.isOffset() ? Streams.LATEST : start.value()),
+                response -> {
+                    if (response instanceof ServerFrame.OffsetFound offsets) {
+                        onFound(position, offsets, completion);
+                    } else {
+                        completion.onFailed(Wire.unexpected(response));
+                    }
+                },
+                completion::onFailed));
+    }
+
+    private void onFound(ReadPosition position, ServerFrame.OffsetFound offsets, Completion<Nothing> completion) {
+        long offset = start.isOffset() ? start.value() : offsets.offset();
+        position.nextOffset = offset == Streams.NOT_FOUND ? offsets.endOffset() : offset;
+        if (position.nextOffset < offsets.startOffset() || position.nextOffset > offsets.endOffset()) {
+            completion.onFailed(invalid(StreamStart.outOfRange(
+                    spec.destination().name(), position.share, offset, offsets.startOffset(), offsets.endOffset())));
+        } else if (spec.selector().isEmpty()) {
+            completion.onDone(Nothing.NOTHING);
+        } else { // an empty read has the broker check the selector
+            openings.submit(
+                    position.partition,
+                    Request.Repetition.REPEATED,
+                    id -> new ClientFrame.Read(
+                            position.partition,
+                            id,
+                            position.destinationId,
+                            spec.consumerId(),
+                            position.nextOffset,
+                            0,
+                            0,
+                            spec.selector()),
+                    completion);
+        }
+    }
+
+    static Failure invalid(String text) {
+        return Failure.refused(ErrorCode.INVALID_ARGUMENT, text);
+    }
+}

@@ -1,0 +1,65 @@
+package io.corduroy.client.routing;
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.stream.StreamStart;
+import jakarta.jms.InvalidDestinationException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The options in a topic name that position a consumer: {@code orders?stream.start=earliest&stream.partition=2}. */
+final class StreamOptions {
+    private static final String MARK = "?stream.";
+    private static final List<String> KNOWN = List.of(StreamStart.OPTION, StreamStart.PARTITION_OPTION);
+
+    private StreamOptions() {}
+
+    static boolean areIn(DestinationName name) {
+        return name.kind() == DestinationName.Kind.TOPIC && name.name().indexOf(MARK) > 0;
+    }
+
+    /** The stream to send to. A start position is allowed, so that one administered topic serves producers and consumers. */
+    static DestinationName forProducer(DestinationName name) throws InvalidDestinationException {
+        if (parse(name).containsKey(StreamStart.PARTITION_OPTION)) {
+            throw NameProblems.unsupported(name, "stream.partition is for consumers");
+        }
+        return streamOf(name);
+    }
+
+    private static DestinationName streamOf(DestinationName name) {
+        return new DestinationName(
+                name.kind(), name.name().substring(0, name.name().indexOf(MARK)));
+    }
+
+    private static Map<String, String> parse(DestinationName name) throws InvalidDestinationException {
+        Map<String, String> options = new TreeMap<>();
+        for (String option :
+                name.name().substring(name.name().indexOf(MARK) + 1).split("&", -1)) {
+            String[] parts = option.split("=", 2);
+            if (parts.length < 2 || !KNOWN.contains(parts[0]) || options.put(parts[0], parts[1]) != null) {
+                throw NameProblems.unsupported(
+                        name,
+                        "option \"" + option
+                                + "\" is invalid or repeated; allowed: stream.start=POSITION, stream.partition=NUMBER");
+            }
+        }
+        return options;
+    }
+
+    static ConsumerTarget applyTo(ConsumerTarget asked) throws InvalidDestinationException {
+        DestinationName name = asked.name();
+        Map<String, String> options = parse(name);
+        options.putIfAbsent(StreamStart.OPTION, "latest");
+        SubscriptionSpec subscription = asked.subscription();
+        if (subscription.noLocal() || subscription.kind() == SubscriptionSpec.Kind.SHARED) {
+            throw NameProblems.unsupported(
+                    name, "a start position cannot be combined with noLocal or a shared non-durable subscription");
+        }
+        if (subscription.kind().isDurable() && options.containsKey(StreamStart.PARTITION_OPTION)) {
+            throw NameProblems.unsupported(name, "a durable subscription covers all partitions");
+        }
+        return new ConsumerTarget(
+                streamOf(name), subscription, asked.selector(), asked.exclusive(), asked.prefetch(), options);
+    }
+}
