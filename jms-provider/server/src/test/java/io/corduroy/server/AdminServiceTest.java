@@ -16,6 +16,7 @@ import io.corduroy.server.admin.AdministrationMXBean;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
+import io.corduroy.server.metrics.DestinationSnapshot;
 import io.corduroy.transport.Loops;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -153,6 +154,18 @@ class AdminServiceTest {
         assertThat(client.expect(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
         client.say(new ClientFrame.Admin(other, 3, "queue.create", Map.of("name", "orders")));
         assertThat(client.expect(ServerFrame.Failed.class).text()).contains("must be created on partition");
+    }
+
+    @Test
+    void theSharesOnOneLogHaveOneSetOfMetrics() {
+        jmx.execute("queue.create", "name=orders&partitions=12");
+
+        node.metrics().sample();
+        assertThat(node.metrics().latest().orElseThrow().partitions())
+                .hasSize(PARTITIONS)
+                .allSatisfy(partition -> assertThat(partition.destinations())
+                        .extracting(DestinationSnapshot::name)
+                        .containsExactly("orders"));
     }
 
     @Test

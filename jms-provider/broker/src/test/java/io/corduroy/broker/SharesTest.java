@@ -1,0 +1,91 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.record.NameFields;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Several shares of one destination on one partition. */
+class SharesTest {
+
+    private static final DestinationName EVENTS = new DestinationName(DestinationName.Kind.TOPIC, "events");
+
+    @Test
+    void aShareHasAFixedEncoding() {
+        ByteBuffer bytes = ByteBuffer.allocate(9);
+
+        NameFields.put(bytes, EVENTS.withShare(5));
+
+        assertThat(HexFormat.of().formatHex(bytes.array())).isEqualTo("41066576656e747305");
+        assertThat(NameFields.get(bytes.flip())).isEqualTo(EVENTS.withShare(5));
+    }
+
+    @Test
+    void sharesAndTheirSubscriptionsAreRebuilt() {
+        TestPartition partition = new TestPartition();
+        TestClient service = new TestClient(partition, ClientInstanceId.internal(1), "", false);
+        service.attach();
+        service.done(service.admin("topic.create", Map.of("name", "events", "stream", "true", "partitions", "3")));
+        Map<String, String> settings = Objects.requireNonNull(
+                        partition.engine.state().destination(EVENTS))
+                .settingsForClients();
+
+        for (int share = 0; share < 3; share++) {
+            service.ask(
+                    new ClientFrame.OpenDestination(1, service.nextRequest(), EVENTS.withShare(share), false, settings),
+                    ServerFrame.DestinationOpened.class);
+            service.done(service.admin(
+                    "subscription.create",
+                    Map.of(
+                            "topic",
+                            "events",
+                            "subscription",
+                            "audit",
+                            "shared",
+                            "true",
+                            "share",
+                            String.valueOf(share),
+                            "user",
+                            share == 0 ? "ann" : "")));
+        }
+
+        assertThat(partition
+                        .engine
+                        .state()
+                        .subscriptionsNamed(
+                                new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "audit", false)))
+                .extracting(Subscription::user)
+                .containsExactly("ann", "ann", "ann");
+        assertThat(service.ask(
+                                new ClientFrame.OpenDestination(
+                                        1, service.nextRequest(), EVENTS.withShare(3), true, settings),
+                                ServerFrame.Failed.class)
+                        .code())
+                .isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void levelOneRefusesWhatNeedsALayout() {
+        TestClient client = TestClient.attached(TestPartition.atLevel(1));
+
+        for (Map<String, String> arguments :
+                List.of(Map.of("name", "a", "partitions", "12"), Map.of("name", "a", "layout", "even"))) {
+            assertThat(client.ask(client.admin("queue.create", arguments), ServerFrame.Failed.class)
+                            .text())
+                    .contains("requires cluster level 2");
+        }
+    }
+}
