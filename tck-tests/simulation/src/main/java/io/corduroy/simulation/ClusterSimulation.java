@@ -76,7 +76,7 @@ public final class ClusterSimulation implements Run {
                         chance,
                         partitions,
                         queue -> newDestinations.apply(queue).partitions() > 1)
-                .withBranches(world.chance("branches"));
+                .withBranches(world.chance("branches")).withWildcards(world.chance("wildcards"));
         population = new Population(world, network, ledger, cluster, scenario);
         storms = new Storms(world, cluster);
         administrator = new Administrator(world, cluster);

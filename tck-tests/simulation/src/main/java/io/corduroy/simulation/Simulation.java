@@ -62,7 +62,7 @@ public final class Simulation implements Run {
                         chance,
                         partitions,
                         queue -> newDestinations.apply(queue).partitions() > 1)
-                .withBranches(world.chance("branches"));
+                .withBranches(world.chance("branches")).withWildcards(world.chance("wildcards"));
         population = new Population(world, network, ledger, node, scenario);
         weather = new Weather(world);
     }

@@ -1,5 +1,7 @@
 package io.corduroy.simulation.application;
 
+import java.util.stream.Stream;
+import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.SubscriptionSpec.Kind;
@@ -78,7 +80,7 @@ public final class Scenario {
             roles.add(consumer());
         }
         if (!topics.isEmpty()) {
-            roles.add(subscriber());
+            roles.add(subscriber(topics));
         }
         if (chance.oneIn(3)) {
             roles.add(answered());
@@ -102,7 +104,16 @@ public final class Scenario {
         return this;
     }
 
-    private Role inBranches(Chance ofBranches) {
+    /** Adds subscribers of patterns to some runs. */
+public Scenario withWildcards(Chance ofWildcards) {
+if (!topics.isEmpty() && ofWildcards.oneIn(3)) {
+roles.add(subscriber(Stream.of("*", "#", "topic 1.>", "topic 1,topic 2", "topic 1.*,topic 2")
+.map(pattern -> new DestinationName(DestinationName.Kind.TOPIC, TopicPattern.PREFIX + pattern)).toList()));
+}
+return this;
+}
+
+private Role inBranches(Chance ofBranches) {
         List<SessionRole> sessions = new ArrayList<>();
         for (int i = ofBranches.between(1, 3); i > 0; i--) {
             List<ConsumerPlan> consumers = new ArrayList<>();
@@ -174,14 +185,14 @@ public final class Scenario {
                 prefetch());
     }
 
-    private Role subscriber() {
+    private Role subscriber(List<DestinationName> choice) {
         String clientId = "client " + ++named;
         List<SessionRole> sessions = new ArrayList<>();
         for (Kind kind : List.of(Kind.UNSHARED, Kind.UNSHARED_DURABLE, Kind.SHARED, Kind.SHARED_DURABLE)) {
             if (chance.oneIn(2)) {
                 String name = kind == Kind.UNSHARED ? "" : "subscription " + ++named;
                 ConsumerPlan consumer = new ConsumerPlan(
-                        chance.pick(topics), kind, name, OpenConsumer.Mode.SHARED, colour(), prefetch());
+                        chance.pick(choice), kind, name, OpenConsumer.Mode.SHARED, colour(), prefetch());
                 List<ConsumerPlan> consumers =
                         kind.isShared() && chance.oneIn(2) ? List.of(consumer, consumer) : List.of(consumer);
                 SessionPlan.Mode mode = chance.pick(List.of(SessionPlan.Mode.values()));

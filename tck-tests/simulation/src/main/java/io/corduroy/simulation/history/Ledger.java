@@ -185,7 +185,7 @@ public final class Ledger {
     /** The same where some destinations lie. */
     public void onCrash(Predicate<DestinationName> there) {
         subscriptions.values().stream()
-                .filter(s -> !s.durable && there.test(s.destination))
+                .filter(s -> !s.durable && (s.isWildcard() || there.test(s.destination)))
                 .forEach(lost -> {
                     ended(lost);
                     lost.keepers.clear();
@@ -249,13 +249,13 @@ public final class Ledger {
                 subscription.consumptions.computeIfAbsent(message.number, n -> new Consumption(message, subscription));
         judgeContent(consumption, sight);
         if (!sight.cutOff) {
-            boolean isDeadLetter = !message.facts.destination().equals(subscription.destination);
+            boolean isDeadLetter = !subscription.covers(message);
             // Each subscription of a topic may send it to the dead letters, where these are as many messages.
             boolean once = !isDeadLetter || message.facts.destination().kind().isQueue();
             if (once) {
                 judgeRepetition(consumption, sight);
             }
-            if (!message.facts.destination().equals(subscription.destination)) {
+            if (!subscription.covers(message)) {
                 judgeDeadLetter(message, sight);
             } else {
                 if (consumption.attempts.stream().noneMatch(attempt -> attempt.inBranch)) {
@@ -269,7 +269,7 @@ public final class Ledger {
             consumption.lastCount = sight.deliveryCount;
             consumption.lastSeenInLife = sight.life;
         }
-        if (consumption.timesSeen == 0 && message.facts.destination().equals(subscription.destination)) {
+        if (consumption.timesSeen == 0 && subscription.covers(message)) {
             message.seen = true;
             judgeOrder(message, subscription, sight);
         }
@@ -291,7 +291,13 @@ public final class Ledger {
             world.violated(
                     "delivered before its transaction was to be committed: " + message + " to " + sight.consumer);
         }
-        int colour = consumption.subscription.colour;
+        if (consumption.subscription.isWildcard()) {
+totals.count("deliveries to wildcard subscriptions");
+if (!consumption.subscription.covers(message)) {
+world.violated("not matched, and delivered: " + consumption + " to " + sight.consumer);
+}
+}
+int colour = consumption.subscription.colour;
         if (colour != SubscriptionRecord.ALL_COLOURS && colour != message.facts.colour()) {
             world.violated("not selected, and delivered: " + consumption + " to " + sight.consumer);
         }
@@ -340,7 +346,7 @@ public final class Ledger {
             world.violated("a dead letter that no application saw: " + message + " to " + sight.consumer);
         }
         for (SubscriptionRecord origin : List.copyOf(subscriptions.values())) {
-            if (origin.destination.equals(message.facts.destination())) {
+            if (origin.covers(message)) {
                 origin.consumptions.computeIfAbsent(message.number, n -> new Consumption(message, origin)).movedAway =
                         true;
             }
@@ -433,7 +439,7 @@ public final class Ledger {
             attempt.consumption.acknowledgedBy = by;
             SubscriptionRecord subscription = consumption.subscription;
             SentMessage message = consumption.message;
-            if (isOrderedInGroup(message) && subscription.destination.equals(message.facts.destination())) {
+            if (isOrderedInGroup(message) && subscription.covers(message)) {
                 OrderKey key = groupKey(message, subscription, consumption.lastSeenInLife);
                 lastDone.merge(key, message.number, Math::max);
             }

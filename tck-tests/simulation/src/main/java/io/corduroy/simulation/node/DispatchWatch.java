@@ -1,5 +1,6 @@
 package io.corduroy.simulation.node;
 
+import io.corduroy.protocol.Origin;
 import io.corduroy.broker.state.TransactionName;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.LaneRange;
@@ -414,14 +415,15 @@ public final class DispatchWatch {
         if (known.browses) {
             return;
         }
-        ledger.dispatched(
+        boolean moved = deliver.origin().isElsewhere() && !deliver.origin().reason().equals(Origin.WILDCARD);
+ledger.dispatched(
                 known.subscription,
                 Letter.numberOf(deliver.message()),
-                deliver.origin().isElsewhere());
+                moved);
         ledger.reassignments()
                 .onDispatched(known.subscription, Letter.numberOf(deliver.message()), client, deliver.consumerId());
         Owed message = new Owed(known.subscription, deliver.lane(), deliver.sequence());
-        if (deliver.origin().isElsewhere() && !client.isInternal()) {
+        if (moved && !client.isInternal()) {
             ledger.dispatchedAsDeadLetter(Letter.numberOf(deliver.message()), partition + " " + message);
         }
         if (acknowledged.everything.contains(message)) {
