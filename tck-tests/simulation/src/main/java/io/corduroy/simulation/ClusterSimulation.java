@@ -76,7 +76,8 @@ public final class ClusterSimulation implements Run {
                         chance,
                         partitions,
                         queue -> newDestinations.apply(queue).partitions() > 1)
-                .withBranches(world.chance("branches")).withWildcards(world.chance("wildcards"));
+                .withBranches(world.chance("branches"))
+                .withWildcards(world.chance("wildcards"));
         population = new Population(world, network, ledger, cluster, scenario);
         storms = new Storms(world, cluster);
         administrator = new Administrator(world, cluster);

@@ -62,7 +62,8 @@ public final class Simulation implements Run {
                         chance,
                         partitions,
                         queue -> newDestinations.apply(queue).partitions() > 1)
-                .withBranches(world.chance("branches")).withWildcards(world.chance("wildcards"));
+                .withBranches(world.chance("branches"))
+                .withWildcards(world.chance("wildcards"));
         population = new Population(world, network, ledger, node, scenario);
         weather = new Weather(world);
     }

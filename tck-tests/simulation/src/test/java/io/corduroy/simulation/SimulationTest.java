@@ -53,7 +53,7 @@ class SimulationTest {
                 "messages owed to retention",
                 "deliveries judged for order",
                 "deliveries to exclusive consumers",
-"deliveries to wildcard subscriptions",
+                "deliveries to wildcard subscriptions",
                 "dead letters",
                 "bodies in pieces",
                 "bodies given up half way",

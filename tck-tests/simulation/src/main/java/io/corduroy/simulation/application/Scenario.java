@@ -1,17 +1,17 @@
 package io.corduroy.simulation.application;
 
-import java.util.stream.Stream;
-import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.SubscriptionSpec.Kind;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
+import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.simulation.history.SubscriptionRecord;
 import io.corduroy.simulation.world.Chance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Who does what in a run; the seed writes it. */
 public final class Scenario {
@@ -105,15 +105,16 @@ public final class Scenario {
     }
 
     /** Adds subscribers of patterns to some runs. */
-public Scenario withWildcards(Chance ofWildcards) {
-if (!topics.isEmpty() && ofWildcards.oneIn(3)) {
-roles.add(subscriber(Stream.of("*", "#", "topic 1.>", "topic 1,topic 2", "topic 1.*,topic 2")
-.map(pattern -> new DestinationName(DestinationName.Kind.TOPIC, TopicPattern.PREFIX + pattern)).toList()));
-}
-return this;
-}
+    public Scenario withWildcards(Chance ofWildcards) {
+        if (!topics.isEmpty() && ofWildcards.oneIn(3)) {
+            roles.add(subscriber(Stream.of("*", "#", "topic 1.>", "topic 1,topic 2", "topic 1.*,topic 2")
+                    .map(pattern -> new DestinationName(DestinationName.Kind.TOPIC, TopicPattern.PREFIX + pattern))
+                    .toList()));
+        }
+        return this;
+    }
 
-private Role inBranches(Chance ofBranches) {
+    private Role inBranches(Chance ofBranches) {
         List<SessionRole> sessions = new ArrayList<>();
         for (int i = ofBranches.between(1, 3); i > 0; i--) {
             List<ConsumerPlan> consumers = new ArrayList<>();

@@ -292,12 +292,12 @@ public final class Ledger {
                     "delivered before its transaction was to be committed: " + message + " to " + sight.consumer);
         }
         if (consumption.subscription.isWildcard()) {
-totals.count("deliveries to wildcard subscriptions");
-if (!consumption.subscription.covers(message)) {
-world.violated("not matched, and delivered: " + consumption + " to " + sight.consumer);
-}
-}
-int colour = consumption.subscription.colour;
+            totals.count("deliveries to wildcard subscriptions");
+            if (!consumption.subscription.covers(message)) {
+                world.violated("not matched, and delivered: " + consumption + " to " + sight.consumer);
+            }
+        }
+        int colour = consumption.subscription.colour;
         if (colour != SubscriptionRecord.ALL_COLOURS && colour != message.facts.colour()) {
             world.violated("not selected, and delivered: " + consumption + " to " + sight.consumer);
         }

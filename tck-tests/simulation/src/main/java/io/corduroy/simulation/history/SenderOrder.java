@@ -7,14 +7,21 @@ import java.util.Optional;
 
 /** The order in which an only consumer first sees one session's messages on one partition, across groups and XA branches. */
 final class SenderOrder {
-    private record Key(String consumer, String sender, DestinationName destination, int partition, int priority, boolean persistent) {}
+    private record Key(
+            String consumer,
+            String sender,
+            DestinationName destination,
+            int partition,
+            int priority,
+            boolean persistent) {}
 
     private final Map<Key, SentMessage> latest = new HashMap<>();
 
     /** Notes a first delivery, and returns a message that should have followed it but came before. */
     Optional<SentMessage> overtaker(SentMessage message, String consumer) {
         SentMessage.Facts facts = message.facts;
-        Key key = new Key(consumer, facts.sender(), facts.destination(), message.partition, facts.priority(), facts.persistent());
+        Key key = new Key(
+                consumer, facts.sender(), facts.destination(), message.partition, facts.priority(), facts.persistent());
         SentMessage last = latest.merge(key, message, (a, b) -> a.number > b.number ? a : b);
         // The transaction manager orders branches that overlap.
         boolean ordered = facts.session().equals(last.facts.session()) || message.wasConfirmedBefore(last.sentTick);

@@ -1,11 +1,11 @@
 package io.corduroy.simulation.history;
 
-import io.corduroy.protocol.routing.TopicPattern;
-import java.util.Optional;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
@@ -37,12 +37,12 @@ public final class SubscriptionRecord {
     final Map<String, Long> keepers = new HashMap<>();
 
     private final String name;
-private final Optional<TopicPattern> pattern;
+    private final Optional<TopicPattern> pattern;
 
     SubscriptionRecord(DestinationName destination, String name, boolean durable, int colour, long askedTick) {
         this.destination = destination;
         this.name = name;
-this.pattern = TopicPattern.of(destination);
+        this.pattern = TopicPattern.of(destination);
         this.durable = durable;
         this.colour = colour;
         this.askedTick = askedTick;
@@ -74,18 +74,19 @@ this.pattern = TopicPattern.of(destination);
     }
 
     boolean isWildcard() {
-return pattern.isPresent();
-}
+        return pattern.isPresent();
+    }
 
-/** Whether a message was sent to its destination, or to a topic that matches its pattern. */
-boolean covers(SentMessage message) {
-DestinationName sentTo = message.facts.destination();
-return pattern.isEmpty() ? sentTo.equals(destination) : sentTo.kind() == DestinationName.Kind.TOPIC && pattern.get().matches(sentTo.name());
-}
+    /** Whether a message was sent to its destination, or to a topic that matches its pattern. */
+    boolean covers(SentMessage message) {
+        DestinationName sentTo = message.facts.destination();
+        return pattern.isEmpty()
+                ? sentTo.equals(destination)
+                : sentTo.kind() == DestinationName.Kind.TOPIC && pattern.get().matches(sentTo.name());
+    }
 
-boolean selects(SentMessage message) {
-return covers(message)
-                && (colour == ALL_COLOURS || colour == message.facts.colour());
+    boolean selects(SentMessage message) {
+        return covers(message) && (colour == ALL_COLOURS || colour == message.facts.colour());
     }
 
     /**

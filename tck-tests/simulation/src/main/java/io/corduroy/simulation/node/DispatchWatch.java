@@ -1,9 +1,9 @@
 package io.corduroy.simulation.node;
 
-import io.corduroy.protocol.Origin;
 import io.corduroy.broker.state.TransactionName;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.SubscriptionSpec.Kind;
 import io.corduroy.protocol.TransactionNumber;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -415,11 +415,9 @@ public final class DispatchWatch {
         if (known.browses) {
             return;
         }
-        boolean moved = deliver.origin().isElsewhere() && !deliver.origin().reason().equals(Origin.WILDCARD);
-ledger.dispatched(
-                known.subscription,
-                Letter.numberOf(deliver.message()),
-                moved);
+        boolean moved =
+                deliver.origin().isElsewhere() && !deliver.origin().reason().equals(Origin.WILDCARD);
+        ledger.dispatched(known.subscription, Letter.numberOf(deliver.message()), moved);
         ledger.reassignments()
                 .onDispatched(known.subscription, Letter.numberOf(deliver.message()), client, deliver.consumerId());
         Owed message = new Owed(known.subscription, deliver.lane(), deliver.sequence());

@@ -75,8 +75,15 @@ public final class AdminOperation {
             case QUEUE_CREATE, TOPIC_CREATE -> changes.create(name);
             case QUEUE_STAT, TOPIC_STAT -> steps.stat(name, found -> steps.finish(SpreadRows.merge(found.rows())));
             case QUEUE_ALTER, TOPIC_ALTER, QUEUE_PAUSE, QUEUE_RESUME -> steps.stat(name, changes::alter);
-            case QUEUE_DELETE, TOPIC_DELETE -> steps.stat(name, changes::delete);
-            case SUBSCRIPTION_CREATE -> steps.statHome(name, new SubscriptionShares(steps, request)::create);
+            case QUEUE_DELETE ->
+                RoutingSteps.deleteQueue(
+                        steps,
+                        request,
+                        own -> own.stat(name, new DestinationChanges(own, request, onServer, timer)::delete));
+            case TOPIC_DELETE -> steps.stat(name, changes::delete);
+            case SUBSCRIPTION_CREATE ->
+                RoutingSteps.openIfWildcard(
+                        steps, name, () -> steps.statHome(name, new SubscriptionShares(steps, request)::create));
             case SUBSCRIPTION_STAT, SUBSCRIPTION_DELETE ->
                 steps.statHome(name, new SubscriptionShares(steps, request)::statOrDelete);
             case SUBSCRIPTION_LIST ->
