@@ -3,6 +3,7 @@ package io.corduroy.kafka;
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.Brokers;
 import io.corduroy.kafka.data.DataApis;
+import io.corduroy.kafka.group.GroupApis;
 import io.corduroy.kafka.topic.TopicApis;
 import io.corduroy.server.listener.ListenerContext;
 
@@ -16,6 +17,7 @@ final class KafkaApis {
         Brokers brokers = new Brokers(context.advertised());
         TopicApis.register(apis, brokers, context);
         DataApis.register(apis, context.config());
+        GroupApis.register(apis, brokers);
         return apis;
     }
 }

@@ -1,0 +1,96 @@
+package io.corduroy.kafka.group;
+
+import io.corduroy.kafka.api.Brokers;
+import io.corduroy.kafka.api.Call;
+import io.corduroy.kafka.api.Futures;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.group.GroupError;
+import io.corduroy.protocol.group.GroupReader;
+import io.corduroy.protocol.group.GroupRequest;
+import io.corduroy.protocol.group.GroupResponse;
+import io.corduroy.protocol.group.GroupWriter;
+import io.corduroy.server.listener.RequestFailure;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+
+/** Finds and calls group coordinators. */
+final class Coordinators {
+    private static final int MAX_ITEMS = 10_000;
+
+    private Coordinators() {}
+
+    static FindCoordinatorResponseData find(Brokers brokers, Call call, FindCoordinatorRequestData request) {
+        if (request.keyType() != CoordinatorType.GROUP.id()) {
+            return notFound(
+                    Errors.UNSUPPORTED_VERSION, "Corduroy does not support Kafka transactions; unset transactional.id");
+        }
+        int home = homeOf(call, request.key());
+        return brokers.leaderOf(call.session().image(), home)
+                .map(broker -> new FindCoordinatorResponseData()
+                        .setNodeId(broker.id())
+                        .setHost(broker.host())
+                        .setPort(broker.port()))
+                .orElseGet(() -> notFound(
+                        Errors.COORDINATOR_NOT_AVAILABLE,
+                        "partition " + home + " has no leader with a Kafka listener"));
+    }
+
+    private static FindCoordinatorResponseData notFound(Errors error, String text) {
+        return new FindCoordinatorResponseData()
+                .setErrorCode(error.code())
+                .setErrorMessage(text)
+                .setNodeId(-1)
+                .setPort(-1);
+    }
+
+    private static int homeOf(Call call, String group) {
+        return call.session().image().partitionOf(GroupRequest.placementName(group));
+    }
+
+    static CompletableFuture<GroupResponse> ask(Call call, GroupRequest request) {
+        return ask(call, homeOf(call, request.group()), request);
+    }
+
+    /** Copies the request's buffers before it returns. */
+    static CompletableFuture<GroupResponse> ask(Call call, int partition, GroupRequest request) {
+        return call.session()
+                .request(partition, id -> new ClientFrame.GroupCall(partition, id, GroupWriter.encode(request)))
+                .thenApply(Coordinators::responseOf);
+    }
+
+    private static GroupResponse responseOf(ServerFrame frame) {
+        if (!(frame instanceof ServerFrame.Failed failed)) {
+            return new GroupReader(((ServerFrame.GroupReply) frame).response().slice()).response();
+        }
+        if (failed.code().passes()) {
+            return GroupResponse.of(GroupError.NOT_COORDINATOR);
+        }
+        if (failed.code() == ErrorCode.RESOURCE_EXHAUSTED) {
+            return GroupResponse.of(GroupError.COORDINATOR_NOT_AVAILABLE);
+        }
+        throw new RequestFailure(failed.code(), failed.text());
+    }
+
+    static Errors errorOf(GroupResponse response) {
+        return Errors.valueOf(response.error().name());
+    }
+
+    /** Starts an action for each distinct group, member or topic of a request. */
+    static <I, T> CompletableFuture<List<T>> each(Collection<I> items, Function<I, CompletableFuture<T>> action) {
+        if (items.size() > MAX_ITEMS) {
+            throw new InvalidRequestException(
+                    "the request has " + items.size() + " groups, members or topics; the limit is " + MAX_ITEMS);
+        }
+        return Futures.each(new LinkedHashSet<>(items), action);
+    }
+}

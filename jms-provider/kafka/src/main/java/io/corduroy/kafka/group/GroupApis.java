@@ -1,0 +1,41 @@
+package io.corduroy.kafka.group;
+
+import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.Brokers;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** The APIs of consumer groups, with their versions. */
+public final class GroupApis {
+    private GroupApis() {}
+
+    public static void register(Apis apis, Brokers brokers) {
+        apis.add(
+                ApiKeys.FIND_COORDINATOR,
+                0,
+                3,
+                FindCoordinatorRequestData.class,
+                (call, request) -> CompletableFuture.completedFuture(Coordinators.find(brokers, call, request)));
+        apis.add(ApiKeys.JOIN_GROUP, 0, 5, JoinGroupRequestData.class, MembershipApis::join);
+        apis.add(ApiKeys.SYNC_GROUP, 0, 3, SyncGroupRequestData.class, MembershipApis::sync);
+        apis.add(ApiKeys.HEARTBEAT, 0, 3, HeartbeatRequestData.class, MembershipApis::heartbeat);
+        apis.add(ApiKeys.LEAVE_GROUP, 0, 3, LeaveGroupRequestData.class, MembershipApis::leave);
+        apis.add(ApiKeys.OFFSET_COMMIT, 2, 7, OffsetCommitRequestData.class, OffsetApis::commit);
+        apis.add(ApiKeys.OFFSET_FETCH, 1, 7, OffsetFetchRequestData.class, OffsetApis::fetch);
+        apis.add(ApiKeys.OFFSET_DELETE, 0, 0, OffsetDeleteRequestData.class, OffsetApis::delete);
+        apis.add(ApiKeys.DESCRIBE_GROUPS, 0, 6, DescribeGroupsRequestData.class, GroupAdminApis::describe);
+        apis.add(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, GroupAdminApis::list);
+        apis.add(ApiKeys.DELETE_GROUPS, 0, 2, DeleteGroupsRequestData.class, GroupAdminApis::delete);
+    }
+}

@@ -1,0 +1,139 @@
+package io.corduroy.kafka.group;
+
+import io.corduroy.kafka.api.Call;
+import io.corduroy.protocol.group.GroupMember;
+import io.corduroy.protocol.group.GroupRequest;
+import io.corduroy.protocol.group.GroupRequest.Operation;
+import io.corduroy.protocol.group.GroupResponse;
+import io.corduroy.protocol.group.GroupView;
+import io.corduroy.protocol.group.NamedBytes;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
+import org.apache.kafka.common.message.LeaveGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/** JoinGroup, SyncGroup, Heartbeat and LeaveGroup. */
+final class MembershipApis {
+    private static final int FIRST_TWO_STEP_JOIN_VERSION = 4;
+    private static final int FIRST_BATCH_LEAVE_VERSION = 3;
+
+    private MembershipApis() {}
+
+    static CompletableFuture<JoinGroupResponseData> join(Call call, JoinGroupRequestData request) {
+        GroupMember member = new GroupMember(
+                request.memberId(),
+                Objects.requireNonNullElse(request.groupInstanceId(), ""),
+                call.clientId(),
+                hostOf(call),
+                "",
+                request.sessionTimeoutMs(),
+                call.version() == 0 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs(),
+                request.protocols().stream()
+                        .map(each -> new NamedBytes(each.name(), ByteBuffer.wrap(each.metadata())))
+                        .toList(),
+                GroupMember.NO_BYTES);
+        Operation operation =
+                call.version() >= FIRST_TWO_STEP_JOIN_VERSION ? Operation.JOIN_IN_TWO_STEPS : Operation.JOIN;
+        GroupRequest join = GroupRequest.of(operation, request.groupId(), GroupRequest.NO_GENERATION, member)
+                .withProtocolType(request.protocolType());
+        return Coordinators.ask(call, join).thenApply(response -> joined(member, response));
+    }
+
+    private static JoinGroupResponseData joined(GroupMember asked, GroupResponse response) {
+        JoinGroupResponseData data = new JoinGroupResponseData()
+                .setErrorCode(Coordinators.errorOf(response).code())
+                .setMemberId(response.memberId().isEmpty() ? asked.id() : response.memberId());
+        if (!response.succeeded()) {
+            return data;
+        }
+        GroupView group = response.group();
+        for (GroupMember member : group.members()) {
+            data.members()
+                    .add(new JoinGroupResponseMember()
+                            .setMemberId(member.id())
+                            .setGroupInstanceId(member.isStatic() ? member.instanceId() : null)
+                            .setMetadata(Utils.toArray(
+                                    member.metadata(group.protocol()).orElseThrow())));
+        }
+        return data.setGenerationId(group.generation())
+                .setProtocolName(group.protocol())
+                .setLeader(group.leader());
+    }
+
+    static CompletableFuture<SyncGroupResponseData> sync(Call call, SyncGroupRequestData request) {
+        GroupRequest sync = GroupRequest.of(
+                        Operation.SYNC,
+                        request.groupId(),
+                        request.generationId(),
+                        member(request.memberId(), request.groupInstanceId()))
+                .withAssignments(request.assignments().stream()
+                        .map(each -> new NamedBytes(each.memberId(), ByteBuffer.wrap(each.assignment())))
+                        .toList());
+        return Coordinators.ask(call, sync)
+                .thenApply(response -> response.succeeded()
+                        ? new SyncGroupResponseData()
+                                .setAssignment(Utils.toArray(
+                                        response.group().members().get(0).assignment()))
+                        : new SyncGroupResponseData()
+                                .setErrorCode(Coordinators.errorOf(response).code()));
+    }
+
+    static CompletableFuture<HeartbeatResponseData> heartbeat(Call call, HeartbeatRequestData request) {
+        GroupMember member = member(request.memberId(), request.groupInstanceId());
+        return Coordinators.ask(
+                        call, GroupRequest.of(Operation.HEARTBEAT, request.groupId(), request.generationId(), member))
+                .thenApply(response -> new HeartbeatResponseData()
+                        .setErrorCode(Coordinators.errorOf(response).code()));
+    }
+
+    static CompletableFuture<LeaveGroupResponseData> leave(Call call, LeaveGroupRequestData request) {
+        if (call.version() < FIRST_BATCH_LEAVE_VERSION) {
+            return leaveOne(call, request.groupId(), new MemberIdentity().setMemberId(request.memberId()))
+                    .thenApply(left -> new LeaveGroupResponseData().setErrorCode(left.errorCode()));
+        }
+        return Coordinators.each(request.members(), each -> leaveOne(call, request.groupId(), each))
+                .thenApply(MembershipApis::left);
+    }
+
+    private static CompletableFuture<MemberResponse> leaveOne(Call call, String group, MemberIdentity identity) {
+        GroupMember member = member(identity.memberId(), identity.groupInstanceId());
+        return Coordinators.ask(call, GroupRequest.of(Operation.LEAVE, group, GroupRequest.NO_GENERATION, member))
+                .thenApply(response -> new MemberResponse()
+                        .setMemberId(identity.memberId())
+                        .setGroupInstanceId(identity.groupInstanceId())
+                        .setErrorCode(Coordinators.errorOf(response).code()));
+    }
+
+    /** An error that does not concern one member is the error of the whole response. */
+    private static LeaveGroupResponseData left(List<MemberResponse> members) {
+        for (MemberResponse member : members) {
+            Errors error = Errors.forCode(member.errorCode());
+            if (error != Errors.NONE && error != Errors.UNKNOWN_MEMBER_ID && error != Errors.FENCED_INSTANCE_ID) {
+                return new LeaveGroupResponseData().setErrorCode(error.code());
+            }
+        }
+        return new LeaveGroupResponseData().setMembers(members);
+    }
+
+    static GroupMember member(String id, @Nullable String instanceId) {
+        return GroupMember.named(id, Objects.requireNonNullElse(instanceId, ""));
+    }
+
+    private static String hostOf(Call call) {
+        return call.session().peer().replaceAll("^.*/|:\\d+$", "");
+    }
+}
