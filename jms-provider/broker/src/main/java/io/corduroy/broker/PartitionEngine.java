@@ -221,6 +221,7 @@ public final class PartitionEngine {
                 fence,
                 outboxes,
                 policies,
+                streams,
                 replays,
                 effects);
         groups = new GroupCoordinator(partition, config, state, journal, placement, replication::mayHandOut);

@@ -25,7 +25,7 @@ import picocli.CommandLine.ParameterException;
 final class AdminCall implements Callable<Integer> {
 
     private static final Set<String> READ_ONLY =
-            Set.of("list", "stat", "status", "partitions", "moves", "diagnose", "trace");
+            Set.of("list", "stat", "status", "partitions", "moves", "diagnose", "describe", "lag", "trace");
 
     final ConnectionOptions server = new ConnectionOptions();
     final OutputOption output = new OutputOption();
@@ -35,7 +35,11 @@ final class AdminCall implements Callable<Integer> {
 
     private final AdminVerb verb;
 
-    AdminCall(AdminVerb verb) {
+    private final Map<String, String> fixed;
+
+    /** @param fixed arguments that the command implies */
+    AdminCall(AdminVerb verb, Map<String, String> fixed) {
+        this.fixed = fixed;
         this.verb = verb;
     }
 
@@ -94,7 +98,7 @@ final class AdminCall implements Callable<Integer> {
 
     /** Only what was typed: what was not has the broker's default. */
     private Map<String, String> arguments() {
-        Map<String, String> arguments = new LinkedHashMap<>();
+        Map<String, String> arguments = new LinkedHashMap<>(fixed);
         for (int i = 0; i < verb.required().size(); i++) {
             arguments.put(
                     verb.required().get(i).key(),

@@ -23,6 +23,8 @@ final class AdminCommands {
             "List, create, alter, delete and inspect queues.",
             "topic",
             "List, create, alter, delete and inspect topics.",
+            "stream",
+            "Create, inspect and read streams; the topic commands list, alter and delete them.",
             "subscription",
             "List, create, delete and inspect topic subscriptions.",
             "transaction",
@@ -90,6 +92,7 @@ final class AdminCommands {
             String[] words = verb.key().split("\\.", 2);
             group(root, words[0]).addSubcommand(words[1], new CommandLine(command(verb)));
         }
+        addStreamCommands(group(root, "stream"));
         root.addSubcommand("backup", new CommandLine(command(AdminVerb.NODE_BACKUP))); // operators look for it here
     }
 
@@ -120,8 +123,21 @@ final class AdminCommands {
         }
     }
 
+    private static void addStreamCommands(CommandLine group) {
+        CommandSpec create = command(AdminVerb.TOPIC_CREATE, Map.of(DestinationSetting.STREAM.key(), "true"));
+        create.usageMessage()
+                .description("Create a stream: a topic whose messages are retained and have offsets.")
+                .footerHeading("%nExamples:%n")
+                .footer("  corduroy stream create orders --partitions 4 --retention-time 30d");
+        group.addSubcommand("create", new CommandLine(create)).addSubcommand(new StreamRead());
+    }
+
     private static CommandSpec command(AdminVerb verb) {
-        AdminCall call = new AdminCall(verb);
+        return command(verb, Map.of());
+    }
+
+    private static CommandSpec command(AdminVerb verb, Map<String, String> fixed) {
+        AdminCall call = new AdminCall(verb, fixed);
         CommandSpec spec = CommandSpec.wrapWithoutInspection(call);
         call.spec = spec;
         spec.mixinStandardHelpOptions(true);
@@ -152,6 +168,9 @@ final class AdminCommands {
         }
         if (verb.takesSettings()) {
             for (DestinationSetting setting : DestinationSetting.values()) {
+                if (fixed.containsKey(setting.key())) {
+                    continue;
+                }
                 spec.addOption(OptionSpec.builder("--" + setting.key())
                         .type(String.class)
                         .paramLabel("VALUE")

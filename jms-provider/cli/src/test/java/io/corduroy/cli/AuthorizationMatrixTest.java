@@ -93,6 +93,7 @@ class AuthorizationMatrixTest {
         }
         server.administer(
                 "queue create app.spread --partitions 3",
+                "stream create app.stream",
                 "acl grant role:elsewhere send,consume,browse,manage --on other.*",
                 "acl grant role:create create --on temporary:*",
                 "acl grant role:send send --on temporary:*",
@@ -190,6 +191,11 @@ class AuthorizationMatrixTest {
                             .getEnumeration()
                             .hasMoreElements());
         }
+        jms(
+                "read a stream",
+                "consume browse",
+                (session, user) -> session.createConsumer(session.createTopic("app.stream?stream.start=earliest"))
+                        .receiveNoWait());
         Session owner = connection("admin").createSession();
         Topic topic = owner.createTopic("app.a");
         Queue replies = owner.createTemporaryQueue();

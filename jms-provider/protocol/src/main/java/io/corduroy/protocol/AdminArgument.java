@@ -70,6 +70,11 @@ public enum AdminArgument {
     PARTITION_COUNT("partition-count", Type.COUNT, "Total number of log partitions, including the existing ones."),
     /** How many replicas. */
     FACTOR("factor", Type.COUNT, "Number of replicas of each partition."),
+    /** A position in a stream. */
+    AT(
+            "at",
+            Type.TEXT,
+            "Also show the offset of this position: earliest, latest, or a time such as 2026-03-01T08:00:00Z."),
     /** Which dead letters. */
     ONLY_TO("only-to", Type.DESTINATION, "Only messages that were originally sent to this queue."),
     /** Where a rewind goes back to. */

@@ -155,6 +155,16 @@ public enum AdminColumn {
     HELD_MS("held-ms", "Milliseconds for which it has held messages without settling one; empty if it holds none."),
     /** A queue. */
     PAUSED("paused", "Whether dispatch is paused."),
+    /** A stream partition. */
+    STREAM_PARTITION("stream-partition", "Partition of the stream, from 0."),
+    /** A stream partition. */
+    START_OFFSET("start-offset", "Oldest retained offset."),
+    /** A stream partition. */
+    END_OFFSET("end-offset", "Offset that the next message will get."),
+    /** A stream partition. */
+    OFFSET("offset", "First offset at or after the given position; the end offset if there is none."),
+    /** A consumer of a stream partition. */
+    LAG("lag", "Messages that have yet to be consumed."),
     /** A topic. */
     TOPIC_ID("topic-id", "Number that changes when the topic is deleted and created again."),
     /** A diagnosis. */

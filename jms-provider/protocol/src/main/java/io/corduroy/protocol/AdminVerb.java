@@ -474,6 +474,34 @@ public enum AdminVerb {
             List.of(NAME),
             List.of(SELECTOR, LIMIT, AdminArgument.DRY_RUN, AdminArgument.ONLY_TO),
             List.of(AdminColumn.TARGET, AdminColumn.AFFECTED, AdminColumn.SKIPPED, AdminColumn.DETAIL)),
+    /** A row per stream partition. */
+    STREAM_OFFSETS(
+            "stream.describe",
+            "Show the offsets of a stream's partitions.",
+            Settings.NONE,
+            List.of(NAME),
+            List.of(AdminArgument.AT),
+            List.of(
+                    AdminColumn.NAME,
+                    AdminColumn.STREAM_PARTITION,
+                    AdminColumn.START_OFFSET,
+                    AdminColumn.END_OFFSET,
+                    AdminColumn.RETAINED_BYTES,
+                    AdminColumn.OFFSET)),
+    /** A row per stream partition and durable subscription. */
+    STREAM_LAG(
+            "stream.lag",
+            "Show the lag of a stream's durable subscriptions.",
+            Settings.NONE,
+            List.of(NAME),
+            List.of(),
+            List.of(
+                    AdminColumn.SUBSCRIPTION,
+                    AdminColumn.CLIENT_ID,
+                    AdminColumn.STREAM_PARTITION,
+                    AdminColumn.END_OFFSET,
+                    AdminColumn.LAG,
+                    AdminColumn.CONSUMERS)),
     /** A row per topic. With a name only its home is asked, and an unknown topic has no row. */
     TOPIC_LAYOUT(
             "topic.layout",

@@ -43,7 +43,7 @@ public final class VerbRules {
                                 .map(name -> user.denial(Right.SEND, new DestinationName(Kind.QUEUE, name)))
                                 .orElseGet(() -> user.denial(Right.ADMIN)));
             case QUEUE_STAT -> user.denialToSee(queue(request));
-            case TOPIC_STAT, SUBSCRIPTION_STAT -> user.denialToSee(topic(request));
+            case TOPIC_STAT, STREAM_OFFSETS, STREAM_LAG, SUBSCRIPTION_STAT -> user.denialToSee(topic(request));
             case QUEUE_CREATE -> user.denial(Right.CREATE, queue(request));
             case TOPIC_CREATE -> user.denial(Right.CREATE, topic(request));
             case QUEUE_ALTER, QUEUE_DELETE, MESSAGE_PURGE -> user.denial(Right.MANAGE, queue(request));
@@ -83,6 +83,8 @@ public final class VerbRules {
     public static boolean isReadOnly(AdminVerb verb) {
         return isOpen(verb)
                 || verb == AdminVerb.QUEUE_DIAGNOSE
+                || verb == AdminVerb.STREAM_OFFSETS
+                || verb == AdminVerb.STREAM_LAG
                 || verb == AdminVerb.MESSAGE_TRACE
                 || verb == AdminVerb.ACL_STATUS
                 || verb == AdminVerb.TOPIC_LAYOUT

@@ -22,6 +22,7 @@ import io.corduroy.broker.replay.Response;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
@@ -72,6 +73,7 @@ public final class Administration {
     private final Placement placement;
     private final Deletions deletions;
     private final LayoutFence fence;
+    private final StreamTables streams;
     private final LayoutChanges layouts;
     private final Outboxes outboxes;
     private final PolicyReplication policies;
@@ -94,6 +96,7 @@ public final class Administration {
             LayoutFence fence,
             Outboxes outboxes,
             PolicyReplication policies,
+            StreamReads reads,
             ReplayService replays,
             Effects shell) {
         this.partition = partition;
@@ -110,6 +113,7 @@ public final class Administration {
         this.placement = placement;
         this.deletions = deletions;
         this.fence = fence;
+        this.streams = new StreamTables(partition, dispatcher, reads);
         this.layouts = new LayoutChanges(state, journal, clients, placement, shell);
         this.outboxes = outboxes;
         this.policies = policies;
@@ -180,6 +184,9 @@ public final class Administration {
             case QUEUE_LIST, TOPIC_LIST -> listDestinations(asked);
             case QUEUE_STAT, TOPIC_STAT -> statDestination(asked);
             case TOPIC_LAYOUT -> answer(asked, layouts.rows(asked.request().text(AdminArgument.NAME)));
+            case STREAM_OFFSETS, STREAM_LAG ->
+                streams.respond(
+                        asked.request(), destination(asked, AdminArgument.NAME), asked.link(), asked.requestId());
             case SUBSCRIPTION_LIST -> listSubscriptions(asked);
             case SUBSCRIPTION_CREATE -> createSubscription(asked);
             case SUBSCRIPTION_DELETE -> deleteSubscription(asked);
@@ -461,7 +468,7 @@ public final class Administration {
 
     private static boolean isOfQueues(AdminVerb verb) {
         return switch (verb) {
-            case TOPIC_CREATE, TOPIC_DELETE, TOPIC_ALTER, TOPIC_LIST, TOPIC_STAT -> false;
+            case TOPIC_CREATE, TOPIC_DELETE, TOPIC_ALTER, TOPIC_LIST, TOPIC_STAT, STREAM_OFFSETS, STREAM_LAG -> false;
             case SUBSCRIPTION_LIST, SUBSCRIPTION_CREATE, SUBSCRIPTION_DELETE, SUBSCRIPTION_STAT, SUBSCRIPTION_REWIND ->
                 false;
             default -> true;

@@ -95,7 +95,7 @@ public final class AdminOperation {
                                 () -> steps.askAll(verb, arguments, steps::finish));
             case MESSAGE_PURGE -> steps.stat(name, queue -> remove(request, queue.shares(), 0));
             case MESSAGE_MOVE -> moveBetween(request, name.name(), request.required(AdminArgument.TO));
-            case QUEUE_DIAGNOSE -> askShares(request);
+            case QUEUE_DIAGNOSE, STREAM_OFFSETS, STREAM_LAG -> askShares(request);
             case QUEUE_REWIND, SUBSCRIPTION_REWIND, QUEUE_FORK ->
                 steps.statHome(name, new ReplayOperation(engine, onServer, request, completion)::start);
             case MESSAGE_TRACE -> steps.askAll(verb, arguments, rows -> steps.finish(TraceRows.merge(rows)));

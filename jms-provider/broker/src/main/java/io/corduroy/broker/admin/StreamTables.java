@@ -1,0 +1,80 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.stream.StreamReads;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.stream.StreamStart;
+import io.corduroy.protocol.stream.Streams;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** The offsets of a stream partition, and the lag of its subscriptions. */
+final class StreamTables {
+    private final int partition;
+    private final Dispatcher dispatcher;
+    private final StreamReads reads;
+
+    StreamTables(int partition, Dispatcher dispatcher, StreamReads reads) {
+        this.partition = partition;
+        this.dispatcher = dispatcher;
+        this.reads = reads;
+    }
+
+    /** Responds to {@link AdminVerb#STREAM_OFFSETS} or {@link AdminVerb#STREAM_LAG}. */
+    void respond(AdminRequest request, Destination stream, AttachedClient.LinkSide link, long requestId)
+            throws InvalidArgumentException {
+        if (!stream.settings().stream()) {
+            throw new InvalidArgumentException(StreamReads.notAStream(stream));
+        }
+        if (request.verb() == AdminVerb.STREAM_LAG) {
+            link.send(new ServerFrame.Rows(
+                    partition,
+                    requestId,
+                    stream.subscriptions().stream()
+                            .filter(Subscription::isDurable)
+                            .map(this::lag)
+                            .toList()));
+            return;
+        }
+        StreamStart at = StreamStart.parse(request.text(AdminArgument.AT).orElse("latest"));
+        reads.search(stream, at.isOffset() ? Streams.LATEST : at.value(), (found, timestampMs) -> {
+            Map<AdminColumn, String> cells = cells(stream);
+            long offset = at.isOffset() ? Math.max(stream.startOffset(), Math.min(found, at.value())) : found;
+            if (request.text(AdminArgument.AT).isPresent()) {
+                cells.put(AdminColumn.OFFSET, Long.toString(offset == Streams.NOT_FOUND ? stream.endOffset() : offset));
+            }
+            link.send(new ServerFrame.Rows(partition, requestId, List.of(AdminTables.row(request.verb(), cells))));
+        });
+    }
+
+    private Map<String, String> lag(Subscription subscription) {
+        Map<AdminColumn, String> cells = cells(subscription.destination());
+        cells.put(AdminColumn.SUBSCRIPTION, subscription.spec().name());
+        cells.put(AdminColumn.CLIENT_ID, subscription.spec().clientId());
+        cells.put(AdminColumn.LAG, Long.toString(subscription.lag()));
+        cells.put(
+                AdminColumn.CONSUMERS,
+                Integer.toString(dispatcher.of(subscription).consumers().openCount()));
+        return AdminTables.row(AdminVerb.STREAM_LAG, cells);
+    }
+
+    private Map<AdminColumn, String> cells(Destination stream) {
+        Map<AdminColumn, String> cells = new EnumMap<>(AdminColumn.class);
+        cells.put(AdminColumn.NAME, stream.name().name());
+        cells.put(AdminColumn.STREAM_PARTITION, Integer.toString(stream.name().share()));
+
+        cells.put(AdminColumn.START_OFFSET, Long.toString(stream.startOffset()));
+        cells.put(AdminColumn.END_OFFSET, Long.toString(stream.endOffset()));
+        cells.put(AdminColumn.RETAINED_BYTES, Long.toString(stream.retainedBytes()));
+        return cells;
+    }
+}
