@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ShareLayout;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -252,6 +254,40 @@ class PartitionLayoutTest {
             assertThat(row(AdminVerb.TOPIC_STAT, "name=events")).containsEntry("retained", "60");
             run(AdminVerb.TOPIC_DELETE, "name=events force=true");
         }
+    }
+
+    @Test
+    void aProducerRoutesByKeyUnlessItNamesThePartition() throws JMSException {
+        start(2);
+        run(AdminVerb.TOPIC_CREATE, "name=events stream=true partitions=3");
+        Session session = operator.createSession();
+        operator.start();
+        Topic events = session.createTopic("events");
+        MessageConsumer consumer = session.createConsumer(events);
+        for (int count : new int[] {3, 8}) {
+            run(AdminVerb.TOPIC_ALTER, "name=events partitions=" + count);
+            send(session, events, MESSAGES);
+            for (Message message : receiveAll(consumer, MESSAGES)) {
+                assertThat(message.getIntProperty("JMS_CORDUROY_Partition"))
+                        .isEqualTo(ShareLayout.shareOfKey(
+                                new DestinationName(DestinationName.Kind.TOPIC, "events"),
+                                message.getStringProperty("JMSXGroupID"),
+                                count));
+            }
+        }
+
+        send(session, session.createTopic("events?stream.partition=7"), 5);
+
+        assertThat(receiveAll(consumer, 5))
+                .extracting(message -> message.getIntProperty("JMS_CORDUROY_Partition"))
+                .containsOnly(7);
+        assertThatThrownBy(() -> send(session, session.createTopic("events?stream.partition=8"), 1))
+                .hasMessageContaining("it has 0 to 7");
+        assertThatThrownBy(() -> send(session, session.createTopic("events?stream.partition=x"), 1))
+                .hasMessageContaining("must be a number");
+        run(AdminVerb.TOPIC_ALTER, "name=events partitions=9");
+        send(session, session.createTopic("events?stream.partition=8"), 1);
+        receiveAll(consumer, 1);
     }
 
     @Test

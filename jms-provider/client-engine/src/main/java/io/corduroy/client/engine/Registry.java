@@ -312,7 +312,11 @@ final class Registry {
     void invalidate(DestinationName name) {
         DestinationState known = findHome(name);
         if (known != null && known.waiting.isEmpty() && known.state != DestinationState.State.OPENING) {
-            forget(name);
+            if (known.isStream() && consumers.values().stream().anyMatch(each -> each.destination.isShareOf(known))) {
+                known.lookAgain(); // its consumers learn of new shares through this entry
+            } else {
+                forget(name);
+            }
         }
     }
 

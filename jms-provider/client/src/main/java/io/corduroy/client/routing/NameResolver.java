@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,14 @@ public final class NameResolver {
             producerTargets.put(name, targets);
         }
         return targets;
+    }
+
+    /** The partition that a producer's destination names, given the one target that it resolved to. */
+    public static OptionalInt partitionOf(CorduroyDestination written, CorduroyDestination target) throws JMSException {
+        DestinationName name = written.destinationName();
+        return !name.equals(target.destinationName()) && StreamOptions.areIn(name)
+                ? StreamOptions.partitionIn(name)
+                : OptionalInt.empty();
     }
 
     private List<DestinationName> resolveTargets(ForeignName name) throws JMSException {

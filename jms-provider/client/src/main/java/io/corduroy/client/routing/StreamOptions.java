@@ -6,6 +6,7 @@ import io.corduroy.protocol.stream.StreamStart;
 import jakarta.jms.InvalidDestinationException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** The options in a topic name that position a consumer: {@code orders?stream.start=earliest&stream.partition=2}. */
@@ -21,10 +22,17 @@ final class StreamOptions {
 
     /** The stream to send to. A start position is allowed, so that one administered topic serves producers and consumers. */
     static DestinationName forProducer(DestinationName name) throws InvalidDestinationException {
-        if (parse(name).containsKey(StreamStart.PARTITION_OPTION)) {
-            throw NameProblems.unsupported(name, "stream.partition is for consumers");
-        }
+        parse(name); // rejects unknown options
         return streamOf(name);
+    }
+
+    /** The partition that a producer has named. */
+    static OptionalInt partitionIn(DestinationName name) throws InvalidDestinationException {
+        String text = parse(name).get(StreamStart.PARTITION_OPTION);
+        if (text != null && !text.matches("[0-9]{1,9}")) {
+            throw NameProblems.unsupported(name, "stream.partition must be a number from 0");
+        }
+        return text == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(text));
     }
 
     private static DestinationName streamOf(DestinationName name) {

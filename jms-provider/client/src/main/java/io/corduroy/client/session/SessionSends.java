@@ -18,6 +18,7 @@ import io.corduroy.client.message.CorduroyBytesMessage;
 import io.corduroy.client.message.CorduroyMessage;
 import io.corduroy.client.message.ForeignMessages;
 import io.corduroy.client.message.ProviderHeaders;
+import io.corduroy.client.routing.NameResolver;
 import io.corduroy.client.send.ScheduleProperties;
 import io.corduroy.client.send.SendWindow;
 import io.corduroy.client.send.SessionRoutes;
@@ -29,12 +30,14 @@ import io.corduroy.protocol.Times;
 import io.corduroy.protocol.codec.FrameCheck;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.IllegalStateException;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
@@ -146,7 +149,7 @@ public final class SessionSends {
             throws JMSException {
         List<CorduroyDestination> targets = session.names().targetsOf(destination);
         if (targets.size() == 1) {
-            sendTo(message, targets.get(0), asked, listener);
+            sendTo(message, targets.get(0), NameResolver.partitionOf(destination, targets.get(0)), asked, listener);
             return;
         }
         sendLock.lock();
@@ -154,7 +157,7 @@ public final class SessionSends {
         try {
             requireNotClosing();
             transacted = true;
-            new CompositeSend(session, targets, target -> sendTo(message, target, asked, null))
+            new CompositeSend(session, targets, target -> sendTo(message, target, OptionalInt.empty(), asked, null))
                     .run(message, inTransaction);
             message.setJMSDestination(destination);
             if (listener != null) {
@@ -167,7 +170,11 @@ public final class SessionSends {
     }
 
     private void sendTo(
-            Message message, CorduroyDestination destination, Terms asked, @Nullable CompletionListener listener)
+            Message message,
+            CorduroyDestination destination,
+            OptionalInt share,
+            Terms asked,
+            @Nullable CompletionListener listener)
             throws JMSException {
         session.fence().onWork();
         CorduroyMessage ours = ForeignMessages.toOurs(message, session.allowList(), options.strictPropertyNames());
@@ -176,10 +183,10 @@ public final class SessionSends {
             throw new JMSException("message not sent: " + problem.get(), ErrorCode.INVALID_ARGUMENT.name());
         }
         if (ours instanceof CorduroyBytesMessage bytes && bytes.hasStreamedBody()) {
-            sendOnce(ours, message, destination, asked, listener); // a stream cannot be read twice
+            sendOnce(ours, message, destination, share, asked, listener); // a stream cannot be read twice
         } else {
             core.resolvingAgain(destination.destinationName(), () -> {
-                sendOnce(ours, message, destination, asked, listener);
+                sendOnce(ours, message, destination, share, asked, listener);
                 return Nothing.NOTHING;
             });
         }
@@ -189,6 +196,7 @@ public final class SessionSends {
             CorduroyMessage ours,
             Message message,
             CorduroyDestination destination,
+            OptionalInt share,
             Terms asked,
             @Nullable CompletionListener listener)
             throws JMSException {
@@ -215,7 +223,9 @@ public final class SessionSends {
             if (waits && Thread.currentThread().isInterrupted()) {
                 throw new JMSException("message not sent: the thread is interrupted", "INTERRUPTED");
             }
-            Route.Target target = routeOf(name).targetFor(name, ours.groupId(), encoded);
+            Route.Target target = share.isPresent()
+                    ? targetOf(name, share.getAsInt())
+                    : routeOf(name).targetFor(name, ours.groupId(), encoded);
             int partition = target.partition();
             Lane lane = laneOf(partition);
             lane.lastSequence++;
@@ -330,6 +340,17 @@ public final class SessionSends {
                             + "; put large values into the body",
                     "MESSAGE_TOO_LARGE");
         }
+    }
+
+    private Route.Target targetOf(DestinationName name, int share) throws JMSException {
+        Route route = routeOf(name);
+        if (share >= route.spread().size()) {
+            throw new InvalidDestinationException(
+                    name + " has no partition " + share + "; it has 0 to "
+                            + (route.spread().size() - 1),
+                    ErrorCode.DESTINATION_UNKNOWN.name());
+        }
+        return route.targetOf(name, share);
     }
 
     private Route routeOf(DestinationName name) throws JMSException {
