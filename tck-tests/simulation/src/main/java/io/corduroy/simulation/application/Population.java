@@ -3,8 +3,10 @@ package io.corduroy.simulation.application;
 import io.corduroy.client.engine.EngineConfig;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
+import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.network.SimulatedNetwork;
+import io.corduroy.simulation.replay.Replayer;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ public final class Population {
     private final Chance chance;
     private final ReplyAddresses replyAddresses = new ReplyAddresses();
     private final List<Place> places = new ArrayList<>();
+    private final List<Replayer> replayers = new ArrayList<>();
     private boolean calm;
     private int spawned;
 
@@ -52,6 +55,24 @@ public final class Population {
     public void start() {
         scenario.roles().forEach(this::fill);
         watch();
+        if (world.chance("replays").oneIn(Integer.getInteger("replays.every", 6))) {
+            startReplayer();
+        }
+    }
+
+    private void startReplayer() {
+        if (calm) {
+            return;
+        }
+        EngineConfig config = configOf(++spawned, "", -1);
+        boolean wildcards = scenario.roles().stream()
+                .flatMap(role -> role.sessions().stream())
+                .flatMap(session -> session.consumers().stream())
+                .anyMatch(consumer -> TopicPattern.of(consumer.destination()).isPresent());
+        Replayer replayer = new Replayer(
+                world, network, ledger, config, wildcards, partition -> node.onAttached(config.instance(), partition));
+        replayers.add(replayer);
+        replayer.start(this::startReplayer);
     }
 
     private void fill(Scenario.Role role) {
@@ -94,20 +115,24 @@ public final class Population {
 
     private SimulatedClient connection(Scenario.Role role) {
         int number = ++spawned;
-        EngineConfig config = new EngineConfig(
+        EngineConfig config = configOf(number, role.clientId(), role.reconnectTimeoutMs());
+        return new SimulatedClient(world, network, ledger, node, config, "app " + number, replyAddresses);
+    }
+
+    private EngineConfig configOf(int number, String clientId, long reconnectTimeoutMs) {
+        return new EngineConfig(
                 new ClientInstanceId(world.seed(), number),
                 node.addresses(),
-                role.clientId(),
+                clientId,
                 "",
                 "",
                 0,
                 true,
                 "simulated",
                 3,
-                role.reconnectTimeoutMs(),
+                reconnectTimeoutMs,
                 10,
                 1_000);
-        return new SimulatedClient(world, network, ledger, node, config, "app " + number, replyAddresses);
     }
 
     private static SimulatedSession play(
@@ -149,6 +174,7 @@ public final class Population {
     /** From now on everybody finishes, and new applications consume whatever nobody else does. */
     public void calmDown() {
         calm = true;
+        replayers.forEach(Replayer::calmDown);
         scenario.sweepers().forEach(this::fill);
         places.forEach(place -> place.application.calmDown());
     }
@@ -157,11 +183,13 @@ public final class Population {
     public String whoIsBusy() {
         List<String> busy = new ArrayList<>();
         places.forEach(place -> busy.addAll(place.application.whoIsBusy()));
+        replayers.stream().filter(each -> !each.isIdle()).forEach(each -> busy.add(each.toString()));
         return busy.toString();
     }
 
     /** Whether nobody waits for anything. */
     public boolean isIdle() {
-        return places.stream().allMatch(place -> place.application.isIdle());
+        return replayers.stream().allMatch(Replayer::isIdle)
+                && places.stream().allMatch(place -> place.application.isIdle());
     }
 }

@@ -9,7 +9,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -41,6 +43,7 @@ public final class Ledger {
     }
 
     final World world;
+    private final Set<Long> rewound = new TreeSet<>();
     private final Totals totals;
     final TreeMap<Long, SentMessage> messages = new TreeMap<>();
     final List<UnitOfWork> units = new ArrayList<>();
@@ -92,6 +95,11 @@ public final class Ledger {
     public boolean replaces(ClientInstanceId client, ClientInstanceId other) {
         String clientId = clientIds.getOrDefault(client, "");
         return !clientId.isEmpty() && !client.equals(other) && clientId.equals(clientIds.get(other));
+    }
+
+    /** Messages that a requested rewind allows to be dispatched once more after their acknowledgment. */
+    public Set<Long> rewound() {
+        return rewound;
     }
 
     // Sending

@@ -424,6 +424,9 @@ public final class DispatchWatch {
         if (moved && !client.isInternal()) {
             ledger.dispatchedAsDeadLetter(Letter.numberOf(deliver.message()), partition + " " + message);
         }
+        if (ledger.rewound().remove(Letter.numberOf(deliver.message()))) {
+            acknowledged.everything.remove(message);
+        }
         if (acknowledged.everything.contains(message)) {
             world.violated("dispatched again although its acknowledgment was answered: " + message + " to " + consumer);
         }

@@ -34,6 +34,9 @@ public final class SimulatedPartition {
 
     private final NodeProcess process;
     private final int number;
+    /** Known before the first record of a new log is applied: a real node accepts no client until then. */
+    private long logId;
+
     private final DispatchWatch watch;
     private @Nullable PartitionEngine engine;
     private @Nullable PartitionLog log;
@@ -60,6 +63,7 @@ public final class SimulatedPartition {
                 number, process.settings.broker(), opened.log(), openedTransient.log(), new Shell());
         engine = starting;
         starting.recover(opened, logId, process.world.nowMs());
+        this.logId = starting.state().logId() == 0 ? logId : starting.state().logId();
         endTurnSoon();
     }
 
@@ -106,7 +110,7 @@ public final class SimulatedPartition {
     }
 
     long logId() {
-        return engine().state().logId();
+        return logId;
     }
 
     // What links tell
