@@ -74,6 +74,7 @@ class ReferenceTest {
         addMetrics(page, "Destination", "`partition`, `kind`, `name`");
         addMetrics(page, "Subscription", "`partition`, `topic`, `name`, `client_id`, `durable`");
         addMetrics(page, "Replica", "`partition`, `replica` (a node ID)");
+        addMetrics(page, "Group", "`partition` (the coordinating log partition), `group`, `topic`");
         page.block("## Histograms")
                 .block("Label: `partition`. Micrometer gets the count and the sum, without buckets.");
         page.table("Prometheus", "Micrometer", "Description");

@@ -62,6 +62,14 @@ public enum AdminArgument {
     MAX_RATE("rate", Type.TEXT, "Messages sent per second, user and node; none removes the limit."),
     /** Which connection. */
     CONNECTION("connection", Type.TEXT, "Connection ID, as shown by \"connection list\"."),
+    /** A consumer group. */
+    GROUP("group", Type.TEXT, "ID of the consumer group."),
+    /** Where a group continues. */
+    POSITION("position", Type.TEXT, "earliest, latest, an offset or an ISO-8601 time."),
+    /** Which offsets. */
+    ONLY_TOPIC("topic", Type.DESTINATION, "Only this stream, which may be new to the group."),
+    /** Which offsets. */
+    ONLY_STREAM_PARTITION("stream-partition", Type.TEXT, "Only this partition of each stream, from 0."),
     /** Which connections to list. */
     CLIENT("client", Type.TEXT, "Only connections whose ID, client ID, user or address contains this text."),
     /** Count only. */

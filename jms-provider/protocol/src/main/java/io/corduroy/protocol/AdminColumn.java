@@ -179,6 +179,18 @@ public enum AdminColumn {
             "Original number of log partitions, by which names are hashed; the value of node.partitions."),
     /** A cluster. */
     REPLICATION_FACTOR("replication-factor", "Replicas of each partition, if there are enough nodes."),
+    /** A consumer group. */
+    GROUP("group", "ID of the consumer group."),
+    /** A consumer group. */
+    GROUP_STATE("group-state", "Empty, PreparingRebalance, CompletingRebalance or Stable."),
+    /** A consumer group. */
+    MEMBERS("members", "Members of the group."),
+    /** A consumer group. */
+    MEMBER("member", "ID of the member that the partition is assigned to."),
+    /** A consumer group. */
+    TOPICS("topics", "Streams that the group subscribes to or has offsets for."),
+    /** A consumer group. */
+    COMMITTED_OFFSET("committed-offset", "Offset that the group has committed; empty if there is none."),
     /** A diagnosis or retry. */
     DETAIL("detail", "Explanation in words."),
     /** A retry. */

@@ -442,6 +442,61 @@ public enum AdminVerb {
                     AdminColumn.PARTITION,
                     AdminColumn.IN_FLIGHT,
                     AdminColumn.HELD_MS)),
+    /** A row per consumer group, by name. */
+    GROUP_LIST(
+            "group.list",
+            "List Kafka consumer groups and their lag.",
+            Settings.NONE,
+            List.of(),
+            List.of(LIMIT),
+            List.of(
+                    AdminColumn.GROUP,
+                    AdminColumn.GROUP_STATE,
+                    AdminColumn.MEMBERS,
+                    AdminColumn.TOPICS,
+                    AdminColumn.LAG,
+                    AdminColumn.PARTITION)),
+
+    /** A row per stream partition, then one per member without partitions. */
+    GROUP_DESCRIBE(
+            "group.describe",
+            "Show the offsets, lag and members of a consumer group.",
+            Settings.NONE,
+            List.of(AdminArgument.GROUP),
+            List.of(),
+            List.of(
+                    AdminColumn.TOPIC,
+                    AdminColumn.STREAM_PARTITION,
+                    AdminColumn.COMMITTED_OFFSET,
+                    AdminColumn.END_OFFSET,
+                    AdminColumn.LAG,
+                    AdminColumn.MEMBER,
+                    AdminColumn.CLIENT_ID,
+                    AdminColumn.PEER)),
+
+    /** An error if the group has members. Returns nothing. */
+    GROUP_DELETE(
+            "group.delete",
+            "Delete a consumer group and its offsets.",
+            Settings.NONE,
+            List.of(AdminArgument.GROUP),
+            List.of(),
+            List.of()),
+
+    /** An error if the group has members. A row per stream partition. */
+    GROUP_RESET(
+            "group.reset",
+            "Set the offsets of a stopped consumer group.",
+            Settings.NONE,
+            List.of(AdminArgument.GROUP, AdminArgument.POSITION),
+            List.of(AdminArgument.ONLY_TOPIC, AdminArgument.ONLY_STREAM_PARTITION, AdminArgument.DRY_RUN),
+            List.of(
+                    AdminColumn.TOPIC,
+                    AdminColumn.STREAM_PARTITION,
+                    AdminColumn.COMMITTED_OFFSET,
+                    AdminColumn.OFFSET,
+                    AdminColumn.LAG)),
+
     /** Sets {@link DestinationSetting#PAUSED}. Returns nothing. */
     QUEUE_PAUSE(
             "queue.pause",
@@ -727,6 +782,11 @@ public enum AdminVerb {
     /** Whether it is about one queue, which may be on several partitions. */
     public boolean isOfOneQueue() {
         return destinationArgument().isPresent() && (key.startsWith("queue.") || key.startsWith("message."));
+    }
+
+    /** Whether it concerns consumer groups. */
+    public boolean isOfGroups() {
+        return key.startsWith("group.");
     }
 
     /** Whether it reads or changes the access rules. */

@@ -8,6 +8,7 @@ import io.corduroy.replication.Release;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.admin.AdminService;
 import io.corduroy.server.admin.AdministrationBean;
+import io.corduroy.server.admin.GroupLagSampler;
 import io.corduroy.server.admin.InternalClients;
 import io.corduroy.server.admin.PolicySource;
 import io.corduroy.server.cluster.Cluster;
@@ -81,6 +82,7 @@ public final class Node implements AutoCloseable {
     private final Optional<StandalonePartitions> standalone;
     private final FrontDoor door;
     private final InternalClients internalClients;
+    private final GroupLagSampler groupLags;
     private final AdminService administration;
     private final ProtocolCodec codec;
     private final InVmTransport<Frame> inVm;
@@ -149,6 +151,7 @@ public final class Node implements AutoCloseable {
         NodeAccess access = host.neighbours().access();
         access.exempt(config.get(LoginSettings.SUPERUSERS));
         door.limitWith(access);
+        this.groupLags = new GroupLagSampler(identity.node(), internalClients, image);
         this.administration = new AdminService(
                 context.cluster(),
                 internalClients,
@@ -402,6 +405,7 @@ public final class Node implements AutoCloseable {
                         diskFreeBytes(),
                         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs),
                         looking.stream().flatMap(taken -> taken.join().stream()).toList()))
+                .thenApply(own -> kafkaAddress().isEmpty() ? own : own.withGroups(groupLags.sample(maxDestinations)))
                 .thenApply(own -> clusterHealth()
                         .map(health -> own.withAvailability(health.availability()))
                         .orElse(own));

@@ -35,6 +35,11 @@ public final class VerbRules {
                         .or(() -> user.denial(Right.SEND, fork));
             }
             case MESSAGE_TRACE -> user.denial(Right.MONITOR);
+            // The server also applies GroupRules, once it knows the topics of the group.
+            case GROUP_LIST, GROUP_DESCRIBE -> Optional.empty();
+            case GROUP_DELETE, GROUP_RESET ->
+                GroupRules.denialToChange(
+                        user, request.text(AdminArgument.ONLY_TOPIC).stream().toList());
             case CONNECTION_CLOSE -> user.denial(Right.ADMIN);
             // Unless it is restricted to one queue, a retry can reach any.
             case MESSAGE_RETRY ->
@@ -83,6 +88,7 @@ public final class VerbRules {
     public static boolean isReadOnly(AdminVerb verb) {
         return isOpen(verb)
                 || verb == AdminVerb.QUEUE_DIAGNOSE
+                || verb == AdminVerb.GROUP_DESCRIBE
                 || verb == AdminVerb.STREAM_OFFSETS
                 || verb == AdminVerb.STREAM_LAG
                 || verb == AdminVerb.MESSAGE_TRACE

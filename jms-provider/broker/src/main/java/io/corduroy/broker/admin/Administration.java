@@ -205,6 +205,9 @@ public final class Administration {
             case TRANSACTION_COMMIT, TRANSACTION_ROLLBACK -> decide(asked);
             case TRANSACTION_FORGET -> forget(asked);
             case NODE_STAT -> answer(asked, List.of(tables.partition(asked.verb())));
+            case GROUP_LIST, GROUP_DESCRIBE, GROUP_DELETE, GROUP_RESET ->
+                throw new Refused(
+                        ErrorCode.UNSUPPORTED_VERSION, "group commands require protocol version 2 and cluster level 2");
             case NODE_BACKUP -> backUp(asked);
             case ACL_STATUS,
                     ACL_LIST,

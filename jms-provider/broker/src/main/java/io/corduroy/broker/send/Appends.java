@@ -84,7 +84,7 @@ final class Appends {
 
     void onAppend(AttachedClient client, Append append) {
         Destination stream = state.destination(append.destinationId());
-        if (stream == null || !deletions.admit(stream)) {
+        if (stream == null || stream.isOnlyLayoutOn(partition) || !deletions.admit(stream)) {
             client.link.failed(
                     append.requestId(),
                     ErrorCode.DESTINATION_UNKNOWN,

@@ -518,6 +518,19 @@ public final class ClientEngine {
         }
     }
 
+    /** Sends an encoded request to a group coordinator; not repeated. The response is valid during the completion. */
+    public void groupCall(int partition, ByteBuffer request, Completion<ByteBuffer> completion) {
+        if (!life.failsAtOnce(completion)) {
+            openings.submit(new Request(
+                    partition,
+                    Repetition.NEVER,
+                    id -> new ClientFrame.GroupCall(partition, id, request),
+                    answer -> completion.onDone(
+                            ((ServerFrame.GroupReply) answer).response().slice()),
+                    completion::onFailed));
+        }
+    }
+
     /** Sends an administrative command to a partition, or to the cluster, which is 0; not repeated after the loss of a link. */
     public void admin(
             int partition,

@@ -231,4 +231,9 @@ final class FrameReader implements ServerFrame.Handler {
     public void onRows(ServerFrame.Rows frame) {
         wire.onAnswer(frame.requestId(), frame);
     }
+
+    @Override
+    public void onGroupReply(ServerFrame.GroupReply frame) {
+        wire.onAnswer(frame.requestId(), frame);
+    }
 }

@@ -115,6 +115,7 @@ public final class AdminService implements AdminEndpoint {
         }
         run(
                 caller,
+                user,
                 VerbRules.beforeFilter(user, request),
                 Completion.of(rows -> completion.onDone(VerbRules.filter(user, request, rows)), failure -> {
                     if (changes) {
@@ -130,11 +131,17 @@ public final class AdminService implements AdminEndpoint {
     }
 
     private void run(
-            AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+            AdminAuthorizer.Caller caller,
+            Permissions user,
+            AdminRequest request,
+            Completion<List<Map<String, String>>> completion) {
         if (request.verb().isOfAccessRules() && clients.isAvailable()) {
             new AclCommands(policies, clients).run(caller, request, completion);
         } else if (request.verb().isOfCluster() || !clients.isAvailable()) {
             AdminEndpoint.askCluster(cluster, request, completion);
+        } else if (request.verb().isOfGroups()) {
+            GroupQueries.run(
+                    clients, queries -> new GroupCommand(queries, request, user, caller.user()).run(), completion);
         } else if (request.verb().isOfConnections()) {
             new ConnectionCommand(clients, request, completion).run(cluster);
         } else if (AdminOperation.needsOwnClient(request)) {

@@ -2,6 +2,7 @@ package io.corduroy.server.admin;
 
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.admin.AdminOperation;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -155,13 +157,17 @@ public final class InternalClients implements Forwarder {
 
     /** Starts an operation on the shared client. */
     void run(Consumer<AdminOperation> start, Completion<List<Map<String, String>>> completion) {
+        withEngine((engine, done) -> start.accept(new AdminOperation(engine, true, done)), completion);
+    }
+
+    /** Lends the shared client to an operation, until it calls the completion that it is given. */
+    <T> void withEngine(BiConsumer<ClientEngine, Completion<T>> start, Completion<T> completion) {
         onLoop(completion, () -> {
             Shared used = shared();
             used.references++;
-            Completion<List<Map<String, String>>> releasing = after(used::release, completion);
-            used.client.whenOpen(Completion.of(
-                    open -> start.accept(new AdminOperation(used.client.engine, true, releasing)),
-                    releasing::onFailed));
+            Completion<T> releasing = after(used::release, completion);
+            used.client.whenOpen(
+                    Completion.of(open -> start.accept(used.client.engine, releasing), releasing::onFailed));
         });
     }
 

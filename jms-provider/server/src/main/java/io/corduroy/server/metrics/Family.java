@@ -17,7 +17,8 @@ record Family<S>(String type, List<Figure<S>> figures, Function<NodeSnapshot, Ma
     static final List<Family<?>> ALL = List.of(
             new Family<>("Destination", Figures.OF_DESTINATION, Family::destinations),
             new Family<>("Subscription", Figures.OF_SUBSCRIPTION, Family::subscriptions),
-            new Family<>("Replica", Figures.OF_REPLICA, Family::replicas));
+            new Family<>("Replica", Figures.OF_REPLICA, Family::replicas),
+            new Family<>("Group", Figures.OF_GROUP, Family::groups));
 
     String prefix() {
         return "corduroy." + type.toLowerCase(Locale.ROOT) + ".";
@@ -51,6 +52,13 @@ record Family<S>(String type, List<Figure<S>> figures, Function<NodeSnapshot, Ma
         for (Availability.Replica each : node.availability().replicas()) {
             all.put(on(each.partition()).and("replica", String.valueOf(each.node())), each);
         }
+        return all;
+    }
+
+    private static Map<Tags, GroupSnapshot> groups(NodeSnapshot node) {
+        Map<Tags, GroupSnapshot> all = new LinkedHashMap<>();
+        node.groups()
+                .forEach(each -> all.put(on(each.partition()).and("group", each.group(), "topic", each.topic()), each));
         return all;
     }
 

@@ -172,6 +172,10 @@ final class Figures {
                     "Committed bytes that the replica has not acknowledged; -1 if unknown.",
                     Availability.Replica::lagBytes));
 
+    static final List<Figure<GroupSnapshot>> OF_GROUP = List.of(
+            gauge("lag", "Messages of the stream from the consumer group's committed offsets on.", GroupSnapshot::lag),
+            gauge("members", "Members of the consumer group.", GroupSnapshot::members));
+
     static final List<Latency> LATENCIES = List.of(
             new Latency(
                     "fsync",

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param uptimeMs since the node was started
  * @param partitions in order
  * @param availability of all partitions, as this node sees it
+ * @param groups the consumer groups that this node coordinates
  */
 public record NodeSnapshot(
         int connections,
@@ -23,7 +24,21 @@ public record NodeSnapshot(
         long diskFreeBytes,
         long uptimeMs,
         List<PartitionSnapshot> partitions,
-        Availability availability) {
+        Availability availability,
+        List<GroupSnapshot> groups) {
+
+    /** A node without consumer groups. */
+    public NodeSnapshot(
+            int connections,
+            long accepted,
+            long refused,
+            long lost,
+            long diskFreeBytes,
+            long uptimeMs,
+            List<PartitionSnapshot> partitions,
+            Availability availability) {
+        this(connections, accepted, refused, lost, diskFreeBytes, uptimeMs, partitions, availability, List.of());
+    }
 
     /** A standalone node. */
     public NodeSnapshot(
@@ -48,6 +63,7 @@ public record NodeSnapshot(
     /** Copies the list. */
     public NodeSnapshot {
         partitions = List.copyOf(partitions);
+        groups = List.copyOf(groups);
     }
 
     /** One partition; empty if this node has no copy of it at the moment. */
@@ -59,6 +75,13 @@ public record NodeSnapshot(
 
     /** The same as a member of a cluster. */
     public NodeSnapshot withAvailability(Availability ofCluster) {
-        return new NodeSnapshot(connections, accepted, refused, lost, diskFreeBytes, uptimeMs, partitions, ofCluster);
+        return new NodeSnapshot(
+                connections, accepted, refused, lost, diskFreeBytes, uptimeMs, partitions, ofCluster, groups);
+    }
+
+    /** The same with consumer groups. */
+    public NodeSnapshot withGroups(List<GroupSnapshot> measured) {
+        return new NodeSnapshot(
+                connections, accepted, refused, lost, diskFreeBytes, uptimeMs, partitions, availability, measured);
     }
 }

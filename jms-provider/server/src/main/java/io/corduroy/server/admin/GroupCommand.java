@@ -1,0 +1,180 @@
+package io.corduroy.server.admin;
+
+import io.corduroy.broker.access.GroupRules;
+import io.corduroy.broker.access.Permissions;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.group.GroupError;
+import io.corduroy.protocol.group.GroupMember;
+import io.corduroy.protocol.group.GroupOffset;
+import io.corduroy.protocol.group.GroupRequest;
+import io.corduroy.protocol.group.GroupRequest.Operation;
+import io.corduroy.protocol.group.GroupView;
+import io.corduroy.server.admin.GroupQueries.Rejected;
+import io.corduroy.server.admin.GroupQueries.Share;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Lists, describes, deletes or resets consumer groups. The rights depend on a group's topics, so they are checked here. */
+record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user, String userName) {
+
+    CompletableFuture<List<Map<String, String>>> run() {
+        return switch (request.verb()) {
+            case GROUP_LIST -> queries.groups(queries.partitions()).thenCompose(this::list);
+            case GROUP_DESCRIBE -> find().thenCompose(queries::progress).thenApply(this::describe);
+            case GROUP_DELETE -> find().thenCompose(this::delete);
+            case GROUP_RESET -> find().thenCompose(this::reset);
+            default -> throw new IllegalArgumentException(request.verb().key() + " is not a group command");
+        };
+    }
+
+    private String name() {
+        return request.required(AdminArgument.GROUP);
+    }
+
+    /** A reset for a named topic also creates a group, so that its first consumer starts there. */
+    private CompletableFuture<GroupView> find() {
+        return queries.ask(GroupRequest.of(Operation.DESCRIBE, name())).thenApply(response -> {
+            if (response.error() == GroupError.GROUP_ID_NOT_FOUND
+                    && request.text(AdminArgument.ONLY_TOPIC).isPresent()) {
+                return GroupView.empty(name());
+            }
+            check(response.error());
+            deny(GroupRules.denialToSee(user, response.group(), userName));
+            return response.group();
+        });
+    }
+
+    private CompletableFuture<List<Map<String, String>>> list(List<GroupView> all) {
+        List<GroupView> shown = all.stream()
+                .filter(group -> GroupRules.denialToSee(user, group, userName).isEmpty())
+                .sorted(Comparator.comparing(GroupView::name))
+                .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
+                .toList();
+        return GroupQueries.concat(
+                shown, group -> queries.progress(group).thenApply(progress -> List.of(summary(progress))));
+    }
+
+    private Map<String, String> summary(GroupProgress progress) {
+        GroupView group = progress.group();
+        return row(
+                group.name(),
+                group.state().label(),
+                group.members().size(),
+                String.join(",", progress.topics()),
+                text(progress.lagByTopic().values().stream().reduce(Long::sum)),
+                queries.homeOf(group.name()));
+    }
+
+    private List<Map<String, String>> describe(GroupProgress progress) {
+        List<Map<String, String>> rows = new ArrayList<>();
+        for (GroupProgress.Position each : progress.positions()) {
+            Share share = each.share();
+            GroupMember owner = each.owner().orElse(GroupMember.NONE);
+            rows.add(row(
+                    share.key().topic(),
+                    share.key().partition(),
+                    text(each.committed()),
+                    share.endOffset(),
+                    text(each.lag()),
+                    owner.id(),
+                    owner.clientId(),
+                    owner.host()));
+        }
+        progress.idleMembers()
+                .forEach(idle -> rows.add(row("", "", "", "", "", idle.id(), idle.clientId(), idle.host())));
+        return rows;
+    }
+
+    private CompletableFuture<List<Map<String, String>>> delete(GroupView group) {
+        deny(GroupRules.denialToChange(user, group.topics()));
+        return change(GroupRequest.of(Operation.DELETE, name()), List.of());
+    }
+
+    private CompletableFuture<List<Map<String, String>>> reset(GroupView group) {
+        Set<String> topics = request.text(AdminArgument.ONLY_TOPIC).map(Set::of).orElseGet(group::topics);
+        deny(GroupRules.denialToChange(user, group.topics()).or(() -> GroupRules.denialToChange(user, topics)));
+        return GroupQueries.concat(topics, topic -> queries.shares(topic, request.required(AdminArgument.POSITION)))
+                .thenCompose(shares -> commit(group, shares));
+    }
+
+    private CompletableFuture<List<Map<String, String>>> commit(GroupView group, List<Share> shares) {
+        Map<Share, Optional<Long>> before = new HashMap<>();
+        GroupProgress.of(group, shares).positions().forEach(each -> before.put(each.share(), each.committed()));
+        List<GroupOffset> offsets = new ArrayList<>();
+        List<Map<String, String>> rows = new ArrayList<>();
+        for (Share share : shares) {
+            GroupOffset.Key key = share.key();
+            if (request.text(AdminArgument.ONLY_STREAM_PARTITION)
+                    .map(String.valueOf(key.partition())::equals)
+                    .orElse(true)) {
+                long offset = Math.max(share.startOffset(), Math.min(share.offset(), share.endOffset()));
+                offsets.add(new GroupOffset(key.topic(), key.partition(), share.topicId(), offset, "", 0));
+                rows.add(row(
+                        key.topic(),
+                        key.partition(),
+                        text(before.getOrDefault(share, Optional.empty())),
+                        offset,
+                        share.endOffset() - offset));
+            }
+        }
+        if (offsets.isEmpty()) {
+            throw new Rejected(
+                    ErrorCode.DESTINATION_UNKNOWN,
+                    "no stream partition to reset; check --topic and --stream-partition");
+        }
+        return request.flag(AdminArgument.DRY_RUN)
+                ? CompletableFuture.completedFuture(rows)
+                : change(GroupRequest.of(Operation.COMMIT, name()).withOffsets(offsets), rows);
+    }
+
+    private CompletableFuture<List<Map<String, String>>> change(GroupRequest change, List<Map<String, String>> rows) {
+        return queries.ask(change).thenApply(response -> {
+            check(response.error());
+            return rows;
+        });
+    }
+
+    private void check(GroupError error) {
+        String group = "group \"" + name() + "\"";
+        switch (error) {
+            case NONE -> {}
+            case GROUP_ID_NOT_FOUND ->
+                throw new Rejected(
+                        ErrorCode.SUBSCRIPTION_UNKNOWN, group + " does not exist; see \"corduroy group list\"");
+            case NON_EMPTY_GROUP, UNKNOWN_MEMBER_ID ->
+                throw new Rejected(ErrorCode.IN_USE, group + " has members; stop its consumers first");
+            case INVALID_GROUP_ID ->
+                throw new Rejected(ErrorCode.INVALID_ARGUMENT, "a group ID has 1 to 1,024 characters");
+            default ->
+                throw new Rejected(
+                        ErrorCode.RESOURCE_EXHAUSTED,
+                        "the coordinator of " + group + " responded with " + error + "; see the server log");
+        }
+    }
+
+    private static void deny(Optional<String> denial) {
+        if (denial.isPresent()) {
+            throw new Rejected(ErrorCode.NOT_AUTHORIZED, denial.get());
+        }
+    }
+
+    /** The cells are in the order of the verb's columns. */
+    private Map<String, String> row(Object... cells) {
+        Map<String, String> row = new LinkedHashMap<>();
+        request.verb().columns().forEach(column -> row.put(column, String.valueOf(cells[row.size()])));
+        return row;
+    }
+
+    private static String text(Optional<Long> number) {
+        return number.map(String::valueOf).orElse("");
+    }
+}
