@@ -92,6 +92,13 @@
                                         <exclude>module-info.class</exclude>
                                     </excludes>
                                 </filter>
+                                <filter>
+                                    <!-- JGroups has the same Apache license under the same name. -->
+                                    <artifact>org.apache.kafka:kafka-clients</artifact>
+                                    <excludes>
+                                        <exclude>LICENSE</exclude>
+                                    </excludes>
+                                </filter>
                             </filters>
                             <transformers>
                                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>

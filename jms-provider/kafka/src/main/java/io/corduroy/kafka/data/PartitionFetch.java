@@ -51,11 +51,7 @@ final class PartitionFetch {
                         share.logPartition(),
                         Fetched.class,
                         id -> new ClientFrame.Read(
-                                share.logPartition(), id, share.destinationId(), 0, offset, bytes, waitMs)))
-                // A deposed leader must not make a consumer reset an offset that it got from the new one.
-                .thenCompose(fetched -> offset > fetched.endOffset()
-                        ? session.confirmLeadership(fetched.partition()).thenApply(confirmed -> fetched)
-                        : CompletableFuture.completedFuture(fetched));
+                                share.logPartition(), id, share.destinationId(), 0, offset, bytes, waitMs)));
     }
 
     /**

@@ -56,7 +56,7 @@ public final class NativeSession {
     private final CompletableFuture<ServerFrame.Welcome> welcome = new CompletableFuture<>();
     private MetadataImage image = new MetadataImage(0, List.of());
     private long lastRequestId;
-    private int lastSessionId;
+    
     private boolean paused;
     private boolean ended;
 
@@ -160,17 +160,6 @@ public final class NativeSession {
     public CompletableFuture<List<Map<String, String>>> admin(AdminVerb verb, Map<String, String> arguments) {
         return request(0, ServerFrame.Rows.class, id -> new ClientFrame.Admin(0, id, verb.key(), arguments))
                 .thenApply(ServerFrame.Rows::rows);
-    }
-
-    /** Completes once a quorum has accepted a new record, which proves that this node was the leader at the time of the call. */
-    public CompletableFuture<?> confirmLeadership(int partition) {
-        int sessionId = ++lastSessionId;
-        return request(
-                        partition,
-                        ServerFrame.ProducerOpened.class,
-                        id -> new ClientFrame.OpenProducer(partition, id, sessionId))
-                .thenCompose(
-                        opened -> request(partition, id -> new ClientFrame.CloseSession(partition, id, sessionId)));
     }
 
     /** Ends the session and fails its outstanding requests. Idempotent. */
