@@ -110,6 +110,31 @@ class ProtocolTest extends SharedBroker {
     }
 
     @Test
+    void recordsThatWereReadAheadDoNotOutliveASeekOrTheirTopic() throws Exception {
+        Clients.create(admin, "ahead", 1);
+        try (RawClient client = new RawClient(broker.bootstrap())) {
+            client.send(RawClient.produce("ahead", 0, records(20, 1_000)), 8).produced();
+
+            for (long offset : new long[] {0, 2, 4, 1, 3}) {
+                assertThat(offsets(client.send(RawClient.fetch("ahead", 2_500, offset), 11)
+                                .fetched()
+                                .get(0)))
+                        .containsExactly(offset, offset + 1);
+            }
+            assertThat(offsets(client.send(RawClient.fetch("ahead", 1_500, 5), 11)
+                            .fetched()
+                            .get(0)))
+                    .containsExactly(5L);
+            admin.deleteTopics(List.of("ahead")).all().get();
+            assertThat(client.send(RawClient.fetch("ahead", 1_500, 6), 11)
+                            .fetched()
+                            .get(0)
+                            .errorCode())
+                    .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+        }
+    }
+
+    @Test
     void appendsWhatAProducerWithoutAcksSentBeforeItDisconnected() throws Exception {
         Clients.create(admin, "unconfirmed", 1);
         try (RawClient client = new RawClient(broker.bootstrap())) {

@@ -1,18 +1,33 @@
 package io.corduroy.kafka.api;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** What handlers keep for the life of one connection. On the connection's loop only. */
 public final class ConnectionState {
 
     private final Map<Class<?>, Object> byType = new HashMap<>();
+    private final List<Runnable> afterResponse = new ArrayList<>();
     private long heldBytes;
 
     /** The connection's one object of a class, created at its first use. */
     public <T> T get(Class<T> type, Supplier<T> initial) {
         return type.cast(byType.computeIfAbsent(type, missing -> initial.get()));
+    }
+
+    /** Defers a task until the current request's response has been written to the socket. */
+    public void afterResponse(Runnable task) {
+        afterResponse.add(task);
+    }
+
+    /** Hands over the deferred tasks. */
+    public void drainDeferred(Consumer<Runnable> whenWritten) {
+        afterResponse.forEach(whenWritten);
+        afterResponse.clear();
     }
 
     /** Counts memory that pipelined requests hold, or releases it if negative. */

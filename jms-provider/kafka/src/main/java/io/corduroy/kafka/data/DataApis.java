@@ -3,6 +3,7 @@ package io.corduroy.kafka.data;
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;
+import java.util.concurrent.Semaphore;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
@@ -12,6 +13,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /** Registers the APIs of this package. */
 public final class DataApis {
 
+    /** Prepared batches take at most this part of the heap. */
+    private static final int READ_AHEAD_HEAP_PART = 32;
+
     private DataApis() {}
 
     public static void register(Apis apis, NodeConfig config) {
@@ -19,12 +23,13 @@ public final class DataApis {
         // Clients use version 3 or later, but librdkafka compresses only if version 0 is advertised.
         apis.add(ApiKeys.PRODUCE, 0, 8, ProduceRequestData.class, produce);
         apis.add(ApiKeys.INIT_PRODUCER_ID, 0, 4, InitProducerIdRequestData.class, produce::initProducerId);
-        apis.add(
-                ApiKeys.FETCH,
-                4,
-                11,
-                FetchRequestData.class,
-                (call, request) -> new FetchOperation(call, request).start());
+        Semaphore permits = new Semaphore(
+                (int) (Runtime.getRuntime().maxMemory() / READ_AHEAD_HEAP_PART / PartitionFetch.MAX_BYTES));
+        apis.add(ApiKeys.FETCH, 4, 11, FetchRequestData.class, (call, request) -> {
+            ReadAhead ahead = call.connection()
+                    .get(ReadAhead.class, () -> new ReadAhead(call.session().loop(), permits));
+            return new FetchOperation(call, ahead, request).start();
+        });
         apis.add(ApiKeys.LIST_OFFSETS, 1, 5, ListOffsetsRequestData.class, new ListOffsetsHandler());
     }
 }

@@ -25,7 +25,9 @@ import org.apache.kafka.common.protocol.Errors;
 @SuppressWarnings("FutureReturnValueIgnored") // failures of the callbacks complete the response
 final class FetchOperation {
 
-    private static final int MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
+    /** No further read starts at this size, but those in progress are still added. */
+    private static final int ENOUGH_BYTES = 2 * 1024 * 1024;
+
     private static final int PARALLEL_READS = 4;
 
     private final Loop loop;
@@ -42,13 +44,13 @@ final class FetchOperation {
     private int sizeBytes;
     private boolean mayWait;
 
-    FetchOperation(Call call, FetchRequestData request) {
+    FetchOperation(Call call, ReadAhead ahead, FetchRequestData request) {
         if (request.sessionEpoch() > 0) {
             throw Errors.FETCH_SESSION_ID_NOT_FOUND.exception();
         }
         loop = call.session().loop();
-        maxBytes = Math.max(1, Math.min(request.maxBytes(), MAX_RESPONSE_BYTES));
-        minBytes = Math.min(request.minBytes(), maxBytes);
+        maxBytes = Math.max(1, request.maxBytes());
+        minBytes = Math.min(request.minBytes(), Math.min(maxBytes, ENOUGH_BYTES));
         deadlineNs = loop.nowNs() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs());
         for (FetchTopic topic : request.topics()) {
             FetchableTopicResponse ofTopic = new FetchableTopicResponse().setTopic(topic.topic());
@@ -56,7 +58,7 @@ final class FetchOperation {
             for (FetchPartition wanted : topic.partitions()) {
                 PartitionData result = new PartitionData();
                 ofTopic.partitions().add(result);
-                partitions.add(new PartitionFetch(call, topic.topic(), wanted, result));
+                partitions.add(new PartitionFetch(call, ahead, topic.topic(), wanted, result));
             }
         }
         mayWait = !partitions.isEmpty();
@@ -89,7 +91,7 @@ final class FetchOperation {
     /** Results are added in the order of the request, which clients rotate so that no partition starves. */
     private void read(PartitionFetch partition) {
         reading++;
-        CompletableFuture<ServerFrame.Fetched> read = partition.read(roomBytes());
+        CompletableFuture<ServerFrame.Fetched> read = partition.read(sizeBytes < ENOUGH_BYTES ? roomBytes() : 0);
         lastRead = after(lastRead.thenCompose(added -> read), (fetched, failure) -> {
             reading--;
             if (failure == null) {

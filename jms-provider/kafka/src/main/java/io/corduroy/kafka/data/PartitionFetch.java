@@ -5,53 +5,85 @@ import io.corduroy.kafka.record.BatchWriter;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Fetched;
 import io.corduroy.protocol.stream.StreamCursor;
-import io.corduroy.server.listener.NativeSession;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /** One partition of a Fetch request, and the records collected for it so far. */
 final class PartitionFetch {
 
+    static final int MAX_BYTES = 1024 * 1024;
+
+    /** A record is usually at least this much shorter than the entry that it is made of. */
+    private static final int SAVED_BYTES = 12;
+
+    /** A read ends the earlier one of the same reader. */
+    private static final int FETCH_READER = 0;
+
+    private static final int AHEAD_READER = 1;
+
     private final Call call;
+    private final ReadAhead ahead;
     private final String topic;
     private final int maxBytes;
-    private final BatchWriter batch;
     private final PartitionData result;
+    private BatchWriter batch;
+    private @Nullable BatchWriter prepared;
+    private @Nullable Share opened;
     private boolean failed;
 
-    PartitionFetch(Call call, String topic, FetchPartition wanted, PartitionData result) {
+    PartitionFetch(Call call, ReadAhead ahead, String topic, FetchPartition wanted, PartitionData result) {
         this.call = call;
+        this.ahead = ahead;
         this.topic = topic;
-        this.maxBytes = Math.max(0, wanted.partitionMaxBytes());
+        this.maxBytes = Math.max(0, Math.min(wanted.partitionMaxBytes(), MAX_BYTES));
         this.batch = new BatchWriter(wanted.fetchOffset());
         this.result = result.setPartitionIndex(wanted.partition()).setHighWatermark(-1);
     }
 
     /** Reads what is there now; only the offsets if there is no room. */
     CompletableFuture<Fetched> read(int roomBytes) {
-        return request(Math.min(roomBytes, Math.max(1, maxBytes - batch.sizeBytes())), 0);
+        int bytes = Math.min(roomBytes, Math.max(1, maxBytes - batch.sizeBytes()));
+        if (batch.nextOffset() < 0) {
+            return CompletableFuture.failedFuture(Errors.OFFSET_OUT_OF_RANGE.exception());
+        }
+        return OpenShares.open(call, topic, result.partitionIndex()).thenCompose(share -> {
+            opened = share;
+            if (bytes == 0 || batch.sizeBytes() > 0) {
+                return request(FETCH_READER, bytes, 0);
+            }
+            // Even with a prepared batch, the broker checks leadership, rights and retention.
+            return ahead.take(share, batch.nextOffset()).thenCompose(ready -> {
+                prepared = ready.sizeBytes() > 0 && ready.sizeBytes() <= bytes ? ready : null;
+                return request(FETCH_READER, prepared == null ? bytes : 0, 0);
+            });
+        });
     }
 
     /** Completes with false after the wait, or earlier with true if another read would find records or an error. */
     CompletableFuture<Boolean> await(int waitMs) {
-        return request(0, waitMs)
-                .handle((fetched, failure) -> failure != null || fetched.endOffset() > batch.nextOffset());
+        long offset = batch.nextOffset();
+        return request(FETCH_READER, 0, waitMs)
+                .handle((fetched, failure) -> failure != null || fetched.endOffset() > offset);
     }
 
-    private CompletableFuture<Fetched> request(int bytes, int waitMs) {
-        NativeSession session = call.session();
-        long offset = batch.nextOffset();
-        if (offset < 0) {
-            return CompletableFuture.failedFuture(Errors.OFFSET_OUT_OF_RANGE.exception());
-        }
-        return OpenShares.open(call, topic, result.partitionIndex())
-                .thenCompose(share -> session.request(
+    private CompletableFuture<Fetched> request(int reader, int bytes, int waitMs) {
+        Share share = Objects.requireNonNull(opened);
+        return call.session()
+                .request(
                         share.logPartition(),
                         Fetched.class,
                         id -> new ClientFrame.Read(
-                                share.logPartition(), id, share.destinationId(), 0, offset, bytes, waitMs)));
+                                share.logPartition(),
+                                id,
+                                share.destinationId(),
+                                reader,
+                                batch.nextOffset(),
+                                bytes,
+                                waitMs));
     }
 
     /**
@@ -63,21 +95,29 @@ final class PartitionFetch {
         result.setHighWatermark(fetched.endOffset())
                 .setLastStableOffset(fetched.endOffset())
                 .setLogStartOffset(fetched.startOffset());
+        int before = batch.sizeBytes();
         if (fetched.isOutOfRange()) {
             fail(Errors.OFFSET_OUT_OF_RANGE);
-            return 0;
+        } else if (prepared == null) {
+            convert(fetched, batch, Math.min(maxBytes, before + roomBytes), first);
+        } else if (prepared.sizeBytes() <= roomBytes) {
+            batch = prepared;
         }
-        int before = batch.sizeBytes();
-        int limit = Math.min(maxBytes, before + roomBytes);
-        batch.reserve(Math.min(limit - before, fetched.messages().remaining()));
-        StreamCursor cursor = new StreamCursor(fetched.messages(), fetched.offset());
-        int allowed = first ? Integer.MAX_VALUE : limit;
-        while (cursor.next()
-                && batch.add(
-                        cursor.timestampMs(), cursor.buffer(), cursor.messageAt(), cursor.messageBytes(), allowed)) {
-            allowed = limit;
-        }
+        prepared = null;
         return batch.sizeBytes() - before;
+    }
+
+    private static BatchWriter convert(Fetched fetched, BatchWriter into, int limitBytes, boolean first) {
+        into.reserve(Math.min(
+                limitBytes - into.sizeBytes(), fetched.messages().remaining() - fetched.count() * SAVED_BYTES));
+        StreamCursor cursor = new StreamCursor(fetched.messages(), fetched.offset());
+        int allowed = first ? Integer.MAX_VALUE : limitBytes;
+        while (cursor.next()
+                && into.add(
+                        cursor.timestampMs(), cursor.buffer(), cursor.messageAt(), cursor.messageBytes(), allowed)) {
+            allowed = limitBytes;
+        }
+        return into;
     }
 
     void fail(Throwable failure) {
@@ -99,5 +139,15 @@ final class PartitionFetch {
 
     void finish() {
         result.setRecords(batch.build());
+        Share share = opened;
+        if (share != null && !failed && batch.sizeBytes() > 0 && !isAtEnd()) {
+            long next = batch.nextOffset();
+            call.connection()
+                    .afterResponse(() -> ahead.prepare(
+                            share,
+                            next,
+                            () -> request(AHEAD_READER, maxBytes, 0)
+                                    .thenApply(fetched -> convert(fetched, new BatchWriter(next), maxBytes, false))));
+        }
     }
 }

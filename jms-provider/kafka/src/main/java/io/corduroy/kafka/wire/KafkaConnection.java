@@ -253,6 +253,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             end("authentication failed");
         } else {
             link.send(frame);
+            state.drainDeferred(link::whenWritten);
         }
     }
 

@@ -56,7 +56,7 @@ public final class NativeSession {
     private final CompletableFuture<ServerFrame.Welcome> welcome = new CompletableFuture<>();
     private MetadataImage image = new MetadataImage(0, List.of());
     private long lastRequestId;
-    
+
     private boolean paused;
     private boolean ended;
 
