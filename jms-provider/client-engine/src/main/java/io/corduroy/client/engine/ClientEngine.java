@@ -149,6 +149,8 @@ public final class ClientEngine {
             reader.read(frame, nowMs);
         } else {
             links.onFrame(link, frame, nowMs).forEach(passed -> reader.read(passed, nowMs));
+            takeUpLost();
+            consumers.followPartitions();
         }
         takeUpLost();
     }
