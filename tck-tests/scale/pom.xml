@@ -107,6 +107,7 @@
                 <selected.backlog>1000000</selected.backlog>
                 <selected.large>250</selected.large>
                 <growth>1000000</growth>
+                <stream.messages>100000000</stream.messages>
                 <delayed>10000000</delayed>
                 <delayed.seconds>240</delayed.seconds>
             </properties>

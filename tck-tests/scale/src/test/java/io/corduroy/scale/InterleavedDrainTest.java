@@ -169,7 +169,7 @@ class InterleavedDrainTest {
     }
 
     /** Has the system forget the files' pages, which dd can ask for without special rights; false if there is no dd. */
-    private static boolean dropPageCache(Path directory) throws IOException, InterruptedException {
+    static boolean dropPageCache(Path directory) throws IOException, InterruptedException {
         List<Path> files;
         try (Stream<Path> all = Files.walk(directory)) {
             files = all.filter(Files::isRegularFile).toList();

@@ -67,6 +67,7 @@ public final class ClusterSimulation implements Run {
         if (partitions > 1 && world.chance("dead letters").oneIn(3)) {
             settings = RandomSettings.withManyDeadLetters(settings);
         }
+        settings = StreamTopics.among(world, settings);
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
         long travelUs = chance.pick(List.of(50L, 500L, 5_000L));
@@ -77,7 +78,8 @@ public final class ClusterSimulation implements Run {
                         partitions,
                         queue -> newDestinations.apply(queue).partitions() > 1)
                 .withBranches(world.chance("branches"))
-                .withWildcards(world.chance("wildcards"));
+                .withWildcards(world.chance("wildcards"))
+                .withReaders(topic -> newDestinations.apply(topic).stream());
         population = new Population(world, network, ledger, cluster, scenario);
         storms = new Storms(world, cluster);
         administrator = new Administrator(world, cluster);

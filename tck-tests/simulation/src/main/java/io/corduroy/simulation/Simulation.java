@@ -55,6 +55,7 @@ public final class Simulation implements Run {
         Spreads spreads = new Spreads(world.chance("spreads"), partitions);
         NodeSettings settings =
                 RandomSettings.of(chance, retention, spreads, world.chance("backlogs"), partitions, longestRecord);
+        settings = StreamTopics.among(world, settings);
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
         node = new SimulatedNode(world, network, settings, ledger, mutant);
@@ -63,7 +64,8 @@ public final class Simulation implements Run {
                         partitions,
                         queue -> newDestinations.apply(queue).partitions() > 1)
                 .withBranches(world.chance("branches"))
-                .withWildcards(world.chance("wildcards"));
+                .withWildcards(world.chance("wildcards"))
+                .withReaders(topic -> newDestinations.apply(topic).stream());
         population = new Population(world, network, ledger, node, scenario);
         weather = new Weather(world);
     }

@@ -2,6 +2,7 @@ package io.corduroy.simulation;
 
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.log.storage.Storage;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import io.corduroy.protocol.frame.ServerFrame.SendConfirmed;
@@ -43,6 +44,29 @@ final class AnswerMutants {
                 d.pieces(),
                 d.origin(),
                 d.message());
+    }
+
+    /** Some reads begin one message early, so that offsets name other messages. */
+    static Mutant shiftsOffsets() {
+        return new Mutant() {
+            @Override
+            public void onCommand(
+                    ClientFrame.Command command,
+                    Consumer<ClientFrame.Command> partition,
+                    Consumer<ServerFrame> client) {
+                partition.accept(
+                        command instanceof ClientFrame.Read read && read.offset() % 5 == 4
+                                ? new ClientFrame.Read(
+                                        read.partition(),
+                                        read.requestId(),
+                                        read.destinationId(),
+                                        read.readerId(),
+                                        read.offset() - 1,
+                                        read.maxBytes(),
+                                        read.waitMs())
+                                : command);
+            }
+        };
     }
 
     static Mutant dropsTheRedeliveredFlag() {

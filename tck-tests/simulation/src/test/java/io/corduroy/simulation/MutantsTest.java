@@ -68,6 +68,7 @@ class MutantsTest {
                 breaking("confirms one more", 1, AnswerMutants::confirmsOneMore),
                 breaking("takes repetitions for new", 1, RepetitionMutant::new),
                 breaking("loses deliveries", 1, AnswerMutants::losesDeliveries),
+                breaking("shifts offsets", 1, AnswerMutants::shiftsOffsets),
                 breaking("delivers twice", 1, AnswerMutants::deliversTwice),
                 breaking("swaps deliveries", 1, AnswerMutants::swapsDeliveries),
                 breaking("tells commits only", 3, AnswerMutants::tellsCommitsOnly),

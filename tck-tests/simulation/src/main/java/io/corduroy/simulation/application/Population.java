@@ -144,6 +144,9 @@ public final class Population {
         if (profession == Profession.GLOBAL) {
             return new BranchSession(client, role.plan(), consumers, application.coordinator());
         }
+        if (profession == Profession.READER) {
+            return new ReadingSession(client, role.plan(), consumers.get(0));
+        }
         if (consumers.isEmpty()) {
             return new ProducingSession(client, role.plan());
         }

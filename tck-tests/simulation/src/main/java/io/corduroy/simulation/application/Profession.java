@@ -6,6 +6,8 @@ enum Profession {
     ORDINARY,
     /** Its transaction manager. */
     GLOBAL,
+    /** Reads streams by offset. */
+    READER,
     /** It has none, and decides about others'. */
     OPERATOR
 }

@@ -104,6 +104,22 @@ public final class Scenario {
         return this;
     }
 
+    /** Adds an application that reads by offset for each stream. */
+    public Scenario withReaders(Predicate<DestinationName> isStream) {
+        for (DestinationName stream : topics.stream().filter(isStream).toList()) {
+            ConsumerPlan reader = new ConsumerPlan(
+                    stream, Kind.UNSHARED, "", OpenConsumer.Mode.SHARED, SubscriptionRecord.ALL_COLOURS, prefetch());
+            roles.add(new Role(
+                    "",
+                    -1,
+                    List.of(new SessionRole(plan(SessionPlan.Mode.CLIENT, false), List.of(reader))),
+                    true,
+                    Profession.READER,
+                    1));
+        }
+        return this;
+    }
+
     /** Adds subscribers of patterns to some runs. */
     public Scenario withWildcards(Chance ofWildcards) {
         if (!topics.isEmpty() && ofWildcards.oneIn(3)) {

@@ -81,7 +81,7 @@ final class Sender {
         }
         long sequence = lastSequences.merge(partition, 1L, Long::sum);
         int pieceBytes = session.client.node.pieceBytes();
-        if (pieceBytes == 0 || !session.chance.oneIn(LARGE)) {
+        if (pieceBytes == 0 || session.client.ledger.settingsOf(destination).stream() || !session.chance.oneIn(LARGE)) {
             send(message, partition, sequence, 0, Letter.write(message, session.chance.between(0, LONGEST_BODY)));
             return;
         }

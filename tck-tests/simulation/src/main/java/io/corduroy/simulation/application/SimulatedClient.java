@@ -245,6 +245,9 @@ public final class SimulatedClient {
         @Override
         public boolean deliver(Delivery delivery) {
             Inbox inbox = inbox(delivery.consumerId());
+            if (delivery.fromStream()) {
+                ledger.offsets().delivered(inbox.subscription, delivery);
+            }
             if (!inbox.accepts()) {
                 return false;
             }

@@ -34,6 +34,7 @@ public final class FinalJudgment {
             }
         }
         ledger.units.forEach(this::judgeWhole);
+        ledger.offsets().judge();
     }
 
     private void judgeOwed(SubscriptionRecord subscription, SentMessage message) {

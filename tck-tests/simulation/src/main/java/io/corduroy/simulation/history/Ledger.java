@@ -49,6 +49,7 @@ public final class Ledger {
     final List<UnitOfWork> units = new ArrayList<>();
     final TreeMap<String, SubscriptionRecord> subscriptions = new TreeMap<>();
     private final BranchHistory branches = new BranchHistory(this);
+    private final OffsetHistory offsets = new OffsetHistory(this);
     private final Map<OrderKey, Long> lastInOrder = new HashMap<>();
     /** Of groups: the last message that is acknowledged for good. */
     private final Map<OrderKey, Long> lastDone = new HashMap<>();
@@ -84,6 +85,14 @@ public final class Ledger {
     /** The branches of global transactions. */
     public BranchHistory branches() {
         return branches;
+    }
+
+    public OffsetHistory offsets() {
+        return offsets;
+    }
+
+    public DestinationSettings settingsOf(DestinationName destination) {
+        return settings.apply(destination);
     }
 
     /** An application connects with a client identifier, empty for none. */
