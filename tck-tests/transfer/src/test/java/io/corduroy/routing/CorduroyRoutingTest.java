@@ -275,10 +275,13 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
 
         for (List<Map<String, String>> rows : List.of(
                 administer(AdminVerb.SUBSCRIPTION_STAT, subscription),
-                administer(AdminVerb.SUBSCRIPTION_LIST, Map.of("pattern", "$")),
+                administer(AdminVerb.SUBSCRIPTION_LIST, Map.of("pattern", "$")))) {
+            assertThat(rows).extracting(row -> row.get("messages")).containsExactly("5");
+        }
+        for (List<Map<String, String>> rows : List.of(
                 administer(AdminVerb.TOPIC_STAT, topic),
                 administer(AdminVerb.TOPIC_LIST, Map.of("pattern", "corduroy.wildcard:$.*")))) {
-            assertThat(rows).extracting(row -> row.get("messages")).containsExactly("5");
+            assertThat(rows).extracting(row -> row.get("subscriptions")).containsExactly("1");
         }
         administer(AdminVerb.TOPIC_ALTER, Map.of("name", "corduroy.wildcard:$.*", "max-messages", "1"));
         assertThatThrownBy(() -> client.publish("$.a")).isInstanceOf(ResourceAllocationException.class);
