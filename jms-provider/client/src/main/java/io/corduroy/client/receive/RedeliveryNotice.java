@@ -18,7 +18,7 @@ public final class RedeliveryNotice {
             return;
         }
         PendingResponse<Nothing> written = new PendingResponse<>();
-        core.post(engine -> {
+        core.runOrPost(engine -> {
             if (engine.processing(delivery)) {
                 core.whenAcknowledgmentsWritten(delivery.partition(), () -> written.onDone(Nothing.NOTHING));
             } else {
