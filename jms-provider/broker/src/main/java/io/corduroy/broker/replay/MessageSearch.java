@@ -48,13 +48,16 @@ final class MessageSearch {
         this.id = id;
     }
 
-    void find(List<Destination> among, Runnable then) {
+    /** @param beyondIndex whether to scan the unindexed part of the log if the index finds nothing */
+    void find(List<Destination> among, boolean beyondIndex, Runnable then) {
         TraceIndex index = work.state.traceIndex();
         Runnable searchLanes = () -> {
             destinations.addAll(copies.isEmpty() ? List.of() : among);
             findEntries(then);
         };
-        scan(index.ofMessage(id), () -> scan(copies.isEmpty() ? List.of(unindexedFrom(0)) : List.of(), searchLanes));
+        scan(
+                index.ofMessage(id),
+                () -> scan(beyondIndex && copies.isEmpty() ? List.of(unindexedFrom(0)) : List.of(), searchLanes));
     }
 
     /** The part of the log from a batch on that the index does not cover. */

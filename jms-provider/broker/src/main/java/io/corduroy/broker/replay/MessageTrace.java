@@ -41,7 +41,7 @@ final class MessageTrace {
     void start() {
         List<Destination> all = new ArrayList<>();
         state.destinations().forEach(all::add);
-        search.find(all, this::readSettlements);
+        search.find(all, id.logId() == state.logId(), this::readSettlements);
     }
 
     private void readSettlements() {

@@ -117,7 +117,7 @@ final class StartSearch {
 
     private void findMessage(MessageIdentity id, Runnable then) {
         MessageSearch search = new MessageSearch(work, id);
-        search.find(List.of(destination), () -> {
+        search.find(List.of(destination), true, () -> {
             LaneEntry entry = search.entries.stream()
                     .filter(each -> each.destination() == destination.id()
                             && lane(each.lane()).isRetained(each.sequence()))

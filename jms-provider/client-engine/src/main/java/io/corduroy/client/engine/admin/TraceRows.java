@@ -2,6 +2,7 @@ package io.corduroy.client.engine.admin;
 
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,11 +18,7 @@ final class TraceRows {
     /** Events by time, then the rows without one. Each partition's order is kept, even if its leaders' clocks differed. */
     static List<Map<String, String>> merge(List<Map<String, String>> rows) {
         if (rows.isEmpty()) {
-            Map<String, String> row = new LinkedHashMap<>();
-            AdminVerb.MESSAGE_TRACE.columns().forEach(column -> row.put(column, ""));
-            row.put(AdminColumn.EVENT.key(), "unknown");
-            row.put(AdminColumn.DETAIL.key(), "no partition of this server or cluster issued this ID");
-            return List.of(row);
+            return List.of(unknown("no partition of this server or cluster issued this ID"));
         }
         Map<String, String> latest = new HashMap<>();
         Map<String, List<Map<String, String>>> byTime =
@@ -36,6 +33,26 @@ final class TraceRows {
                             (a, b) -> a.compareTo(b) < 0 ? b : a);
             byTime.computeIfAbsent(rank, any -> new ArrayList<>()).add(row);
         }
-        return byTime.values().stream().flatMap(List::stream).toList();
+        List<Map<String, String>> merged = new ArrayList<>();
+        byTime.values().forEach(merged::addAll);
+        boolean left = rows.stream()
+                .anyMatch(row -> row.getOrDefault(AdminColumn.NAME.key(), "").startsWith(DestinationName.OUTBOX_PREFIX)
+                        && is(row, "acknowledged"));
+        if (left && rows.stream().noneMatch(row -> is(row, "forwarded"))) {
+            merged.add(unknown("it was passed to another partition, where no record of it was found"));
+        }
+        return merged;
+    }
+
+    private static boolean is(Map<String, String> row, String event) {
+        return event.equals(row.get(AdminColumn.EVENT.key()));
+    }
+
+    private static Map<String, String> unknown(String detail) {
+        Map<String, String> row = new LinkedHashMap<>();
+        AdminVerb.MESSAGE_TRACE.columns().forEach(column -> row.put(column, ""));
+        row.put(AdminColumn.EVENT.key(), "unknown");
+        row.put(AdminColumn.DETAIL.key(), detail);
+        return row;
     }
 }
