@@ -7,6 +7,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.Loops;
 import jakarta.jms.JMSException;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
 import jakarta.jms.XASession;
@@ -103,6 +104,19 @@ class GrowCommandTest {
             assertThat(found).hasSize(1);
             recovery.commit(found[0], false);
             assertThat(consume(server, "placed", 1)).containsExactly("prepared");
+        }
+    }
+
+    @Test
+    void anOpenWildcardConsumerReceivesFromAnAddedPartition() throws Exception {
+        try (SecuredNode server = new SecuredNode("node.partitions=1")) {
+            Session session = server.connect("admin", "?routing=true").createSession();
+            MessageConsumer consumer = session.createSharedDurableConsumer(session.createTopic("news.>"), "all");
+
+            server.administer("cluster grow 2", "topic create news.late --stream=true --layout 2");
+            session.createProducer(session.createTopic("news.late")).send(session.createTextMessage("hello"));
+
+            assertThat(consumer.receive(20_000).getBody(String.class)).isEqualTo("hello");
         }
     }
 

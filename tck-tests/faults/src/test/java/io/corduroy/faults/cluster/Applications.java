@@ -37,6 +37,10 @@ import org.slf4j.LoggerFactory;
  *   3 rest             sends no more; answers when the last call has returned
  *   4 leaders          answers with their numbers
  *   5 doubt            answers with how many branches of global transactions are prepared and not decided
+ *   6 subscribe        starts the {@link LogApplications}
+ *   7 grow TOTAL       starts to add partitions
+ *   8 use PARTITION    starts applications on an added partition
+ *   9 audit            answers with the violations of streams and rewinds
  * </pre>
  */
 final class Applications {
@@ -46,6 +50,7 @@ final class Applications {
     private final String side;
     private final List<String> urls;
     private final String url;
+    private final LogApplications logApplications;
     private final List<Diary> diaries = new ArrayList<>();
     private final Set<String> resting = ConcurrentHashMap.newKeySet();
     private int senders;
@@ -59,7 +64,8 @@ final class Applications {
     private Applications(String side, List<String> urls) {
         this.side = side;
         this.urls = urls;
-        this.url = "corduroy://" + String.join(",", urls).replace("corduroy://", "");
+        this.url = "corduroy://" + String.join(",", urls).replace("corduroy://", "") + "?routing=true";
+        logApplications = new LogApplications(this, side, url);
     }
 
     /** Runs until its input ends. */
@@ -94,12 +100,12 @@ final class Applications {
         return new Sender(this, side + "to-" + queue, queue, pauseMs);
     }
 
-    private void startSender(String who, int mode, Life life) {
+    void startSender(String who, int mode, Life life) {
         senders++;
         start(who, mode, life);
     }
 
-    private void start(String who, int mode, Life life) {
+    void start(String who, int mode, Life life) {
         Diary diary = newDiary(who);
         CorduroyConnectionFactory factory = new CorduroyConnectionFactory(url);
         Thread thread = new Thread(
@@ -141,7 +147,7 @@ final class Applications {
 
     // Commands
 
-    private void serve() throws IOException {
+    private void serve() throws IOException, JMSException {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             String[] words = line.split(" ", 3);
@@ -149,7 +155,7 @@ final class Applications {
         }
     }
 
-    private String answer(String command, String argument) throws IOException {
+    private String answer(String command, String argument) throws IOException, JMSException {
         switch (command) {
             case "write" -> {
                 for (Diary diary : diaries) {
@@ -170,6 +176,21 @@ final class Applications {
             }
             case "leaders" -> {
                 return Leaders.among(urls).toString();
+            }
+            case "subscribe" -> {
+                logApplications.start();
+                return "subscribed";
+            }
+            case "grow" -> {
+                logApplications.grow(Integer.parseInt(argument));
+                return "growing";
+            }
+            case "use" -> {
+                logApplications.use(Integer.parseInt(argument));
+                return answer("rest", "");
+            }
+            case "audit" -> {
+                return logApplications.violations().toString();
             }
             case "doubt" -> {
                 return inDoubt();

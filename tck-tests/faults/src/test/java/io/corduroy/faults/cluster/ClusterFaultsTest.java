@@ -83,6 +83,7 @@ class ClusterFaultsTest {
         worst.merge(
                 fault, round, (one, other) -> one.pause().ms() < other.pause().ms() ? other : one);
         round.violations(PATIENCE).forEach(violation -> violations.add(where + violation));
+        storm.audit().forEach(violation -> violations.add(where + violation));
         assertThat(round.works()).as(where).hasSizeGreaterThan(LEAST_WORKS);
         assertThat(storm.inDoubt()).as(where + "branches in doubt").isEqualTo("0");
     }

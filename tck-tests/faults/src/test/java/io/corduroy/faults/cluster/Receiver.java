@@ -9,23 +9,38 @@ import jakarta.jms.Session;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Receives from a queue in one of the ways that there are. */
+/** Receives from a queue or subscription in one of the ways that there are. */
 final class Receiver {
     static final long PATIENCE_MS = 100;
     private static final int AT_ONCE = 4;
 
-    private final String queue;
+    private final Source source;
+    private final Observer observer;
     private final Random random = new Random(AT_ONCE);
 
+    interface Source {
+        MessageConsumer open(Session session) throws JMSException;
+    }
+
+    /** Sees the messages of {@link Receiver#acknowledge} and {@link Receiver#commit}. */
+    interface Observer {
+        void onMessage(Message message) throws JMSException;
+    }
+
     Receiver(String queue) {
-        this.queue = queue;
+        this(session -> session.createConsumer(session.createQueue(queue)), message -> {});
+    }
+
+    Receiver(Source source, Observer observer) {
+        this.source = source;
+        this.observer = observer;
     }
 
     /** Each message is acknowledged by itself when the listener has returned. */
     void listen(Connection connection, Session session, Diary diary) throws JMSException {
         AtomicBoolean lost = new AtomicBoolean();
         connection.setExceptionListener(e -> lost.set(true));
-        session.createConsumer(session.createQueue(queue)).setMessageListener(message -> {
+        source.open(session).setMessageListener(message -> {
             diary.wentOn();
             note(message, diary);
             diary.asked();
@@ -37,7 +52,7 @@ final class Receiver {
 
     /** Each message is acknowledged by itself when receive returns. */
     void receive(Connection connection, Session session, Diary diary) throws JMSException {
-        MessageConsumer consumer = session.createConsumer(session.createQueue(queue));
+        MessageConsumer consumer = source.open(session);
         while (true) {
             Message message = consumer.receive(PATIENCE_MS);
             diary.wentOn();
@@ -74,13 +89,14 @@ final class Receiver {
     }
 
     private void receiveSome(Session session, Diary diary, Settlement settlement) throws JMSException {
-        MessageConsumer consumer = session.createConsumer(session.createQueue(queue));
+        MessageConsumer consumer = source.open(session);
         Message last = null;
         int inHand = 0;
         while (true) {
             Message message = consumer.receive(PATIENCE_MS);
             if (message != null) {
                 note(message, diary);
+                observer.onMessage(message);
                 last = message;
                 inHand++;
             }

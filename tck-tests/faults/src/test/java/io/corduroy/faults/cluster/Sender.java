@@ -3,6 +3,7 @@ package io.corduroy.faults.cluster;
 import io.corduroy.faults.diary.Diary;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.Connection;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.ResourceAllocationException;
@@ -10,27 +11,45 @@ import jakarta.jms.Session;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.Random;
 
-/** Sends numbered messages to a queue. The numbers rise over all its sessions. */
+/** Sends numbered messages to a queue or topic. The numbers rise over all its sessions. */
 final class Sender {
     static final String NAME = "name";
     private static final int MOST_BYTES = 8_000;
+    /** Streams keep their messages, and the disks are small. */
+    private static final int MOST_TOPIC_BYTES = 200;
+
     private static final int TRANSACTION_MESSAGES = 5;
     private static final long PAUSE_AFTER_REFUSAL_MS = 50;
 
     private final Applications applications;
     private final String who;
-    private final String queue;
+    private final String target;
+    private final boolean isTopic;
+
     private final long pauseMs;
     private final Random random;
     private long number;
 
     /** @param pauseMs after each message that is sent singly, and each transaction */
     Sender(Applications applications, String who, String queue, long pauseMs) {
+        this(applications, who, queue, false, pauseMs);
+    }
+
+    private Sender(Applications applications, String who, String target, boolean isTopic, long pauseMs) {
         this.applications = applications;
         this.who = who;
-        this.queue = queue;
+        this.target = target;
+        this.isTopic = isTopic;
         this.pauseMs = pauseMs;
         this.random = new Random(who.hashCode());
+    }
+
+    static Sender toTopic(Applications applications, String who, String topic, long pauseMs) {
+        return new Sender(applications, who, topic, true, pauseMs);
+    }
+
+    private Destination destination(Session session) throws JMSException {
+        return isTopic ? session.createTopic(target) : session.createQueue(target);
     }
 
     String who() {
@@ -38,7 +57,7 @@ final class Sender {
     }
 
     void sendSingly(Connection connection, Session session, Diary diary) throws JMSException {
-        MessageProducer producer = session.createProducer(session.createQueue(queue));
+        MessageProducer producer = session.createProducer(destination(session));
         while (true) {
             applications.awaitTurn(who);
             BytesMessage message = next(session, diary);
@@ -55,7 +74,7 @@ final class Sender {
     }
 
     void sendTransactions(Connection connection, Session session, Diary diary) throws JMSException {
-        MessageProducer producer = session.createProducer(session.createQueue(queue));
+        MessageProducer producer = session.createProducer(destination(session));
         while (true) {
             applications.awaitTurn(who);
             for (int i = 0; i < TRANSACTION_MESSAGES; i++) {
@@ -87,7 +106,8 @@ final class Sender {
         diary.sending(name);
         BytesMessage message = session.createBytesMessage();
         message.setStringProperty(NAME, name);
-        message.writeBytes(new byte[random.nextInt(MOST_BYTES)]);
+        message.writeBytes(new byte[random.nextInt(isTopic ? MOST_TOPIC_BYTES : MOST_BYTES)]);
+
         return message;
     }
 }

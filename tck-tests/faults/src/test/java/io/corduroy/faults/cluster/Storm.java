@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 final class Storm implements AutoCloseable {
     private static final int CLIENT_PORT = 9750;
     private static final int PEER_PORT = 9760;
-    private static final int DISK_MIB = 320;
+    private static final int DISK_MIB = 512;
+    private static final int GROWTHS_UNDER_FAULTS = 2;
     private static final long PATIENCE_MS = 90_000;
     private static final long STANDSTILL_MS = 20_000;
     /** What was in flight may come a second time: it gets the chance to show itself. */
@@ -46,12 +47,15 @@ final class Storm implements AutoCloseable {
     private final ClientProcess stranded;
     private int questions;
     private int rounds;
+    private int partitions;
+    private int growthsLeft = GROWTHS_UNDER_FAULTS;
 
     /** Makes the hosts and starts the applications. */
     Storm(Path directory, Random random, int nodes, int partitions) throws IOException {
         this.directory = directory;
         this.random = random;
         this.nodes = nodes;
+        this.partitions = partitions;
         net = new Net(nodes + 2);
         for (int node = 1; node <= nodes; node++) {
             Path data = directory.resolve("node-" + node);
@@ -87,6 +91,11 @@ final class Storm implements AutoCloseable {
         servers.start();
         await("each node sees all others", servers::areTogether);
         await("a node leads", () -> !leaders().isEmpty());
+        ask(safe, "subscribe");
+        ask(stranded, "subscribe");
+        partitions++;
+        ask(safe, "use " + partitions);
+        ask(stranded, "use " + partitions);
     }
 
     private String ask(ClientProcess applications, String command) throws IOException {
@@ -115,6 +124,12 @@ final class Storm implements AutoCloseable {
         boolean any = leaders.isEmpty() || random.nextInt(4) == 0;
         int victim = any ? 1 + random.nextInt(nodes) : leaders.get(random.nextInt(leaders.size()));
 
+        boolean grows = growthsLeft > 0 && random.nextBoolean();
+        if (grows) {
+            growthsLeft--;
+            ask(safe, "grow " + ++partitions);
+            pause(random.nextInt(300)); // the fault hits any step of it
+        }
         long fromNs = System.nanoTime();
         strike(fault, victim);
         pause(fault.leastMs + random.nextInt(fault.mostMs - fault.leastMs));
@@ -128,6 +143,9 @@ final class Storm implements AutoCloseable {
         ask(stranded, "rest");
         drain(diaries);
         List<Work> works = Work.readAll(diaries);
+        if (grows) {
+            ask(safe, "use " + partitions);
+        }
         return new Round(fault, victim, leaders.contains(victim), fromNs, toNs, reunitedNs, wholeNs, works);
     }
 
@@ -236,6 +254,13 @@ final class Storm implements AutoCloseable {
             }
         }
         pause(QUIET_MS);
+    }
+
+    /** The violations of streams and rewinds so far. */
+    List<String> audit() throws IOException {
+        return Stream.of(ask(safe, "audit"), ask(stranded, "audit"))
+                .filter(found -> !found.equals("[]"))
+                .toList();
     }
 
     /** How many branches of global transactions are prepared and nobody knows what becomes of them, when nobody works any more. */

@@ -1,0 +1,39 @@
+package io.corduroy.faults.cluster;
+
+import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.protocol.AdminVerb;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats administrative requests until the cluster accepts them. */
+record Operator(String url) {
+    private static final Logger log = LoggerFactory.getLogger(Operator.class);
+    private static final long RETRY_MS = 200;
+
+    List<Map<String, String>> run(AdminVerb verb, Map<String, String> arguments) {
+        while (true) {
+            try (Connection connection = new CorduroyConnectionFactory(url).createConnection()) {
+                return ((AdminConnection) connection).administer(verb, arguments);
+            } catch (JMSException e) {
+                log.info("retrying {} {}: {}", verb.key(), arguments, e.toString());
+                Applications.pause(RETRY_MS);
+            }
+        }
+    }
+
+    /** Returns when so many partitions are active. */
+    void grow(int total) {
+        run(AdminVerb.CLUSTER_GROW, Map.of("partition-count", "" + total));
+        while (!run(AdminVerb.CLUSTER_SETTINGS, Map.of())
+                .get(0)
+                .getOrDefault("partition-count", "")
+                .equals("" + total)) {
+            Applications.pause(RETRY_MS);
+        }
+    }
+}
