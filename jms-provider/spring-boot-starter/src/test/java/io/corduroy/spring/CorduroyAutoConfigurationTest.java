@@ -88,9 +88,9 @@ class CorduroyAutoConfigurationTest {
                     assertThat(cache.getTargetConnectionFactory())
                             .isInstanceOfSatisfying(
                                     CorduroyConnectionFactory.class,
-                                    factory -> assertThat(Stream.of("user", "password", "sendWindow")
+                                    factory -> assertThat(Stream.of("user", "password", "sendWindow", "routing")
                                                     .map(factory::getOption))
-                                            .containsExactly("alice", "secret", "7"));
+                                            .containsExactly("alice", "secret", "7", "true"));
                     assertThat(context.getBean(CorduroyProperties.class).toString())
                             .doesNotContain("secret");
                 });
