@@ -47,6 +47,11 @@ public interface EngineOutbox {
      */
     boolean deliver(Delivery delivery);
 
+    /** Delivers one or more messages of one offset reader in a single hand-over. A closed reader drops them. */
+    default void deliverAll(List<Delivery> deliveries) {
+        deliveries.forEach(this::deliver);
+    }
+
     /**
      * The broker has given away what waits unseen for this consumer: it must not be shown to the application any more.
      *

@@ -119,7 +119,7 @@ final class OffsetReader {
     }
 
     private boolean deliver() {
-        boolean delivered = false;
+        List<Delivery> batch = new ArrayList<>();
         long room = window.dueTo(0, true);
         for (int i = 0; i < positions.size() && room > 0; i++) {
             turn = (turn + 1) % positions.size();
@@ -131,11 +131,14 @@ final class OffsetReader {
                     break;
                 }
                 window.onDelivered(next.sizeBytes(), room == 1);
-                delivered |= outbox.deliver(next);
+                batch.add(next);
                 room = window.dueTo(0, true);
             }
         }
-        return delivered;
+        if (!batch.isEmpty()) {
+            outbox.deliverAll(batch);
+        }
+        return !batch.isEmpty();
     }
 
     private void read(ReadPosition position) {

@@ -401,6 +401,14 @@ public final class ConnectionCore implements EngineOutbox {
     }
 
     @Override
+    public void deliverAll(List<Delivery> deliveries) {
+        DeliveryTarget target = targets.get(deliveries.get(0).consumerId());
+        if (target != null) {
+            target.offerAll(deliveries);
+        }
+    }
+
+    @Override
     public List<LaneRange> revoke(int consumerId, Predicate<Delivery> which) {
         return drop(consumerId, which);
     }

@@ -12,6 +12,11 @@ public interface DeliveryTarget {
     /** Takes a message for the application; false if it takes no more. */
     boolean offer(Delivery delivery);
 
+    /** Takes messages of an offset reader, which are in order and have one priority. */
+    default void offerAll(List<Delivery> deliveries) {
+        deliveries.forEach(this::offer);
+    }
+
     /** Drops what a condition holds for of what the application has not seen, and tells what that is. */
     List<LaneRange> revoke(Predicate<Delivery> which);
 

@@ -54,6 +54,16 @@ public final class ConsumerQueue implements DeliveryTarget {
     }
 
     @Override
+    public void offerAll(List<Delivery> deliveries) {
+        synchronized (lock) {
+            if (!closed) {
+                waiting.addAll(deliveries);
+                signal();
+            }
+        }
+    }
+
+    @Override
     public List<LaneRange> revoke(Predicate<Delivery> which) {
         synchronized (lock) {
             revoked = revoked.or(which);

@@ -14,6 +14,9 @@ final class StreamOptions {
     private static final String MARK = "?stream.";
     private static final List<String> KNOWN = List.of(StreamStart.OPTION, StreamStart.PARTITION_OPTION);
 
+    /** A reader withholds nothing from competitors, so it buffers many messages; prefetchBytes still limits them. */
+    private static final int READER_PREFETCH = 4_096;
+
     private StreamOptions() {}
 
     static boolean areIn(DestinationName name) {
@@ -68,6 +71,11 @@ final class StreamOptions {
             throw NameProblems.unsupported(name, "a durable subscription covers all partitions");
         }
         return new ConsumerTarget(
-                streamOf(name), subscription, asked.selector(), asked.exclusive(), asked.prefetch(), options);
+                streamOf(name),
+                subscription,
+                asked.selector(),
+                asked.exclusive(),
+                subscription.kind().isDurable() ? asked.prefetch() : READER_PREFETCH,
+                options);
     }
 }

@@ -109,7 +109,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
             taken++;
             if (taken >= Math.max(1, prefetch / 4)) {
                 postTaken();
-            } else {
+            } else if (taken == 1) { // it stays registered until the next flush
                 deliveries.onPutOff(this);
             }
         }

@@ -281,13 +281,16 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
         for (Iterator<CorduroyConsumer> turns = ready.iterator(); turns.hasNext(); ) {
             CorduroyConsumer consumer = turns.next();
-            turns.remove();
             MessageListener listener = consumer.listener();
             Optional<Delivery> next = listener == null ? Optional.empty() : pollIfAllowed(consumer);
-            if (listener != null && next.isPresent()) {
-                if (!consumer.queue.isEmpty()) {
+            boolean hasMore = next.isPresent() && !consumer.queue.isEmpty();
+            if (!hasMore || ready.size() > 1) {
+                turns.remove();
+                if (hasMore) {
                     ready.add(consumer); // behind the others
                 }
+            }
+            if (listener != null && next.isPresent()) {
                 Delivery delivery = next.get();
                 return Optional.of(() -> listen(consumer, delivery, listener));
             }
@@ -318,7 +321,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
         if (consumer.prefetch() == 0) {
             core.post(engine -> engine.pull(consumer.id()));
-        } else if (hasReady()) {
+        } else if (!delivery.readByOffset() && hasReady()) {
             gate.yieldToWrite();
         }
     }

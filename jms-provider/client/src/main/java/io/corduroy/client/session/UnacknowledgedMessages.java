@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,10 @@ final class UnacknowledgedMessages {
     private final int ownMode;
     private final boolean ackSync;
     private volatile boolean inBranch;
+
+    /** An emptied set, reused so that a listener costs none per message. Guarded by the gate's lock. */
+    private @Nullable LaneRangeSet spare;
+
     private final Map<Integer, LaneRangeSet> seen = new LinkedHashMap<>(); // guarded by the gate's lock
 
     UnacknowledgedMessages(
@@ -69,7 +74,7 @@ final class UnacknowledgedMessages {
 
     void remember(int consumerId, Delivery delivery) {
         synchronized (gate.lock) {
-            seen.computeIfAbsent(consumerId, id -> new LaneRangeSet()).add(delivery.lane(), delivery.sequence());
+            seen.computeIfAbsent(consumerId, id -> emptySet()).add(delivery.lane(), delivery.sequence());
         }
     }
 
@@ -83,6 +88,7 @@ final class UnacknowledgedMessages {
             ranges.remove(delivery.range());
             if (ranges.isEmpty()) {
                 seen.remove(consumerId);
+                spare = ranges;
             }
             return true;
         }
@@ -96,6 +102,12 @@ final class UnacknowledgedMessages {
             seen.clear();
             return taken;
         }
+    }
+
+    private LaneRangeSet emptySet() {
+        LaneRangeSet set = spare == null ? new LaneRangeSet() : spare;
+        spare = null;
+        return set;
     }
 
     // Acknowledging
@@ -123,7 +135,12 @@ final class UnacknowledgedMessages {
 
     /** A listener that acknowledges by returning was called with a message. */
     void onListened(CorduroyConsumer consumer, Delivery delivery, boolean returned) {
-        if (returned && !forget(consumer.id(), delivery)) {
+        if (returned && delivery.readByOffset()) {
+            synchronized (gate.lock) {
+                forget(consumer.id(), delivery);
+                consumer.onTaken();
+            }
+        } else if (returned && !forget(consumer.id(), delivery)) {
             consumer.onTaken(); // the listener has called recover: the message has gone back
         } else if (returned) {
             acknowledge(consumer, delivery);
