@@ -7,6 +7,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.large.LargeBodyFetcher;
 import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.receive.DeliveryGate;
 import io.corduroy.client.receive.ListenerExecutor;
 import io.corduroy.client.receive.RedeliveryNotice;
@@ -34,6 +35,8 @@ final class SessionDeliveries implements ListenerExecutor.Source {
 
     /** How long a receive that has found nothing waits to hear from the broker that there is nothing. */
     private static final long DRAIN_TIMEOUT_MS = 5_000;
+
+    private static final long DRAIN_CHECK_MS = 100;
 
     private final ConnectionCore core;
     private final CorduroySession session;
@@ -183,13 +186,26 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     /** Returns when the broker has delivered what it can; a consumer that is closed meanwhile gets nothing more. */
     private void look(CorduroyConsumer consumer) throws JMSException {
         try {
-            core.<Nothing>askQuietly(DRAIN_TIMEOUT_MS, (engine, completion) -> engine.drain(consumer.id(), completion));
+            PendingResponse<Nothing> drained =
+                    core.request((engine, completion) -> engine.drain(consumer.id(), completion));
+            // An unavailable partition must not hold back what the others have delivered.
+            for (long waitedMs = 0; waitedMs < DRAIN_TIMEOUT_MS; waitedMs += DRAIN_CHECK_MS) {
+                if (drained.awaitQuietly(DRAIN_CHECK_MS).isPresent() || hasMessage(consumer)) {
+                    return;
+                }
+            }
         } catch (JMSException e) {
             synchronized (lock) {
                 if (!consumer.queue.isClosed()) {
                     throw e;
                 }
             }
+        }
+    }
+
+    private boolean hasMessage(CorduroyConsumer consumer) {
+        synchronized (lock) {
+            return !consumer.queue.isEmpty();
         }
     }
 
