@@ -1,6 +1,7 @@
 package io.corduroy.kafka;
 
 import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.MemoryBudget;
 import io.corduroy.kafka.wire.KafkaCodec;
 import io.corduroy.kafka.wire.KafkaConnection;
 import io.corduroy.server.config.KafkaSettings;
@@ -17,6 +18,8 @@ public final class KafkaListener implements ListenerService {
     /** Kafka's default for connections.max.idle.ms; its clients close an idle connection a minute earlier. */
     private static final int IDLE_MS = 600_000;
 
+    private static final int HEAP_PART = 16;
+
     /** For the service loader. */
     public KafkaListener() {}
 
@@ -28,8 +31,9 @@ public final class KafkaListener implements ListenerService {
     @Override
     public TcpListener start(ListenerContext context, InetSocketAddress address) throws IOException {
         Apis apis = KafkaApis.of(context);
+        MemoryBudget budget = new MemoryBudget(Runtime.getRuntime().maxMemory() / HEAP_PART);
         KafkaCodec codec = new KafkaCodec(Math.toIntExact(context.config().get(KafkaSettings.MAX_REQUEST_SIZE)));
         return new TcpTransport<>(codec, context.linkOptions().withIdle(IDLE_MS, 0))
-                .listen(context.loops(), address, link -> new KafkaConnection(context, apis, link));
+                .listen(context.loops(), address, link -> new KafkaConnection(context, apis, budget, link));
     }
 }

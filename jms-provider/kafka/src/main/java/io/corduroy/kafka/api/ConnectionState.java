@@ -12,7 +12,13 @@ public final class ConnectionState {
 
     private final Map<Class<?>, Object> byType = new HashMap<>();
     private final List<Runnable> afterResponse = new ArrayList<>();
+    private final MemoryBudget budget;
     private long heldBytes;
+    private boolean closed;
+
+    public ConnectionState(MemoryBudget budget) {
+        this.budget = budget;
+    }
 
     /** The connection's one object of a class, created at its first use. */
     public <T> T get(Class<T> type, Supplier<T> initial) {
@@ -30,9 +36,23 @@ public final class ConnectionState {
         afterResponse.clear();
     }
 
-    /** Counts memory that pipelined requests hold, or releases it if negative. */
+    /** Counts memory that requests and responses hold, or releases it if negative. */
     public void hold(long bytes) {
-        heldBytes += bytes;
+        if (!closed) {
+            heldBytes += bytes;
+            budget.add(bytes);
+        }
+    }
+
+    /** Whether all connections together hold too much. */
+    public boolean isMemoryLow() {
+        return budget.isExceeded();
+    }
+
+    /** Releases what is still held. */
+    public void close() {
+        hold(-heldBytes);
+        closed = true;
     }
 
     public long heldBytes() {

@@ -1,6 +1,7 @@
 package io.corduroy.kafka.data;
 
 import io.corduroy.kafka.api.Call;
+import io.corduroy.kafka.api.ConnectionState;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.Loop;
@@ -29,7 +30,9 @@ final class FetchOperation {
     private static final int ENOUGH_BYTES = 2 * 1024 * 1024;
 
     private static final int PARALLEL_READS = 4;
+    private static final int LOW_MEMORY_BYTES = 256 * 1024;
 
+    private final ConnectionState connection;
     private final Loop loop;
     private final int minBytes;
     private final int maxBytes;
@@ -42,12 +45,14 @@ final class FetchOperation {
     private CompletableFuture<?> lastRead = Futures.done();
     private int reading;
     private int sizeBytes;
+    private int heldBytes;
     private boolean mayWait;
 
     FetchOperation(Call call, ReadAhead ahead, FetchRequestData request) {
         if (request.sessionEpoch() > 0) {
             throw Errors.FETCH_SESSION_ID_NOT_FOUND.exception();
         }
+        connection = call.connection();
         loop = call.session().loop();
         maxBytes = Math.max(1, request.maxBytes());
         minBytes = Math.min(request.minBytes(), Math.min(maxBytes, ENOUGH_BYTES));
@@ -65,6 +70,7 @@ final class FetchOperation {
     }
 
     CompletableFuture<FetchResponseData> start() {
+        connection.afterResponse(() -> hold(-heldBytes));
         toRead.addAll(partitions);
         advance();
         return done;
@@ -91,11 +97,16 @@ final class FetchOperation {
     /** Results are added in the order of the request, which clients rotate so that no partition starves. */
     private void read(PartitionFetch partition) {
         reading++;
-        CompletableFuture<ServerFrame.Fetched> read = partition.read(sizeBytes < ENOUGH_BYTES ? roomBytes() : 0);
+        int bytes = nextReadBytes();
+        hold(bytes);
+        CompletableFuture<ServerFrame.Fetched> read = partition.read(bytes);
         lastRead = after(lastRead.thenCompose(added -> read), (fetched, failure) -> {
             reading--;
+            hold(-bytes);
             if (failure == null) {
-                sizeBytes += partition.add(fetched, roomBytes(), sizeBytes == 0);
+                int added = partition.add(fetched, roomBytes(), sizeBytes == 0);
+                sizeBytes += added;
+                hold(added);
             } else {
                 partition.fail(failure);
             }
@@ -112,6 +123,18 @@ final class FetchOperation {
                 mayWait = false;
             }
         });
+    }
+
+    private int nextReadBytes() {
+        boolean low = connection.isMemoryLow();
+        return sizeBytes >= (low ? LOW_MEMORY_BYTES : ENOUGH_BYTES)
+                ? 0
+                : Math.min(roomBytes(), low ? LOW_MEMORY_BYTES : PartitionFetch.MAX_BYTES);
+    }
+
+    private void hold(int bytes) {
+        heldBytes += bytes;
+        connection.hold(bytes);
     }
 
     private int roomBytes() {

@@ -140,7 +140,11 @@ final class PartitionFetch {
     void finish() {
         result.setRecords(batch.build());
         Share share = opened;
-        if (share != null && !failed && batch.sizeBytes() > 0 && !isAtEnd()) {
+        if (share != null
+                && !failed
+                && batch.sizeBytes() > 0
+                && !isAtEnd()
+                && !call.connection().isMemoryLow()) {
             long next = batch.nextOffset();
             call.connection()
                     .afterResponse(() -> ahead.prepare(

@@ -21,6 +21,7 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.ApiError;
 
 /** Appends each partition's batch with one frame. Requests of a connection overlap, and are appended in their order. */
@@ -71,6 +72,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
                         .handle((appended, failure) -> failure == null
                                 ? report(result, appended)
                                 : report(result, OpenShares.onFailure(call, name, failure))));
+                partition.setRecords(MemoryRecords.EMPTY); // the request is kept until its response
             }
         }
         return Futures.all(results).thenApply(all -> {

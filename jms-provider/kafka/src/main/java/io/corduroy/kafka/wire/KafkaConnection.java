@@ -4,6 +4,7 @@ import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.ConnectionState;
 import io.corduroy.kafka.api.KafkaErrors;
+import io.corduroy.kafka.api.MemoryBudget;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.NativeSession;
 import io.corduroy.server.login.Authenticator;
@@ -52,7 +53,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private final Link<KafkaFrame> link;
     private final NativeSession session;
     private final Handshake handshake;
-    private final ConnectionState state = new ConnectionState();
+    private final ConnectionState state;
     private final ArrayDeque<ByteBuffer> waiting = new ArrayDeque<>();
     private final ArrayDeque<Exchange> running = new ArrayDeque<>();
     private long waitingBytes;
@@ -63,10 +64,11 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private boolean ended;
 
     /** Call on the link's loop, when the link opens. */
-    public KafkaConnection(ListenerContext context, Apis apis, Link<KafkaFrame> link) {
+    public KafkaConnection(ListenerContext context, Apis apis, MemoryBudget budget, Link<KafkaFrame> link) {
         this.context = context;
         this.apis = apis;
         this.link = link;
+        this.state = new ConnectionState(budget);
         this.session = new NativeSession(context.door(), link, this::end);
         this.handshake = new Handshake(apis, session);
     }
@@ -90,6 +92,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             reject("malformed Kafka request: it is shorter than a header");
         } else if (waiting.isEmpty() && !needsLogin(bytes) && mayStart(bytes)) {
             start(bytes);
+            advance();
         } else if (!ended) {
             waitingBytes += bytes.remaining();
             waiting.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
@@ -141,7 +144,11 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
                 || (isProduce(request)
                         && running.getLast().isProduce()
                         && running.size() < MAX_RUNNING
-                        && state.heldBytes() < MAX_RUNNING_BYTES);
+                        && !holdsTooMuch());
+    }
+
+    private boolean holdsTooMuch() {
+        return state.heldBytes() >= (state.isMemoryLow() ? MAX_WAITING_BYTES : MAX_RUNNING_BYTES);
     }
 
     private void start(ByteBuffer bytes) {
@@ -203,7 +210,9 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     }
 
     private void adjustReading() {
-        boolean full = waiting.size() >= MAX_WAITING || waitingBytes >= MAX_WAITING_BYTES;
+        boolean full = waiting.size() >= MAX_WAITING
+                || waitingBytes >= MAX_WAITING_BYTES
+                || (!running.isEmpty() && running.getLast().isProduce() && holdsTooMuch());
         if (disconnected) {
             if (running.stream().noneMatch(Exchange::isProduce)
                     && waiting.stream().noneMatch(KafkaConnection::isProduce)) {
@@ -267,6 +276,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             ended = true;
             waiting.clear();
             running.clear();
+            state.close();
             session.close(reason);
             if (link.isOpen()) {
                 link.close(reason);

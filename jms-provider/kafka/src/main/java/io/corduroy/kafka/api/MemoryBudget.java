@@ -1,0 +1,25 @@
+package io.corduroy.kafka.api;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The heap that records in transit take on all connections. Above the limit, requests stop overlapping and fetches
+ * shrink. No request waits for the budget, so a stalled client cannot block others. Any thread.
+ */
+public final class MemoryBudget {
+
+    private final long limitBytes;
+    private final AtomicLong usedBytes = new AtomicLong();
+
+    public MemoryBudget(long limitBytes) {
+        this.limitBytes = limitBytes;
+    }
+
+    void add(long bytes) {
+        usedBytes.addAndGet(bytes);
+    }
+
+    boolean isExceeded() {
+        return usedBytes.get() > limitBytes;
+    }
+}
