@@ -1,5 +1,6 @@
 package io.corduroy.simulation;
 
+import io.corduroy.simulation.cluster.Widenings;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.simulation.application.Population;
@@ -38,7 +39,7 @@ public final class ClusterSimulation implements Run {
     private final SimulatedCluster cluster;
     private final Ledger ledger;
     private final Population population;
-    private final Storms storms;
+    private final Storms storms; private final List<DestinationName> streams;
     private final Administrator administrator;
     private final Chance chance;
     private final long quietUs;
@@ -67,7 +68,7 @@ public final class ClusterSimulation implements Run {
         if (partitions > 1 && world.chance("dead letters").oneIn(3)) {
             settings = RandomSettings.withManyDeadLetters(settings);
         }
-        settings = StreamTopics.among(world, settings);
+        settings = Layouts.among(world, StreamTopics.among(world, settings));
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
         long travelUs = chance.pick(List.of(50L, 500L, 5_000L));
@@ -81,7 +82,8 @@ public final class ClusterSimulation implements Run {
                 .withWildcards(world.chance("wildcards"))
                 .withReaders(topic -> newDestinations.apply(topic).stream());
         population = new Population(world, network, ledger, cluster, scenario);
-        storms = new Storms(world, cluster);
+        streams = scenario.topicsWithoutKeys().stream().filter(topic -> newDestinations.apply(topic).stream()).toList();
+storms = new Storms(world, cluster);
         administrator = new Administrator(world, cluster);
     }
 
@@ -91,7 +93,7 @@ public final class ClusterSimulation implements Run {
         world.after(chance.oneIn(4) ? 0 : USUAL_START_US, () -> {
             population.start();
             storms.start();
-            administrator.start();
+            administrator.start(); Widenings.start(world, cluster, streams, () -> calm);
             repeat(chance.pick(List.of(1_000L, 10_000L, 100_000L)), network::disturb);
             repeat(chance.pick(List.of(2_000L, 10_000L)), population::strike);
         });

@@ -55,7 +55,7 @@ public final class Simulation implements Run {
         Spreads spreads = new Spreads(world.chance("spreads"), partitions);
         NodeSettings settings =
                 RandomSettings.of(chance, retention, spreads, world.chance("backlogs"), partitions, longestRecord);
-        settings = StreamTopics.among(world, settings);
+        settings = Layouts.among(world, StreamTopics.among(world, settings));
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
         node = new SimulatedNode(world, network, settings, ledger, mutant);

@@ -138,7 +138,7 @@ public final class InternalClients implements Forwarder {
     }
 
     /** Executes a request on its own client, so that partitions can tell its steps from those of other requests. */
-    void runAlone(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+    public void runAlone(AdminRequest request, Completion<List<Map<String, String>>> completion) {
         onLoop(completion, () -> {
             InternalClient client = newClient();
             Completion<List<Map<String, String>>> closing = after(client::end, completion);

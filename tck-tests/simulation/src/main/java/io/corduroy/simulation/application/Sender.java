@@ -74,9 +74,11 @@ final class Sender {
             return;
         }
         SentMessage.Facts facts = factsFor(destination, ordered);
-        int partition = route.partitionFor(facts.group());
+        Route.Target target = route.targetFor(destination, facts.group()); int partition = target.partition();
         SentMessage message = session.client.ledger.sending(facts, unit, partition, session.client.life(partition));
-        if (route.isSpread()) {
+        message.sentToShare(target.destination().share());
+if (route.explicit()) { session.client.ledger.totals().count(destination.kind().isQueue() ? "sends to queues with a layout" : "sends to topics with a layout"); }
+if (route.isSpread()) {
             session.client.ledger.totals().count("sends to spread queues");
         }
         long sequence = lastSequences.merge(partition, 1L, Long::sum);
@@ -98,8 +100,7 @@ final class Sender {
         unconfirmed++;
         session.client.engine.send(
                 new SendRequest(
-                        session.id(),
-                        facts.destination(),
+                        session.id(), facts.destination().withShare(message.share()),
                         partition,
                         sequence,
                         message.isTransacted(),

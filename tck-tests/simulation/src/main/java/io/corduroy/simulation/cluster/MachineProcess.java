@@ -1,5 +1,7 @@
 package io.corduroy.simulation.cluster;
 
+import io.corduroy.client.engine.Completion;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.metadata.Fact;
@@ -54,7 +56,7 @@ final class MachineProcess implements Surroundings {
     private final List<WatchedPartition> partitions = new ArrayList<>();
     private final List<NodeLink> links = new ArrayList<>();
     private final Queue<Runnable> whenAwake = new ArrayDeque<>();
-    private @Nullable Cluster node;
+    private @Nullable Cluster node; private @Nullable InternalClients internal;
     private @Nullable SimulatedPeers others;
     private @Nullable SimulatedLoop loopAtWork;
     private @Nullable SimulatedDiskThread diskAtWork;
@@ -128,7 +130,8 @@ final class MachineProcess implements Surroundings {
                 NodeSettings.PIECE_BYTES,
                 0);
         FrontDoor opened = new FrontDoor(context, MOST_LINKS);
-        neighbours.forwardWith(new InternalClients(machine.number, loopFor(0), opened, this::newIdentity, joining));
+        internal = new InternalClients(machine.number, loopFor(0), opened, this::newIdentity, joining);
+neighbours.forwardWith(internal);
         if (cluster.mutant.sendsClientsAway()) {
             joining.whenImageChanges(opened::tell);
         }
@@ -163,7 +166,10 @@ final class MachineProcess implements Surroundings {
         }));
     }
 
-    /** Tells the other nodes that somebody wants something to be a fact. */
+    /** Runs a command that involves several partitions; does nothing while the node starts. */
+void operate(AdminRequest request, Completion<List<Map<String, String>>> completion) { if (internal != null) { internal.runAlone(request, completion); } }
+
+/** Tells the other nodes that somebody wants something to be a fact. */
     void propose(Fact fact) {
         SimulatedPeers told = others;
         if (told != null) {

@@ -12,7 +12,9 @@ import java.util.function.IntToLongFunction;
  */
 public final class Look {
 
-    private record OrderKey(int partition, String session, int priority, boolean persistent) {}
+    private record Share(int partition, int number) {}
+
+private record OrderKey(Share share, String session, int priority, boolean persistent) {}
 
     private final Ledger ledger;
     private final SubscriptionRecord queue;
@@ -20,8 +22,8 @@ public final class Look {
     private final long beganTick;
     private final Set<Long> shown = new HashSet<>();
     private final Map<OrderKey, Long> lastInOrder = new HashMap<>();
-    /** By partition: those of a queue that is spread are shown beside each other. */
-    private final Map<Integer, Integer> lowestPriority = new HashMap<>();
+    /** By share: those of a queue that is spread are shown beside each other. */
+    private final Map<Share, Integer> lowestPriority = new HashMap<>();
 
     Look(Ledger ledger, SubscriptionRecord queue, String browser, long beganTick) {
         this.ledger = ledger;
@@ -51,14 +53,15 @@ public final class Look {
 
     private void judgeOrder(SentMessage message, int partition) {
         SentMessage.Facts facts = message.facts;
-        Integer lowest = lowestPriority.put(partition, facts.priority());
+        Share share = new Share(partition, message.share());
+Integer lowest = lowestPriority.put(share, facts.priority());
         if (lowest != null && facts.priority() > lowest) {
             ledger.world.violated("shown after messages of priority " + lowest + ": " + message + " to " + browser);
         }
         if (facts.deliveryDelayMs() > 0) {
             return;
         }
-        OrderKey key = new OrderKey(partition, facts.session(), facts.priority(), facts.persistent());
+        OrderKey key = new OrderKey(share, facts.session(), facts.priority(), facts.persistent());
         Long before = lastInOrder.put(key, message.number);
         if (before != null && before > message.number) {
             ledger.world.violated("shown out of order: " + message + " to " + browser + " after message " + before);

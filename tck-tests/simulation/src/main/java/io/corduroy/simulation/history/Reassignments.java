@@ -16,7 +16,12 @@ public final class Reassignments {
     private final Map<Receiver, Set<Long>> reassigned = new HashMap<>();
     private final Map<Message, Set<Receiver>> receivers = new HashMap<>();
 
-    Reassignments() {}
+    private final Map<Receiver, Set<Receiver>> onTheWire = new HashMap<>();
+
+Reassignments() {}
+
+/** A consumer received a frame under a number: it has one for each share on a partition. */
+public void onReceivedAs(ClientInstanceId client, int consumerId, int wireId) { onTheWire.computeIfAbsent(new Receiver(client, consumerId), any -> new HashSet<>()).add(new Receiver(client, wireId)); }
 
     /** An application opens a consumer on a queue or a shared subscription. */
     public void onCompetingConsumer(String name, ClientInstanceId client, int consumerId) {
@@ -36,6 +41,6 @@ public final class Reassignments {
     /** Whether a competitor had the message before this consumer got it. */
     boolean cameFromCompetitor(String consumer, long number) {
         Receiver receiver = competing.get(consumer);
-        return receiver != null && reassigned.getOrDefault(receiver, Set.of()).contains(number);
+        return receiver != null && onTheWire.getOrDefault(receiver, Set.of(receiver)).stream().anyMatch(each -> reassigned.getOrDefault(each, Set.of()).contains(number));
     }
 }

@@ -40,7 +40,7 @@ public final class RetainedJudgment {
         private Retained with(List<Retained> shares) {
             List<Long> together =
                     shares.stream().flatMap(share -> share.numbers.stream()).toList();
-            return new Retained(destination, settings, together, bytes, unmeasured, oldestMs);
+            return new Retained(destination.withShare(0), settings, together, bytes, unmeasured, oldestMs);
         }
 
         /** Whether no bound can have been reached in a run. */
@@ -63,7 +63,7 @@ public final class RetainedJudgment {
         for (Retained each : all) {
             judgeBounds(each);
             byDestination
-                    .computeIfAbsent(each.destination, name -> new ArrayList<>())
+                    .computeIfAbsent(each.destination.withShare(0), name -> new ArrayList<>())
                     .add(each);
         }
         byDestination.values().forEach(shares -> judgeWhole(shares.get(0).with(shares)));

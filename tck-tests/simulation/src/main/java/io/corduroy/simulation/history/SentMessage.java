@@ -40,6 +40,8 @@ public final class SentMessage {
     final long sentTick;
     final long sentAtMs;
     final int partition;
+
+private int share;
     final long sentInLife;
 
     /** The partitions that it was forwarded to, each with its life at the time. */
@@ -95,7 +97,12 @@ public final class SentMessage {
         return unit.get().outcome();
     }
 
-    /** Whether no partition that held it has crashed since; otherwise it may be lost unless it is persistent (3.4.10). */
+    /** Which of its destination's shares on the partition it was sent to. */
+public int share() { return share; }
+
+public void sentToShare(int number) { share = number; }
+
+/** Whether no partition that held it has crashed since; otherwise it may be lost unless it is persistent (3.4.10). */
     boolean sawNoCrash(IntToLongFunction life) {
         return sentInLife == life.applyAsLong(partition)
                 && forwardedInLives.entrySet().stream().allMatch(to -> to.getValue() == life.applyAsLong(to.getKey()));

@@ -161,10 +161,13 @@ public final class AdminOperation {
 
     /** Collects the rows of all shares of the verb's queue or topic. */
     void askShares(AdminRequest request) {
-        steps.statHome(
-                destinationOf(request),
-                found -> steps.askEach(found.shares(), request.verb(), request.arguments(), steps::finish));
-    }
+steps.stat(destinationOf(request), found -> {
+Runnable ask = () -> steps.askEach(found.shares(), request.verb(), request.arguments(), steps::finish);
+if (found.layout().isExplicit() && found.rows().size() <= found.others().size()) {
+steps.openShares(found.name(), ask); // its creation was interrupted
+} else { ask.run(); }
+});
+}
 
     void moveBetween(AdminRequest request, String source, String target) {
         steps.stat(queue(source), from -> steps.stat(queue(target), to -> move(request, from, to)));
