@@ -1,6 +1,5 @@
 package io.corduroy.simulation;
 
-import io.corduroy.simulation.cluster.Widenings;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.simulation.application.Population;
@@ -9,6 +8,7 @@ import io.corduroy.simulation.cluster.Administrator;
 import io.corduroy.simulation.cluster.ClusterMutant;
 import io.corduroy.simulation.cluster.SimulatedCluster;
 import io.corduroy.simulation.cluster.Storms;
+import io.corduroy.simulation.cluster.Widenings;
 import io.corduroy.simulation.history.FinalJudgment;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.RetainedJudgment;
@@ -39,7 +39,8 @@ public final class ClusterSimulation implements Run {
     private final SimulatedCluster cluster;
     private final Ledger ledger;
     private final Population population;
-    private final Storms storms; private final List<DestinationName> streams;
+    private final Storms storms;
+    private final List<DestinationName> streams;
     private final Administrator administrator;
     private final Chance chance;
     private final long quietUs;
@@ -82,8 +83,10 @@ public final class ClusterSimulation implements Run {
                 .withWildcards(world.chance("wildcards"))
                 .withReaders(topic -> newDestinations.apply(topic).stream());
         population = new Population(world, network, ledger, cluster, scenario);
-        streams = scenario.topicsWithoutKeys().stream().filter(topic -> newDestinations.apply(topic).stream()).toList();
-storms = new Storms(world, cluster);
+        streams = scenario.topicsWithoutKeys().stream()
+                .filter(topic -> newDestinations.apply(topic).stream())
+                .toList();
+        storms = new Storms(world, cluster);
         administrator = new Administrator(world, cluster);
     }
 
@@ -93,7 +96,8 @@ storms = new Storms(world, cluster);
         world.after(chance.oneIn(4) ? 0 : USUAL_START_US, () -> {
             population.start();
             storms.start();
-            administrator.start(); Widenings.start(world, cluster, streams, () -> calm);
+            administrator.start();
+            Widenings.start(world, cluster, streams, () -> calm);
             repeat(chance.pick(List.of(1_000L, 10_000L, 100_000L)), network::disturb);
             repeat(chance.pick(List.of(2_000L, 10_000L)), population::strike);
         });

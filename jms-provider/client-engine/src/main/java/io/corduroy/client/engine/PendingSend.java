@@ -60,7 +60,8 @@ final class PendingSend implements Outgoing {
 
     @Override
     public boolean isFleeting() {
-        return !request.persistent();
+        // A stream stores and deduplicates NON_PERSISTENT messages like the others, so they are sent again too.
+        return !request.persistent() && (request.pieces() > 0 || !destination.isStream());
     }
 
     @Override

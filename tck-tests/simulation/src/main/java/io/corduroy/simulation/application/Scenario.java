@@ -107,8 +107,9 @@ public final class Scenario {
     /** Adds a producer and an application that reads by offset for each stream. */
     public Scenario withReaders(Predicate<DestinationName> isStream) {
         for (DestinationName stream : topics.stream().filter(isStream).toList()) {
-SessionPlan sending = new SessionPlan(SessionPlan.Mode.AUTO, List.of(stream), 4, 1, 50_000, delays, groups, 50);
-roles.add(new Role("", -1, List.of(new SessionRole(sending, List.of())), false));
+            SessionPlan sending =
+                    new SessionPlan(SessionPlan.Mode.AUTO, List.of(stream), 4, 1, 50_000, delays, groups, 50);
+            roles.add(new Role("", -1, List.of(new SessionRole(sending, List.of())), false));
             ConsumerPlan reader = new ConsumerPlan(
                     stream, Kind.UNSHARED, "", OpenConsumer.Mode.SHARED, SubscriptionRecord.ALL_COLOURS, prefetch());
             roles.add(new Role(
@@ -167,9 +168,11 @@ roles.add(new Role("", -1, List.of(new SessionRole(sending, List.of())), false))
     }
 
     /** The topics, unless messages have groups: widening a stream moves those to other partitions. */
-public List<DestinationName> topicsWithoutKeys() { return groups ? List.of() : List.copyOf(topics); }
+    public List<DestinationName> topicsWithoutKeys() {
+        return groups ? List.of() : List.copyOf(topics);
+    }
 
-public List<Role> roles() {
+    public List<Role> roles() {
         return roles;
     }
 

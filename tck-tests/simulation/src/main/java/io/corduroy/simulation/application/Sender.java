@@ -74,11 +74,20 @@ final class Sender {
             return;
         }
         SentMessage.Facts facts = factsFor(destination, ordered);
-        Route.Target target = route.targetFor(destination, facts.group()); int partition = target.partition();
+        Route.Target target = route.targetFor(destination, facts.group());
+        int partition = target.partition();
         SentMessage message = session.client.ledger.sending(facts, unit, partition, session.client.life(partition));
         message.sentToShare(target.destination().share());
-if (route.explicit()) { session.client.ledger.totals().count(destination.kind().isQueue() ? "sends to queues with a layout" : "sends to topics with a layout"); }
-if (route.isSpread()) {
+        if (route.explicit()) {
+            session.client
+                    .ledger
+                    .totals()
+                    .count(
+                            destination.kind().isQueue()
+                                    ? "sends to queues with a layout"
+                                    : "sends to topics with a layout");
+        }
+        if (route.isSpread()) {
             session.client.ledger.totals().count("sends to spread queues");
         }
         long sequence = lastSequences.merge(partition, 1L, Long::sum);
@@ -100,7 +109,8 @@ if (route.isSpread()) {
         unconfirmed++;
         session.client.engine.send(
                 new SendRequest(
-                        session.id(), facts.destination().withShare(message.share()),
+                        session.id(),
+                        facts.destination().withShare(message.share()),
                         partition,
                         sequence,
                         message.isTransacted(),

@@ -50,9 +50,9 @@ public final class SimulatedClient {
     private boolean gone;
     private int lastConsumer;
     /** The consumer number in the latest delivery frame. */
-private int lastWireId;
+    private int lastWireId;
 
-/** By partition: the life of the broker that it has attached to last. */
+    /** By partition: the life of the broker that it has attached to last. */
     private final TreeMap<Integer, Long> lives = new TreeMap<>();
 
     private int resumptions;
@@ -249,7 +249,7 @@ private int lastWireId;
         public boolean deliver(Delivery delivery) {
             Inbox inbox = inbox(delivery.consumerId());
             ledger.reassignments().onReceivedAs(config.instance(), delivery.consumerId(), lastWireId);
-if (delivery.fromStream()) {
+            if (delivery.fromStream()) {
                 ledger.offsets().delivered(inbox.subscription, delivery);
             }
             if (!inbox.accepts()) {
@@ -347,8 +347,10 @@ if (delivery.fromStream()) {
         @Override
         public void onFrame(Frame frame) {
             if (frame instanceof ServerFrame answer) {
-                if (answer instanceof ServerFrame.Deliver deliver) { lastWireId = deliver.consumerId(); }
-if (answer instanceof ServerFrame.Attached attached && sides.containsKey(link)) {
+                if (answer instanceof ServerFrame.Deliver deliver) {
+                    lastWireId = deliver.consumerId();
+                }
+                if (answer instanceof ServerFrame.Attached attached && sides.containsKey(link)) {
                     resumptions += lives.containsKey(attached.partition()) ? 1 : 0;
                     long life = node.life(attached.partition(), attached.epoch());
                     lives.merge(attached.partition(), life, Math::max); // a former leader may answer late, to nobody

@@ -1,11 +1,11 @@
 package io.corduroy.simulation.cluster;
 
 import io.corduroy.client.engine.Completion;
-import io.corduroy.protocol.AdminRequest;
 import io.corduroy.log.LogConfig;
 import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.metadata.Fact;
 import io.corduroy.metadata.PartitionCounts;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.codec.ProtocolCodec;
@@ -56,7 +56,8 @@ final class MachineProcess implements Surroundings {
     private final List<WatchedPartition> partitions = new ArrayList<>();
     private final List<NodeLink> links = new ArrayList<>();
     private final Queue<Runnable> whenAwake = new ArrayDeque<>();
-    private @Nullable Cluster node; private @Nullable InternalClients internal;
+    private @Nullable Cluster node;
+    private @Nullable InternalClients internal;
     private @Nullable SimulatedPeers others;
     private @Nullable SimulatedLoop loopAtWork;
     private @Nullable SimulatedDiskThread diskAtWork;
@@ -131,7 +132,7 @@ final class MachineProcess implements Surroundings {
                 0);
         FrontDoor opened = new FrontDoor(context, MOST_LINKS);
         internal = new InternalClients(machine.number, loopFor(0), opened, this::newIdentity, joining);
-neighbours.forwardWith(internal);
+        neighbours.forwardWith(internal);
         if (cluster.mutant.sendsClientsAway()) {
             joining.whenImageChanges(opened::tell);
         }
@@ -167,9 +168,13 @@ neighbours.forwardWith(internal);
     }
 
     /** Runs a command that involves several partitions; does nothing while the node starts. */
-void operate(AdminRequest request, Completion<List<Map<String, String>>> completion) { if (internal != null) { internal.runAlone(request, completion); } }
+    void operate(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        if (internal != null) {
+            internal.runAlone(request, completion);
+        }
+    }
 
-/** Tells the other nodes that somebody wants something to be a fact. */
+    /** Tells the other nodes that somebody wants something to be a fact. */
     void propose(Fact fact) {
         SimulatedPeers told = others;
         if (told != null) {

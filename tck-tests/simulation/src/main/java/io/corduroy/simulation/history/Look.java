@@ -14,7 +14,7 @@ public final class Look {
 
     private record Share(int partition, int number) {}
 
-private record OrderKey(Share share, String session, int priority, boolean persistent) {}
+    private record OrderKey(Share share, String session, int priority, boolean persistent) {}
 
     private final Ledger ledger;
     private final SubscriptionRecord queue;
@@ -54,7 +54,7 @@ private record OrderKey(Share share, String session, int priority, boolean persi
     private void judgeOrder(SentMessage message, int partition) {
         SentMessage.Facts facts = message.facts;
         Share share = new Share(partition, message.share());
-Integer lowest = lowestPriority.put(share, facts.priority());
+        Integer lowest = lowestPriority.put(share, facts.priority());
         if (lowest != null && facts.priority() > lowest) {
             ledger.world.violated("shown after messages of priority " + lowest + ": " + message + " to " + browser);
         }

@@ -18,10 +18,14 @@ public final class Reassignments {
 
     private final Map<Receiver, Set<Receiver>> onTheWire = new HashMap<>();
 
-Reassignments() {}
+    Reassignments() {}
 
-/** A consumer received a frame under a number: it has one for each share on a partition. */
-public void onReceivedAs(ClientInstanceId client, int consumerId, int wireId) { onTheWire.computeIfAbsent(new Receiver(client, consumerId), any -> new HashSet<>()).add(new Receiver(client, wireId)); }
+    /** A consumer received a frame under a number: it has one for each share on a partition. */
+    public void onReceivedAs(ClientInstanceId client, int consumerId, int wireId) {
+        onTheWire
+                .computeIfAbsent(new Receiver(client, consumerId), any -> new HashSet<>())
+                .add(new Receiver(client, wireId));
+    }
 
     /** An application opens a consumer on a queue or a shared subscription. */
     public void onCompetingConsumer(String name, ClientInstanceId client, int consumerId) {
@@ -41,6 +45,9 @@ public void onReceivedAs(ClientInstanceId client, int consumerId, int wireId) { 
     /** Whether a competitor had the message before this consumer got it. */
     boolean cameFromCompetitor(String consumer, long number) {
         Receiver receiver = competing.get(consumer);
-        return receiver != null && onTheWire.getOrDefault(receiver, Set.of(receiver)).stream().anyMatch(each -> reassigned.getOrDefault(each, Set.of()).contains(number));
+        return receiver != null
+                && onTheWire.getOrDefault(receiver, Set.of(receiver)).stream()
+                        .anyMatch(
+                                each -> reassigned.getOrDefault(each, Set.of()).contains(number));
     }
 }

@@ -21,7 +21,12 @@ final class SenderOrder {
     Optional<SentMessage> overtaker(SentMessage message, String consumer) {
         SentMessage.Facts facts = message.facts;
         Key key = new Key(
-                consumer, facts.sender(), facts.destination().withShare(message.share()), message.partition, facts.priority(), facts.persistent());
+                consumer,
+                facts.sender(),
+                facts.destination().withShare(message.share()),
+                message.partition,
+                facts.priority(),
+                facts.persistent());
         SentMessage last = latest.merge(key, message, (a, b) -> a.number > b.number ? a : b);
         // The transaction manager orders branches that overlap.
         boolean ordered = facts.session().equals(last.facts.session()) || message.wasConfirmedBefore(last.sentTick);

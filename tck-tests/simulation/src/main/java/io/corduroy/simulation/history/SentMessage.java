@@ -41,7 +41,7 @@ public final class SentMessage {
     final long sentAtMs;
     final int partition;
 
-private int share;
+    private int share;
     final long sentInLife;
 
     /** The partitions that it was forwarded to, each with its life at the time. */
@@ -98,11 +98,15 @@ private int share;
     }
 
     /** Which of its destination's shares on the partition it was sent to. */
-public int share() { return share; }
+    public int share() {
+        return share;
+    }
 
-public void sentToShare(int number) { share = number; }
+    public void sentToShare(int number) {
+        share = number;
+    }
 
-/** Whether no partition that held it has crashed since; otherwise it may be lost unless it is persistent (3.4.10). */
+    /** Whether no partition that held it has crashed since; otherwise it may be lost unless it is persistent (3.4.10). */
     boolean sawNoCrash(IntToLongFunction life) {
         return sentInLife == life.applyAsLong(partition)
                 && forwardedInLives.entrySet().stream().allMatch(to -> to.getValue() == life.applyAsLong(to.getKey()));

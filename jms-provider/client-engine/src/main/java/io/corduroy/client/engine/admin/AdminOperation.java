@@ -161,13 +161,16 @@ public final class AdminOperation {
 
     /** Collects the rows of all shares of the verb's queue or topic. */
     void askShares(AdminRequest request) {
-steps.stat(destinationOf(request), found -> {
-Runnable ask = () -> steps.askEach(found.shares(), request.verb(), request.arguments(), steps::finish);
-if (found.layout().isExplicit() && found.rows().size() <= found.others().size()) {
-steps.openShares(found.name(), ask); // its creation was interrupted
-} else { ask.run(); }
-});
-}
+        steps.stat(destinationOf(request), found -> {
+            Runnable ask = () -> steps.askEach(found.shares(), request.verb(), request.arguments(), steps::finish);
+            if (found.layout().isExplicit()
+                    && found.rows().size() <= found.others().size()) {
+                steps.openShares(found.name(), ask); // its creation was interrupted
+            } else {
+                ask.run();
+            }
+        });
+    }
 
     void moveBetween(AdminRequest request, String source, String target) {
         steps.stat(queue(source), from -> steps.stat(queue(target), to -> move(request, from, to)));
