@@ -21,8 +21,6 @@ public record ReplayPoint(Kind kind, long value, Optional<MessageIdentity> messa
     public static final String FORMS =
             "earliest, a time such as 2026-03-01T09:30:00Z, an age such as 15m, a JMSMessageID, or an offset of a stream";
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
-            .withZone(ZoneOffset.UTC);
 
     /** The ways to give a point. */
     public enum Kind {
@@ -50,13 +48,9 @@ public record ReplayPoint(Kind kind, long value, Optional<MessageIdentity> messa
             return of(Kind.OFFSET, Long.parseLong(text));
         }
         OptionalLong ageMs = SettingText.parseDurationMs(text);
-        try {
-            return ageMs.isPresent()
-                    ? of(Kind.AGE, ageMs.getAsLong())
-                    : of(Kind.TIME, OffsetDateTime.parse(text).toInstant().toEpochMilli());
-        } catch (DateTimeException | ArithmeticException e) {
-            return Optional.empty();
-        }
+if (ageMs.isPresent()) { return of(Kind.AGE, ageMs.getAsLong()); }
+OptionalLong timeMs = IsoTime.parse(text);
+return timeMs.isPresent() ? of(Kind.TIME, timeMs.getAsLong()) : Optional.empty();
     }
 
     private static Optional<ReplayPoint> of(Kind kind, long value) {
@@ -65,6 +59,6 @@ public record ReplayPoint(Kind kind, long value, Optional<MessageIdentity> messa
 
     /** A time in UTC, as {@link #parse} reads it. Such texts sort by time. */
     public static String textOf(long timeMs) {
-        return TIME.format(Instant.ofEpochMilli(timeMs));
+        return IsoTime.format(timeMs);
     }
 }

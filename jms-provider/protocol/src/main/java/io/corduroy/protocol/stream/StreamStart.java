@@ -1,5 +1,6 @@
 package io.corduroy.protocol.stream;
 
+import io.corduroy.protocol.IsoTime;
 import io.corduroy.protocol.InvalidArgumentException;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
@@ -35,12 +36,8 @@ public record StreamStart(boolean isOffset, long value) {
         if (text.matches("[0-9]{1,18}")) {
             return new StreamStart(true, Long.parseLong(text));
         }
-        try {
-            return new StreamStart(
-                    false, Math.max(0, OffsetDateTime.parse(text).toInstant().toEpochMilli()));
-        } catch (DateTimeException | ArithmeticException e) {
-            throw new InvalidArgumentException("stream position \"" + text + "\" is invalid; allowed: " + ALLOWED);
-        }
+long timeMs = IsoTime.parse(text).orElseThrow(() -> new InvalidArgumentException("stream position \"" + text + "\" is invalid; allowed: " + ALLOWED));
+return new StreamStart(false, Math.max(0, timeMs));
     }
 
     /** Whether the value is a time. */
