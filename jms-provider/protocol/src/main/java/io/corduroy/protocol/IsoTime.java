@@ -1,18 +1,21 @@
 package io.corduroy.protocol;
 
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
 /** ISO 8601 times of the years 0 to 9999 with a zone offset, for pure code, which may not depend on {@code java.time}. */
 public final class IsoTime {
     private static final long DAY_MS = 86_400_000;
     private static final int LAST_YEAR = 9_999;
     private static final int[] DAYS_BEFORE_MONTH = {0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334, 365};
     private static final int DAYS_BEFORE_1970 = 719_528;
-    private static final Pattern FORMAT = Pattern.compile("([0-9]{4})-(0[1-9]|1[0-2])-([0-3][0-9])"
-            + "T([01][0-9]|2[0-3]):([0-5][0-9])(?::([0-5][0-9])(?:[.]([0-9]{1,9}))?)?"
-            + "(?:Z|([+-])([01][0-9])(?::([0-5][0-9]))?)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern FORMAT = Pattern.compile(
+            "([0-9]{4})-(0[1-9]|1[0-2])-([0-3][0-9])"
+                    + "T([01][0-9]|2[0-3]):([0-5][0-9])(?::([0-5][0-9])(?:[.]([0-9]{1,9}))?)?"
+                    + "(?:Z|([+-])([01][0-9])(?::([0-5][0-9]))?)",
+            Pattern.CASE_INSENSITIVE);
 
     private IsoTime() {}
 
@@ -45,7 +48,16 @@ public final class IsoTime {
         while (firstDay(year, month + 1) <= day) {
             month++;
         }
-        return String.format(Locale.ROOT, "%04d-%02d-%02dT%02d:%02d:%02d.%03dZ", year, month, day - firstDay(year, month) + 1, ms / 3_600_000, ms / 60_000 % 60, ms / 1_000 % 60, ms % 1_000);
+        return String.format(
+                Locale.ROOT,
+                "%04d-%02d-%02dT%02d:%02d:%02d.%03dZ",
+                year,
+                month,
+                day - firstDay(year, month) + 1,
+                ms / 3_600_000,
+                ms / 60_000 % 60,
+                ms / 1_000 % 60,
+                ms % 1_000);
     }
 
     private static int field(Matcher time, int group) {

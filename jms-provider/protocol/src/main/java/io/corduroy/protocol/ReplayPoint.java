@@ -1,11 +1,5 @@
 package io.corduroy.protocol;
 
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -20,7 +14,6 @@ public record ReplayPoint(Kind kind, long value, Optional<MessageIdentity> messa
     /** The accepted forms, for help and errors. */
     public static final String FORMS =
             "earliest, a time such as 2026-03-01T09:30:00Z, an age such as 15m, a JMSMessageID, or an offset of a stream";
-
 
     /** The ways to give a point. */
     public enum Kind {
@@ -48,9 +41,11 @@ public record ReplayPoint(Kind kind, long value, Optional<MessageIdentity> messa
             return of(Kind.OFFSET, Long.parseLong(text));
         }
         OptionalLong ageMs = SettingText.parseDurationMs(text);
-if (ageMs.isPresent()) { return of(Kind.AGE, ageMs.getAsLong()); }
-OptionalLong timeMs = IsoTime.parse(text);
-return timeMs.isPresent() ? of(Kind.TIME, timeMs.getAsLong()) : Optional.empty();
+        if (ageMs.isPresent()) {
+            return of(Kind.AGE, ageMs.getAsLong());
+        }
+        OptionalLong timeMs = IsoTime.parse(text);
+        return timeMs.isPresent() ? of(Kind.TIME, timeMs.getAsLong()) : Optional.empty();
     }
 
     private static Optional<ReplayPoint> of(Kind kind, long value) {

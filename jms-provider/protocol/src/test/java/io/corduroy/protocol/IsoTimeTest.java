@@ -1,24 +1,34 @@
 package io.corduroy.protocol;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import java.time.ZoneOffset;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class IsoTimeTest {
     @Test
     void agreesWithTheJdk() {
         new Random(1).longs(1_000, -62_000_000_000_000L, 253_000_000_000_000L).forEach(timeMs -> {
             Instant time = Instant.ofEpochMilli(timeMs);
             assertThat(Instant.parse(IsoTime.format(timeMs))).isEqualTo(time);
-            assertThat(IsoTime.parse(time.atOffset(ZoneOffset.ofTotalSeconds(900 * (int) (timeMs % 50))).toString())).hasValue(timeMs);
+            assertThat(IsoTime.parse(time.atOffset(ZoneOffset.ofTotalSeconds(900 * (int) (timeMs % 50)))
+                            .toString()))
+                    .hasValue(timeMs);
         });
         assertThat(IsoTime.parse("2000-02-29T00:00Z")).hasValue(951_782_400_000L);
     }
 
     @Test
     void refusesImpossibleDatesAndTimesWithoutAZone() {
-        assertThat(List.of("2100-02-29T00:00Z", "2026-04-31T00:00Z", "2026-04-00T00:00Z", "2026-04-01T24:00Z", "2026-04-01T10:00")).allMatch(text -> IsoTime.parse(text).isEmpty());
+        assertThat(List.of(
+                        "2100-02-29T00:00Z",
+                        "2026-04-31T00:00Z",
+                        "2026-04-00T00:00Z",
+                        "2026-04-01T24:00Z",
+                        "2026-04-01T10:00"))
+                .allMatch(text -> IsoTime.parse(text).isEmpty());
     }
 }

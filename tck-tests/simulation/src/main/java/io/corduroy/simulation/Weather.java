@@ -26,6 +26,11 @@ final class Weather {
     }
 
     void start(SimulatedNode node, SimulatedNetwork network, Population population) {
+        world.onFaultInvited(() -> {
+            if (!calm) {
+                node.crash(chance.oneIn(2));
+            }
+        });
         repeat(chance, Math.max(1_000, chance.pick(EVERY_MS)), () -> {
             if (chance.oneIn(3)) {
                 node.crashSoon();

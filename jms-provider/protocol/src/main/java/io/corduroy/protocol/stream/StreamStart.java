@@ -1,9 +1,7 @@
 package io.corduroy.protocol.stream;
 
-import io.corduroy.protocol.IsoTime;
 import io.corduroy.protocol.InvalidArgumentException;
-import java.time.DateTimeException;
-import java.time.OffsetDateTime;
+import io.corduroy.protocol.IsoTime;
 
 /**
  * Where a consumer of a stream begins.
@@ -36,8 +34,10 @@ public record StreamStart(boolean isOffset, long value) {
         if (text.matches("[0-9]{1,18}")) {
             return new StreamStart(true, Long.parseLong(text));
         }
-long timeMs = IsoTime.parse(text).orElseThrow(() -> new InvalidArgumentException("stream position \"" + text + "\" is invalid; allowed: " + ALLOWED));
-return new StreamStart(false, Math.max(0, timeMs));
+        long timeMs = IsoTime.parse(text)
+                .orElseThrow(() -> new InvalidArgumentException(
+                        "stream position \"" + text + "\" is invalid; allowed: " + ALLOWED));
+        return new StreamStart(false, Math.max(0, timeMs));
     }
 
     /** Whether the value is a time. */

@@ -27,6 +27,12 @@ public final class Storms {
 
     /** From now on things go wrong. */
     public void start() {
+        world.onFaultInvited(() -> {
+            Machine leader = calm ? null : cluster.leader(chance);
+            if (leader != null) {
+                leader.crash(chance.oneIn(2));
+            }
+        });
         repeat(Math.max(2_000, chance.pick(EVERY_MS)), this::crash);
         if (chance.oneIn(2)) {
             repeat(chance.pick(EVERY_MS), this::cut);

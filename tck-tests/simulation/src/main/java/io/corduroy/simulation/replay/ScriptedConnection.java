@@ -14,6 +14,7 @@ import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.world.Alarm;
+import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ final class ScriptedConnection implements EngineOutbox {
     int consumerId;
 
     private final World world;
+    private final Chance faults;
     private final SimulatedNetwork network;
     private final IntConsumer attached;
     private final Map<Integer, SimulatedLink.Side> sides = new TreeMap<>();
@@ -40,6 +42,7 @@ final class ScriptedConnection implements EngineOutbox {
     /** @param attached is told the partitions that the engine attaches to */
     ScriptedConnection(World world, SimulatedNetwork network, EngineConfig config, IntConsumer attached) {
         this.world = world;
+        this.faults = world.chance("faults of " + config.instance());
         this.network = network;
         this.attached = attached;
         engine = new ClientEngine(
@@ -85,6 +88,11 @@ final class ScriptedConnection implements EngineOutbox {
     @Override
     public void send(int link, ClientFrame frame) {
         Objects.requireNonNull(sides.get(link)).send(frame);
+        boolean startsReplay = frame instanceof ClientFrame.Admin admin
+                && "false".equals(admin.arguments().get("check"));
+        if (startsReplay && faults.oneIn(4)) {
+            world.after(faults.delayUs(faults.pick(List.of(500L, 2_000L, 10_000L))), world::inviteFault);
+        }
     }
 
     @Override

@@ -25,6 +25,7 @@ public final class World {
     private long scheduled;
     private long clockErrorMs;
     private long happened;
+    private Runnable aimedFault = () -> {};
     private final long upgradeAtUs;
 
     public World(long seed, boolean keepsTrace) {
@@ -32,6 +33,16 @@ public final class World {
         Chance upgrade = new Chance(seed, "upgrade");
         upgradeAtUs = upgrade.oneIn(4) ? upgrade.between(1L, 5_000_000L) : 0;
         this.trace = new Trace(keepsTrace);
+    }
+
+    /** Sets the fault that {@link #inviteFault} causes. */
+    public void onFaultInvited(Runnable fault) {
+        aimedFault = fault;
+    }
+
+    /** Aims a fault at an operation that is too short to be hit by chance. */
+    public void inviteFault() {
+        aimedFault.run();
     }
 
     public long seed() {
