@@ -88,6 +88,7 @@ public final class ClusterSimulation implements Run {
                 .toList();
         storms = new Storms(world, cluster);
         administrator = new Administrator(world, cluster);
+        administrator.whenQueueIsPlaced(population::addQueue);
     }
 
     @Override

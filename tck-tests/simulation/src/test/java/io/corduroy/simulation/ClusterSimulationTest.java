@@ -66,6 +66,7 @@ class ClusterSimulationTest {
                 "drained nodes",
                 "strange nominations",
                 "nodes that came",
+                "queues on added partitions",
                 "runs with added partitions",
                 "runs with another replication factor",
                 "nodes that left",

@@ -2,6 +2,7 @@ package io.corduroy.simulation.application;
 
 import io.corduroy.client.engine.EngineConfig;
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.simulation.history.Ledger;
@@ -73,6 +74,11 @@ public final class Population {
                 world, network, ledger, config, wildcards, partition -> node.onAttached(config.instance(), partition));
         replayers.add(replayer);
         replayer.start(this::startReplayer);
+    }
+
+    /** Starts applications for a queue that was created during the run. */
+    public void addQueue(DestinationName queue) {
+        scenario.addQueue(queue).forEach(this::fill);
     }
 
     private void fill(Scenario.Role role) {

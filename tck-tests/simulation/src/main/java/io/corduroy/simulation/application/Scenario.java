@@ -133,6 +133,14 @@ public final class Scenario {
         return this;
     }
 
+    /** Adds a queue during the run, and returns further applications, which use it together with the others. */
+    List<Role> addQueue(DestinationName queue) {
+        queues.add(0, queue); // every sender uses the first one
+        SessionPlan plan = plan(chance.pick(List.of(SessionPlan.Mode.values())), false);
+        Role consumer = new Role("", patience(), List.of(new SessionRole(plan, List.of(queueConsumer(queue)))), false);
+        return List.of(producer(), consumer, inBranches(chance));
+    }
+
     private Role inBranches(Chance ofBranches) {
         List<SessionRole> sessions = new ArrayList<>();
         for (int i = ofBranches.between(1, 3); i > 0; i--) {

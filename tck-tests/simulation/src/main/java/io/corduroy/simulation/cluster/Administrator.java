@@ -1,12 +1,15 @@
 package io.corduroy.simulation.cluster;
 
+import io.corduroy.client.engine.Completion;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Node;
 import io.corduroy.metadata.ClusterSettings;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.metadata.Placement;
 import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -38,6 +42,9 @@ public final class Administrator {
     private final Chance growth;
     private int lowestFactor = Placement.COPIES;
     private int highestFactor = Placement.COPIES;
+    private Consumer<DestinationName> whenPlaced = queue -> {};
+    private int placements;
+    private boolean hasPlaced;
     private boolean calm;
 
     public Administrator(World world, SimulatedCluster cluster) {
@@ -46,6 +53,11 @@ public final class Administrator {
         chance = world.chance("administrator");
         growth = world.chance("growth");
         hasEnoughFounders = cluster.machines().size() >= Placement.COPIES;
+    }
+
+    /** Sets the user of the queue that is created on added partitions. */
+    public void whenQueueIsPlaced(Consumer<DestinationName> user) {
+        whenPlaced = user;
     }
 
     /** Begins to ask for things, in most runs. */
@@ -60,7 +72,8 @@ public final class Administrator {
             look();
         }
         if (growth.oneIn(4)) {
-            repeat(growth.pick(EVERY_MS), this::addPartitions);
+            repeat(growth.pick(EVERY_MS) / 2, this::addPartitions);
+            repeat(200, this::placeQueue);
         }
         if (growth.oneIn(6)) {
             repeat(growth.pick(EVERY_MS), this::changeFactor);
@@ -82,6 +95,29 @@ public final class Administrator {
         if (world.clusterLevel() >= ClusterSettings.LEVEL) {
             int total = cluster.settings.partitions() + growth.between(1, MOST_ADDED_PARTITIONS);
             ask(AdminVerb.CLUSTER_GROW, Map.of(AdminArgument.PARTITION_COUNT, total));
+        }
+    }
+
+    /** Each attempt takes a new name, since an earlier one may still succeed. */
+    private void placeQueue() {
+        int active = cluster.facts().counts().map(PartitionCounts::active).orElse(0);
+        MachineProcess asked = growth.pick(cluster.machines()).process();
+        if (hasPlaced || asked == null || active <= cluster.settings.partitions()) {
+            return;
+        }
+        String name = "placed " + ++placements;
+        asked.operate(
+                new AdminRequest(AdminVerb.QUEUE_CREATE, new TreeMap<>(Map.of("name", name, "layout", "" + active))),
+                Completion.of(
+                        rows -> world.after(0, () -> onPlaced(name)),
+                        failure -> cluster.totals().count("commands refused")));
+    }
+
+    private void onPlaced(String name) {
+        if (!calm && !hasPlaced) {
+            hasPlaced = true;
+            cluster.totals().count("queues on added partitions");
+            whenPlaced.accept(new DestinationName(DestinationName.Kind.QUEUE, name));
         }
     }
 
