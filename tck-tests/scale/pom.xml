@@ -31,6 +31,7 @@
         <selected.backlog>60000</selected.backlog>
         <selected.large>24</selected.large>
         <growth>2000</growth>
+        <stream.messages>1000000</stream.messages>
         <delayed>40000</delayed>
         <delayed.seconds>2</delayed.seconds>
         <!-- Where the data goes; the directory is deleted again. -->
@@ -76,6 +77,7 @@
                         <selected.backlog>${selected.backlog}</selected.backlog>
                         <selected.large>${selected.large}</selected.large>
                         <growth>${growth}</growth>
+                        <stream.messages>${stream.messages}</stream.messages>
                         <delayed>${delayed}</delayed>
                         <delayed.seconds>${delayed.seconds}</delayed.seconds>
                         <scale.dir>${scale.dir}</scale.dir>

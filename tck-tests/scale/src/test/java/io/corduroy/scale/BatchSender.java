@@ -81,6 +81,9 @@ final class BatchSender implements LinkHandler<Frame>, AutoCloseable {
 
     @Override
     public void onFrame(Link<Frame> from, Frame frame) {
+        if (frame instanceof ServerFrame.Welcome) {
+            from.raiseFrameLimit(); // ends the handshake
+        }
         if (frame instanceof ServerFrame && !(frame instanceof ServerFrame.Clock)) {
             responses.add(frame);
         }
