@@ -1,5 +1,6 @@
 package io.corduroy.broker.stream;
 
+import io.corduroy.log.RecordBatch;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.protocol.ClientInstanceId;
@@ -25,6 +26,10 @@ final class PendingRead {
     Selector selector;
 
     boolean prefetched;
+
+/** The awaited batch, from its arrival to the next step: the loads of other readers may evict it meanwhile. */
+@Nullable RecordBatch loaded;
+
     boolean ended;
 
     /** Identifies the reader. */

@@ -22,7 +22,10 @@ final class RecordScanner {
         this.lane = lane;
     }
 
-    /** Reads the record at a retained offset into {@link #message}; false if its batch is not in memory. */
+    /** Continues in a batch, which need not be in the cache. */
+void use(RecordBatch next) { batch = next; batchPosition = next.position(); baseTimestampMs = next.baseTimestampMs(); view = next.bytes(); }
+
+/** Reads the record at a retained offset into {@link #message}; false if its batch is not in memory. */
     boolean read(long offset) {
         long position = lane.positionOf(offset);
         RecordBatch current = batch;
@@ -31,10 +34,7 @@ final class RecordScanner {
             if (current == null) {
                 return false;
             }
-            batch = current;
-            batchPosition = position;
-            baseTimestampMs = current.baseTimestampMs();
-            view = current.bytes();
+            use(current);
         }
         int index = lane.recordIndexOf(offset);
         int at = current.recordOffset(index);

@@ -251,6 +251,7 @@ public final class StreamReads {
         } else {
             fill(read, lane);
         }
+read.loaded = null;
     }
 
     private void fill(PendingRead read, Lane lane) {
@@ -258,6 +259,8 @@ public final class StreamReads {
         long offset = read.command.offset();
         long end = lane.nextSequence();
         RecordScanner scanner = new RecordScanner(loader, lane);
+boolean evicted = false;
+if (read.loaded != null) { evicted = loader.cached(read.loaded.position()) == null; scanner.use(read.loaded); }
         EntryPacker packer = new EntryPacker(maxBytes, end - offset);
         Selector selector = read.selector;
         for (long limit = selector == null ? end : Math.min(end, offset + SELECTED_PER_READ);
@@ -270,14 +273,15 @@ public final class StreamReads {
             }
         }
         // Once only without progress: in a small cache, reading ahead can evict the awaited batch.
-        if (packer.count() > 0 || !read.prefetched) {
+        if (!evicted && (packer.count() > 0 || !read.prefetched)) {
             read.prefetched = true;
             loader.prefetch(lane, offset, end, 3L * maxBytes);
         }
         if (packer.count() > 0) {
             respond(read, packer.count(), packer.finish());
         } else {
-            loader.await(lane.positionOf(offset), () -> schedule(read));
+            long position = lane.positionOf(offset);
+loader.await(position, () -> { read.loaded = loader.cached(position); schedule(read); });
         }
     }
 
