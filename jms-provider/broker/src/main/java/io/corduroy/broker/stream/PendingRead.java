@@ -1,8 +1,8 @@
 package io.corduroy.broker.stream;
 
-import io.corduroy.log.RecordBatch;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.selector.Selector;
@@ -27,8 +27,9 @@ final class PendingRead {
 
     boolean prefetched;
 
-/** The awaited batch, from its arrival to the next step: the loads of other readers may evict it meanwhile. */
-@Nullable RecordBatch loaded;
+    /** The awaited batch, from its arrival to the next step: the loads of other readers may evict it meanwhile. */
+    @Nullable
+    RecordBatch loaded;
 
     boolean ended;
 

@@ -23,9 +23,14 @@ final class RecordScanner {
     }
 
     /** Continues in a batch, which need not be in the cache. */
-void use(RecordBatch next) { batch = next; batchPosition = next.position(); baseTimestampMs = next.baseTimestampMs(); view = next.bytes(); }
+    void use(RecordBatch next) {
+        batch = next;
+        batchPosition = next.position();
+        baseTimestampMs = next.baseTimestampMs();
+        view = next.bytes();
+    }
 
-/** Reads the record at a retained offset into {@link #message}; false if its batch is not in memory. */
+    /** Reads the record at a retained offset into {@link #message}; false if its batch is not in memory. */
     boolean read(long offset) {
         long position = lane.positionOf(offset);
         RecordBatch current = batch;

@@ -251,7 +251,7 @@ public final class StreamReads {
         } else {
             fill(read, lane);
         }
-read.loaded = null;
+        read.loaded = null;
     }
 
     private void fill(PendingRead read, Lane lane) {
@@ -259,8 +259,11 @@ read.loaded = null;
         long offset = read.command.offset();
         long end = lane.nextSequence();
         RecordScanner scanner = new RecordScanner(loader, lane);
-boolean evicted = false;
-if (read.loaded != null) { evicted = loader.cached(read.loaded.position()) == null; scanner.use(read.loaded); }
+        boolean evicted = false;
+        if (read.loaded != null) {
+            evicted = loader.cached(read.loaded.position()) == null;
+            scanner.use(read.loaded);
+        }
         EntryPacker packer = new EntryPacker(maxBytes, end - offset);
         Selector selector = read.selector;
         for (long limit = selector == null ? end : Math.min(end, offset + SELECTED_PER_READ);
@@ -281,7 +284,10 @@ if (read.loaded != null) { evicted = loader.cached(read.loaded.position()) == nu
             respond(read, packer.count(), packer.finish());
         } else {
             long position = lane.positionOf(offset);
-loader.await(position, () -> { read.loaded = loader.cached(position); schedule(read); });
+            loader.await(position, () -> {
+                read.loaded = loader.cached(position);
+                schedule(read);
+            });
         }
     }
 
