@@ -5,6 +5,8 @@ import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.kafka.topic.Topic;
 import io.corduroy.kafka.topic.Topics;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.apache.kafka.common.requests.ApiError;
 final class OpenShares {
 
     private static final int MAX_TOPICS = 10_000;
+    private static final int DELETION_GRACE_MS = 3_000;
 
     private record OpenTopic(CompletableFuture<Topic> topic, Map<Integer, CompletableFuture<Share>> shares) {}
 
@@ -51,12 +54,28 @@ final class OpenShares {
             throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
                     "topic \"" + topic.name() + "\" has no partition " + partition);
         }
+        return request(call, topic, partition, Map.of())
+                .exceptionallyCompose(failure -> topic.layout().isExplicit() && KafkaErrors.is(failure, ErrorCode.DESTINATION_UNKNOWN)
+                        ? createMissing(call, topic, partition) : CompletableFuture.failedFuture(failure));
+    }
+
+    /**
+     * A failover can interrupt the creation of a topic before all shares exist. Given the layout, the log partition confirms
+     * it with the home and creates the share. That would cancel a deletion in progress, which gets time to finish first.
+     */
+    private static CompletableFuture<Share> createMissing(Call call, Topic topic, int partition) {
+        CompletableFuture<Map<String, String>> layout = new CompletableFuture<>();
+        call.session().loop().schedule(DELETION_GRACE_MS, () -> layout.complete(Map.of(DestinationSetting.LAYOUT.key(), topic.layout().text())));
+        return layout.thenCompose(settings -> request(call, topic, partition, settings));
+    }
+
+    private static CompletableFuture<Share> request(Call call, Topic topic, int partition, Map<String, String> settings) {
         int log = topic.layout().partitionOf(partition);
         return call.session()
                 .request(
                         log,
                         ServerFrame.DestinationOpened.class,
-                        id -> new ClientFrame.OpenDestination(log, id, topic.shareName(partition), false))
+                        id -> new ClientFrame.OpenDestination(log, id, topic.shareName(partition), false, settings))
                 .thenApply(opened -> new Share(log, opened.destinationId()));
     }
 }
