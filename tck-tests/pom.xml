@@ -38,6 +38,12 @@
 
     <profiles>
         <profile>
+            <id>full</id>
+            <modules>
+                <module>kafka</module>
+            </modules>
+        </profile>
+        <profile>
             <!-- mvn -Partemis -pl tck-tests/conformance-artemis -am verify …: what another provider says. -->
             <id>artemis</id>
             <modules>

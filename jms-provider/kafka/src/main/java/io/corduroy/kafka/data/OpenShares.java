@@ -4,9 +4,9 @@ import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.kafka.topic.Topic;
 import io.corduroy.kafka.topic.Topics;
-import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.HashMap;
 import java.util.Map;
@@ -55,8 +55,10 @@ final class OpenShares {
                     "topic \"" + topic.name() + "\" has no partition " + partition);
         }
         return request(call, topic, partition, Map.of())
-                .exceptionallyCompose(failure -> topic.layout().isExplicit() && KafkaErrors.is(failure, ErrorCode.DESTINATION_UNKNOWN)
-                        ? createMissing(call, topic, partition) : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(
+                        failure -> topic.layout().isExplicit() && KafkaErrors.is(failure, ErrorCode.DESTINATION_UNKNOWN)
+                                ? createMissing(call, topic, partition)
+                                : CompletableFuture.failedFuture(failure));
     }
 
     /**
@@ -65,11 +67,17 @@ final class OpenShares {
      */
     private static CompletableFuture<Share> createMissing(Call call, Topic topic, int partition) {
         CompletableFuture<Map<String, String>> layout = new CompletableFuture<>();
-        call.session().loop().schedule(DELETION_GRACE_MS, () -> layout.complete(Map.of(DestinationSetting.LAYOUT.key(), topic.layout().text())));
+        call.session()
+                .loop()
+                .schedule(
+                        DELETION_GRACE_MS,
+                        () -> layout.complete(Map.of(
+                                DestinationSetting.LAYOUT.key(), topic.layout().text())));
         return layout.thenCompose(settings -> request(call, topic, partition, settings));
     }
 
-    private static CompletableFuture<Share> request(Call call, Topic topic, int partition, Map<String, String> settings) {
+    private static CompletableFuture<Share> request(
+            Call call, Topic topic, int partition, Map<String, String> settings) {
         int log = topic.layout().partitionOf(partition);
         return call.session()
                 .request(

@@ -1,0 +1,75 @@
+package io.corduroy.interop.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.interop.Checkout;
+import io.corduroy.interop.Cluster;
+import io.corduroy.interop.Ports;
+import io.corduroy.interop.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs one script against Apache Kafka and Corduroy. The calls whose outcomes differ are exactly those in the manual. */
+class KafkaComparisonTest {
+    private static final long SEED = Long.getLong("kafka.seed", 1);
+    private static final int STEPS = Integer.getInteger("kafka.steps", 300);
+
+    @Test
+    void differsFromKafkaOnlyAsDocumented(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        int port = Ports.freePair();
+        Map<String, String> ours;
+        Map<String, String> theirs;
+        try (Program kafka = ApacheKafka.start(directory, port);
+                Cluster cluster = new Cluster(directory, 1)) {
+            ours = runScript(cluster.bootstrap(), "corduroy");
+            assertThat(kafka.isRunning())
+                    .as("Kafka is running: %s", kafka.diagnostics())
+                    .isTrue();
+            theirs = runScript("127.0.0.1:" + port, "kafka");
+        }
+
+        List<String> differences = Stream.concat(theirs.keySet().stream(), ours.keySet().stream())
+                .distinct()
+                .filter(call -> !Objects.equals(theirs.get(call), ours.get(call)))
+                .map(call -> "| " + call + " | " + theirs.get(call) + " | " + ours.get(call) + " |")
+                .toList();
+        assertThat(differences)
+                .as(
+                        "differences in %d outcomes; replay with -Dkafka.seed=%d -Dkafka.steps=%d",
+                        theirs.size(), SEED, STEPS)
+                .containsExactlyInAnyOrderElementsOf(documented());
+    }
+
+    private static Map<String, String> runScript(String bootstrap, String broker) throws Exception {
+        try (Transcript transcript = new Transcript(bootstrap)) {
+            try {
+                new RandomCalls(transcript, SEED).run(STEPS);
+                new EdgeCalls(transcript).run();
+            } finally {
+                Files.write(
+                        Path.of("target", "transcript-" + broker + ".txt"),
+                        transcript.outcomes().entrySet().stream()
+                                .map(call -> call.getKey() + " -> " + call.getValue())
+                                .toList());
+            }
+            return transcript.outcomes();
+        }
+    }
+
+    private static List<String> documented() throws IOException {
+        return Files.readAllLines(Checkout.file("docs/kafka.md")).stream()
+                .dropWhile(line -> !line.equals("| Call | Kafka | Corduroy |"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("|"))
+                .map(line -> line.replace("`", ""))
+                .toList();
+    }
+}

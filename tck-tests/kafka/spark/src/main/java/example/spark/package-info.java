@@ -1,0 +1,5 @@
+/** A Spark job that reads a Corduroy stream. */
+@NullMarked
+package example.spark;
+
+import org.jspecify.annotations.NullMarked;

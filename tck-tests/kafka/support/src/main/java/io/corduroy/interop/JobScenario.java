@@ -1,0 +1,80 @@
+package io.corduroy.interop;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Sends orders by JMS and runs a job over them. The broker is killed once during the sends and once during the job. */
+public final class JobScenario {
+    /** The number of orders. */
+    public static final int ORDERS = Integer.getInteger("kafka.messages", 100_000);
+
+    /** The number of partitions of the stream. */
+    public static final int PARTITIONS = 4;
+
+    /** Less than an order's key and value, so a job that has received this much per order is not finished. */
+    private static final long BYTES_PER_ORDER_BEFORE_KILL = 35;
+
+    private JobScenario() {}
+
+    /**
+     * Runs the job of the module under test, and returns its output.
+     *
+     * @param launch VM options and the main class, which takes the bootstrap address, the topic and the arguments
+     */
+    public static List<String> run(Path directory, List<String> launch, Object... arguments) throws Exception {
+        try (StallingProxy proxy = new StallingProxy(ORDERS * BYTES_PER_ORDER_BEFORE_KILL);
+                Cluster cluster = new Cluster(directory, 1, "kafka.advertised=" + proxy.address())) {
+            proxy.forwardTo(cluster.kafkaPort(1));
+            cluster.createStream("orders", PARTITIONS);
+            send(cluster);
+
+            String classPath = Path.of("target/classes").toAbsolutePath()
+                    + File.pathSeparator
+                    + Files.readString(Path.of("target/classpath"));
+            List<String> command = new ArrayList<>(Program.java("-Djava.io.tmpdir=" + directory, "-cp", classPath));
+            command.addAll(launch);
+            command.addAll(List.of(proxy.address(), "orders"));
+            try (Program job = new Program(directory, "job", command, arguments)) {
+                Await.until("the job has read part of the stream", () -> proxy.isStalled() || !job.isRunning());
+                kill(cluster, job);
+                proxy.resume();
+                cluster.node(1).start();
+                return job.finish();
+            }
+        }
+    }
+
+    /** Returns a line per customer with the number of orders and their sum in cents. No two orders have the same amount. */
+    public static List<String> expectedTotals() {
+        return IntStream.range(0, 100)
+                .mapToObj(customer -> {
+                    var cents = IntStream.iterate(customer, id -> id < ORDERS, id -> id + 100)
+                            .map(id -> 500 + id)
+                            .summaryStatistics();
+                    return "customer-" + customer + " " + cents.getCount() + " " + cents.getSum();
+                })
+                .toList();
+    }
+
+    private static void send(Cluster cluster) throws Exception {
+        try (Program sender = cluster.jmsExample("SendOrders.java", "orders", ORDERS)) {
+            Await.until(
+                    "a quarter of the orders is committed",
+                    () -> sender.output().size() * 1000L >= ORDERS / 4);
+            kill(cluster, sender);
+            cluster.node(1).start();
+            sender.finish();
+        }
+    }
+
+    private static void kill(Cluster cluster, Program client) throws Exception {
+        cluster.node(1).kill();
+        if (!client.isRunning()) {
+            throw new AssertionError("the client ended before the broker was killed: " + client.output());
+        }
+    }
+}
