@@ -62,6 +62,23 @@ class SelectorIndexTest {
         assertThat((long) partition.reads).isEqualTo(before);
     }
 
+    @Test
+    void aRewoundMessageIsFound() {
+        String name = TestClient.ORDERS.name();
+        client.tell(client.admin("queue.alter", Map.of("name", name, "retention-time", "1h")));
+        partition.settle();
+        send(1, "first");
+        send(2, "second");
+        List<ServerFrame.Deliver> first = select("n = 1", 10);
+        client.acknowledge(consumer, first);
+        assertThat(select("n = 1", 10)).isEmpty();
+
+        client.tell(client.admin("queue.rewind", Map.of("name", name, "to", "earliest")));
+        partition.settle();
+
+        assertThat(select("n = 1", 10)).extracting(TestClient::textOf).containsExactly("first");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
     void everyConsumerGetsTheOldestMatches(int seed) {
