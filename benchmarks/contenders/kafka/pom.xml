@@ -10,11 +10,19 @@
     <artifactId>corduroy-contender-kafka</artifactId>
     <name>Corduroy: contender, Apache Kafka</name>
 
-    <properties>
-        <kafka.version>4.4.0</kafka.version>
-    </properties>
-
     <dependencies>
+        <dependency>
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka-tools</artifactId>
+            <version>${kafka.version}</version>
+            <exclusions>
+                <!-- The server brings all that the performance tools need. -->
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka_2.13</artifactId>

@@ -1,0 +1,208 @@
+package io.corduroy.contender;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.tools.ConsumerPerformance;
+import org.apache.kafka.tools.ProducerPerformance;
+
+/**
+ * Runs Kafka's producer and consumer performance tools against Kafka without fsync and Corduroy with fsync, in alternating
+ * order, and prints medians. The tools run in this JVM, and a first round warms up both them and the servers.
+ *
+ * <p>Arguments: producer configs as {@code name=value}. System properties: {@code rounds}, {@code sizes}, {@code mib} (per
+ * run) and {@code partitions}. Run it in the project's root.
+ */
+public final class PerformanceTools {
+
+    private static final int ROUNDS = Integer.getInteger("rounds", 5);
+    private static final int PARTITIONS = Integer.getInteger("partitions", 1);
+    private static final long RUN_BYTES = Long.getLong("mib", 250) << 20;
+    private static final Pattern PRODUCED = Pattern.compile("(?m)^(\\d+) records sent, ([\\d.]+) records/sec.*99.9th");
+    /** The record count and the last column, whose rate excludes joining the group. */
+    private static final Pattern CONSUMED = Pattern.compile("(?m)^\\d(?:[^,]+, ){4}(\\d+), .*, ([\\d.]+)$");
+
+    private record Run(double perSecond, double serverNsPerRecord) {}
+
+    private record Server(Process process, String address, Map<String, List<Run>> runs) implements AutoCloseable {
+        long cpuNs() {
+            return process.info().totalCpuDuration().orElseThrow().toNanos();
+        }
+
+        @Override
+        public void close() {
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    private interface Tool {
+        void run(String[] arguments) throws Exception;
+    }
+
+    private PerformanceTools() {}
+
+    /** Fails if a tool does not transfer every record. */
+    public static void main(String[] producerConfigs) throws Exception {
+        Locale.setDefault(Locale.ROOT);
+        Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "kafka-tools");
+        try (Server kafka = start(
+                        directory.resolve("kafka.log"),
+                        port -> List.of(
+                                Path.of(System.getProperty("java.home"), "bin", "java")
+                                        .toString(),
+                                "-XX:+UseG1GC",
+                                "-Xms1g",
+                                "-Xmx1g",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                KafkaServer.class.getName(),
+                                directory + "/kafka",
+                                String.valueOf(port),
+                                "OS"));
+                Server corduroy = start(
+                        directory.resolve("corduroy.log"),
+                        port -> List.of(
+                                "jms-provider/cli/target/corduroy",
+                                "server",
+                                "start",
+                                "--data",
+                                directory + "/corduroy",
+                                "--set",
+                                "listen.address=127.0.0.1:0",
+                                "--set",
+                                "kafka.address=127.0.0.1:" + port))) {
+            for (int round = 0; round <= ROUNDS; round++) {
+                for (String size : System.getProperty("sizes", "100,1024").split(",", -1)) {
+                    for (Server server : round % 2 == 0 ? List.of(kafka, corduroy) : List.of(corduroy, kafka)) {
+                        produceAndConsume(server, round, Integer.parseInt(size), String.join(" ", producerConfigs));
+                        syncDisk(directory);
+                    }
+                }
+            }
+            report(kafka, corduroy);
+        }
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    private static Server start(Path log, IntFunction<List<String>> command) throws IOException {
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        ProcessBuilder builder = new ProcessBuilder(command.apply(port))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.environment().putIfAbsent("JAVA_OPTS", "-Xms1g -Xmx1g");
+        Process process = builder.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        return new Server(process, "127.0.0.1:" + port, new LinkedHashMap<>());
+    }
+
+    /** Otherwise the kernel writes Kafka's dirty pages during the next server's run. */
+    private static void syncDisk(Path directory) throws IOException, InterruptedException {
+        new ProcessBuilder("sync", "-f", directory.toString())
+                .inheritIO()
+                .start()
+                .waitFor();
+    }
+
+    private static void produceAndConsume(Server server, int round, int size, String configs) throws Exception {
+        String topic = "load-" + round + "-" + size;
+        long count = RUN_BYTES / size;
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", server.address()))) {
+            admin.createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) 1)))
+                    .all()
+                    .get();
+            admin.listOffsets(Map.of(new TopicPartition(topic, PARTITIONS - 1), OffsetSpec.latest()))
+                    .all()
+                    .get();
+        }
+        String common = "--bootstrap-server " + server.address() + " --topic " + topic + " --num-records " + count;
+        Run produced = measure(
+                server,
+                ProducerPerformance::main,
+                common + " --throughput -1 --record-size " + size
+                        + (configs.isEmpty() ? "" : " --command-property " + configs),
+                PRODUCED,
+                count);
+        Run consumed = measure(server, ConsumerPerformance::main, common + " --group " + topic, CONSUMED, count);
+        if (round > 0) {
+            server.runs()
+                    .computeIfAbsent("produce " + size + " B", load -> new ArrayList<>())
+                    .add(produced);
+            server.runs()
+                    .computeIfAbsent("consume " + size + " B", load -> new ArrayList<>())
+                    .add(consumed);
+        }
+    }
+
+    private static Run measure(Server server, Tool tool, String arguments, Pattern summary, long count)
+            throws Exception {
+        PrintStream console = System.out;
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        long cpuNs = server.cpuNs();
+        System.setOut(new PrintStream(output, true, UTF_8));
+        try {
+            tool.run(arguments.split(" ", -1));
+        } finally {
+            System.setOut(console);
+        }
+        Matcher result = summary.matcher(output.toString(UTF_8));
+        if (!result.find() || Long.parseLong(result.group(1)) != count) {
+            throw new IOException("expected " + count + " records with " + arguments + ":\n" + output.toString(UTF_8));
+        }
+        return new Run(Double.parseDouble(result.group(2)), (server.cpuNs() - cpuNs) / (double) count);
+    }
+
+    private static void report(Server kafka, Server corduroy) {
+        System.out.println("load                Kafka/s  Corduroy/s  ratio (range)      server CPU ns per record");
+        kafka.runs().forEach((load, theirs) -> {
+            List<Run> ours = corduroy.runs().getOrDefault(load, List.of());
+            List<Double> ratios = IntStream.range(0, ROUNDS)
+                    .mapToObj(i -> ours.get(i).perSecond() / theirs.get(i).perSecond())
+                    .toList();
+            System.out.printf(
+                    "%-15s %,11.0f %,11.0f  %.2f (%.2f-%.2f)   Kafka %.0f, Corduroy %.0f%n",
+                    load,
+                    median(theirs, Run::perSecond),
+                    median(ours, Run::perSecond),
+                    median(ratios, Double::doubleValue),
+                    Collections.min(ratios),
+                    Collections.max(ratios),
+                    median(theirs, Run::serverNsPerRecord),
+                    median(ours, Run::serverNsPerRecord));
+        });
+    }
+
+    private static <T> double median(List<T> items, ToDoubleFunction<T> value) {
+        double[] sorted = items.stream().mapToDouble(value).sorted().toArray();
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+}
