@@ -42,6 +42,11 @@ public interface PartitionShell {
     /** The partition that a destination is placed on; never changes. */
     int partitionOf(DestinationName destination);
 
+    /** When the node finished starting, so that clients could reconnect; {@link Long#MAX_VALUE} until then. */
+    default long servingSinceMs() {
+        return Long.MIN_VALUE;
+    }
+
     /** The number of active partitions: those that clients see and that may hold destinations. It only grows. */
     default int partitionCount() {
         return 1;

@@ -48,6 +48,11 @@ record ShellEffects(int partition, PartitionShell shell) implements Effects {
     }
 
     @Override
+    public long servingSinceMs() {
+        return shell.servingSinceMs();
+    }
+
+    @Override
     public int partitionCount() {
         return shell.partitionCount();
     }

@@ -162,6 +162,24 @@ class RecoveryTest {
     }
 
     @Test
+    void theGracePeriodAfterARestartBeginsWhenTheNodeServes() {
+        client.send(producer, queue, "a");
+        client.consume(1, queue, 10);
+        partition.servingSinceMs = Long.MAX_VALUE;
+        partition.crash();
+        partition.advance(3 * config().graceMs());
+        partition.advance(config().graceMs() / 2);
+        partition.servingSinceMs = partition.nowMs;
+        TestClient other = stranger();
+        other.consume(1, queue, 10);
+
+        partition.advance(config().graceMs() - 1);
+        assertThat(other.takeTexts()).isEmpty();
+        partition.advance(1);
+        assertThat(other.takeTexts()).containsExactly("a");
+    }
+
+    @Test
     void aLostLinkKeepsItsDeliveriesForTheGracePeriodAndReturnsThemMarked() {
         client.send(producer, queue, "a");
         client.consume(1, queue, 10);

@@ -81,6 +81,7 @@ final class TestPartition implements PartitionShell {
     int level = ClusterLevel.NEWEST;
     boolean checking = true;
     int partitionCount = 1;
+    long servingSinceMs = Long.MIN_VALUE;
     /** How many reads were asked for so far. */
     int reads;
 
@@ -176,6 +177,11 @@ final class TestPartition implements PartitionShell {
     @Override
     public int standaloneLevel() {
         return level;
+    }
+
+    @Override
+    public long servingSinceMs() {
+        return servingSinceMs;
     }
 
     @Override

@@ -244,6 +244,7 @@ public final class Node implements AutoCloseable {
             if (!alone) {
                 return startInCluster(host.config(), identity, storage, loops, disks, host, authenticator, release);
             }
+            host.runners().forEach(partition -> partition.setServing(false));
             StandalonePartitions standalone = new StandalonePartitions(identity.node(), host, storage, clockMs);
             return new Node(
                             host.config(),
@@ -338,6 +339,7 @@ public final class Node implements AutoCloseable {
             metrics().publishBean("Administration", new AdministrationBean(administration));
         }
         startListeners();
+        partitions.forEach(partition -> partition.setServing(true));
         return this;
     }
 

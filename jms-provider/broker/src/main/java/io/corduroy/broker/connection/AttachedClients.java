@@ -364,7 +364,12 @@ public final class AttachedClients {
     }
 
     public void onTimer() {
+        // Other partitions may take longer to recover, and no client can connect before all have.
+        long servingMs = shell.servingSinceMs() == Long.MAX_VALUE ? journal.nowMs() : shell.servingSinceMs();
         for (AttachedClient client : List.copyOf(inOrder)) {
+            if (!client.connected && servingMs <= journal.nowMs()) {
+                client.graceEndMs = Math.max(client.graceEndMs, servingMs + config.graceMs());
+            }
             if (!client.connected && client.graceEndMs <= journal.nowMs()) {
                 LOG.info(
                         "client did not reconnect within the grace period: partition={} client={}",

@@ -26,6 +26,8 @@ public interface Effects {
 
     int partitionOf(DestinationName destination);
 
+    long servingSinceMs();
+
     int partitionCount();
 
     int hashModulus();

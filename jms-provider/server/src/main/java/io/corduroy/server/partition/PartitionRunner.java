@@ -56,6 +56,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     private final DiskThreads disks;
     private final Neighbours neighbours;
     private final LongSupplier clockMs;
+    private volatile long servingSinceMs = Long.MIN_VALUE;
     private final EngineDisk disk;
 
     // Owned by the loop, once it has been started.
@@ -339,6 +340,16 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     @Override
     public int partitionOf(DestinationName destination) {
         return neighbours.partitionOf(destination);
+    }
+
+    @Override
+    public long servingSinceMs() {
+        return servingSinceMs;
+    }
+
+    /** Suspends or starts the grace periods of clients that were connected before a restart. Any thread. */
+    public void setServing(boolean serving) {
+        servingSinceMs = serving ? clockMs.getAsLong() : Long.MAX_VALUE;
     }
 
     @Override
