@@ -31,6 +31,11 @@
             <artifactId>jackson-core</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-kafka</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.seleniumhq.selenium</groupId>
             <artifactId>selenium-chrome-driver</artifactId>
             <version>${selenium.version}</version>

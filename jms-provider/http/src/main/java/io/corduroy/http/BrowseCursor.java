@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** One pass over a destination's messages. One thread at a time. */
@@ -37,7 +39,8 @@ final class BrowseCursor implements AutoCloseable {
     private boolean open;
     private boolean atEnd;
 
-    record Query(DestinationName destination, String selector, boolean retained) {}
+    /** With {@code streamOptions}, a stream is read by offset. */
+    record Query(DestinationName destination, String selector, boolean retained, Map<String, String> streamOptions) {}
 
     BrowseCursor(BlockingClient client, Query query) {
         this.client = client;
@@ -80,7 +83,8 @@ final class BrowseCursor implements AutoCloseable {
                         ? ClientFrame.OpenConsumer.Mode.BROWSE
                         : ClientFrame.OpenConsumer.Mode.BROWSE_RETAINED,
                 PREFETCH,
-                PREFETCH_BYTES);
+                PREFETCH_BYTES,
+                query.streamOptions());
         PendingResult.<Nothing>call(client, (engine, done) -> {
             engine.openSession(SESSION);
             engine.start();
@@ -91,7 +95,7 @@ final class BrowseCursor implements AutoCloseable {
     private boolean lookAhead(long deadlineNs) {
         try {
             if (next.isEmpty()) {
-                client.poll(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()))
+                poll(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()))
                         .ifPresent(event -> {
                             if (event.failure().isPresent()) {
                                 throw ApiException.of(event.failure().get());
@@ -105,6 +109,24 @@ final class BrowseCursor implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw ApiException.of(Failure.closed());
         }
+    }
+
+    /** A stream has no end event: the pass ends when a drain delivers nothing. */
+    private Optional<BlockingClient.Event> poll(long timeoutMs) throws InterruptedException {
+        if (query.streamOptions().isEmpty()) {
+            return client.poll(timeoutMs);
+        }
+        Optional<BlockingClient.Event> prefetched = client.poll(0);
+        if (prefetched.isPresent()) {
+            return prefetched;
+        }
+        BlockingQueue<Optional<Failure>> outcome = new ArrayBlockingQueue<>(1);
+        client.<Nothing>submit(
+                (engine, done) -> engine.drain(CONSUMER, done),
+                Completion.of(done -> outcome.add(Optional.empty()), failure -> outcome.add(Optional.of(failure))));
+        Optional<BlockingClient.Event> end = Optional.ofNullable(outcome.poll(timeoutMs, TimeUnit.MILLISECONDS))
+                .map(failure -> new BlockingClient.Event(Optional.empty(), failure));
+        return client.poll(0).or(() -> end);
     }
 
     /** The start of a large body; empty if the message has been consumed in the meantime. */

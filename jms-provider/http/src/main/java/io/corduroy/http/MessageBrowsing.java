@@ -2,6 +2,7 @@ package io.corduroy.http;
 
 import io.corduroy.broker.access.Right;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
 import java.util.LinkedHashMap;
@@ -20,6 +21,8 @@ final class MessageBrowsing implements AutoCloseable {
             new Fields.Field("kind", "string", "queue (default) or topic."),
             new Fields.Field("selector", "string", "Only messages that match this JMS selector."),
             new Fields.Field("retained", "boolean", "Include in-flight and retained messages. Always so for a topic."),
+            new Fields.Field("from", "string", "Read a stream from " + StreamStart.ALLOWED + "."),
+            new Fields.Field("stream-partition", "integer", "Read only this partition of a stream, counted from 0."),
             new Fields.Field("count", "integer", "Maximum number of messages, up to 100. Default: 25."),
             new Fields.Field(
                     "cursor",
@@ -43,7 +46,7 @@ final class MessageBrowsing implements AutoCloseable {
         new Commands(context.node().administration())
                 .authorize(caller, "message.browse", user -> user.denial(Right.BROWSE, destination));
         BrowseCursor.Query query = new BrowseCursor.Query(
-                destination, fields.text("selector").orElse(""), fields.chooses("retained", "false", "true"));
+                destination, fields.text("selector").orElse(""), fields.chooses("retained", "false", "true"), streamOptions(fields));
         long count = fields.number("count", 1, 100, 25);
         BrowseCursor cursor = fields.text("cursor")
                 .map(token -> take(new CursorKey(token, caller.user(), query))
@@ -64,6 +67,19 @@ final class MessageBrowsing implements AutoCloseable {
             cursor.close();
             throw e;
         }
+    }
+
+    private static Map<String, String> streamOptions(Fields fields) {
+        Map<String, String> options = new LinkedHashMap<>();
+        fields.text("from").ifPresent(start -> options.put(StreamStart.OPTION, start));
+        fields.text("stream-partition").ifPresent(partition -> {
+            options.put(StreamStart.PARTITION_OPTION, partition);
+            options.putIfAbsent(StreamStart.OPTION, "earliest");
+        });
+        if (!options.isEmpty() && fields.destination().kind().isQueue()) {
+            throw ApiException.invalid("\"from\" and \"stream-partition\" require a stream, whose \"kind\" is topic");
+        }
+        return options;
     }
 
     private synchronized Optional<BrowseCursor> take(CursorKey key) {

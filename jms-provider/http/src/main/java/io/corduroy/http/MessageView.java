@@ -33,7 +33,9 @@ final class MessageView {
             new Fields.Field("priority", "integer", "JMSPriority."),
             new Fields.Field("persistent", "boolean", "JMSDeliveryMode."),
             new Fields.Field("deliveries", "integer", "JMSXDeliveryCount of the next delivery."),
-            new Fields.Field("partition", "integer", "Partition that holds it."),
+            new Fields.Field("partition", "integer", "Log partition that holds it."),
+            new Fields.Field("stream-partition", "integer", "Partition of the stream, counted from 0."),
+            new Fields.Field("offset", "integer", "Offset in the stream partition."),
             new Fields.Field("origin", "string", "Destination that it was moved from."),
             new Fields.Field("reason", "string", "Why it was moved."),
             new Fields.Field("correlation-id", "string", "JMSCorrelationID."),
@@ -76,6 +78,10 @@ final class MessageView {
                 "reason",
                 origin.reason());
         row.values().removeIf(""::equals);
+        if (delivery.fromStream()) {
+            row.put("stream-partition", delivery.streamPartition());
+            row.put("offset", delivery.offset());
+        }
         try {
             EncodedMessage message = EncodedMessage.of(delivery.message());
             message.correlationIdBytes().ifPresent(value -> row.put("correlation-id", textOf(value)));

@@ -6,8 +6,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
@@ -87,7 +87,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Returns false if a live update replaced the control before it could be activated. */
-    private boolean activate(WebElement control) {
+    boolean activate(WebElement control) {
         try {
             if (input == Input.MOUSE) {
                 control.click();
@@ -149,10 +149,12 @@ final class Browser implements AutoCloseable {
         return this;
     }
 
-    private WebElement find(String label) {
+    WebElement find(String label) {
+        List<WebElement> found = new ArrayList<>();
         TestNode.await(
-                () -> "the control " + label + " in:\n" + text(), () -> driver.executeScript(FIND, label) != null);
-        return (WebElement) Objects.requireNonNull(driver.executeScript(FIND, label));
+                () -> "the control " + label + " in:\n" + text(),
+                () -> driver.executeScript(FIND, label) instanceof WebElement control && found.add(control));
+        return found.get(0);
     }
 
     private void tabTo(WebElement control) {

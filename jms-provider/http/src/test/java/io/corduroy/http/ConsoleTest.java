@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 
 /** Every action of the console, by mouse and by keyboard. Screenshots go to {@code target/screenshots}. */
 @Tag("full")
@@ -329,6 +330,17 @@ class ConsoleTest {
         browser.input = Browser.Input.KEYBOARD;
         assertThat(browser.press("Skip to content").script("return document.activeElement.tagName"))
                 .isEqualTo("H1");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aReplacedControlIsLookedUpAgain(Browser.Input input) {
+        browser.input = input;
+        WebElement replaced = browser.open(node, "").sees("Longest queues").find("Topics");
+        browser.script("arguments[0].replaceWith(arguments[0].cloneNode(true))", replaced);
+
+        assertThat(browser.activate(replaced)).isFalse();
+        browser.press("Topics").sees("There are no topics.");
     }
 
     @Test

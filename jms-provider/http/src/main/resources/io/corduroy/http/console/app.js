@@ -5,10 +5,13 @@ import {connections, consumers, transactions} from './clients.js';
 import {queue, queues, topic, topics} from './destinations.js';
 import {closeDialogs, field, form} from './dialogs.js';
 import {fill, h, visible} from './dom.js';
+import {group, groups} from './groups.js';
 import {nodes} from './nodes.js';
 import {overview} from './overview.js';
+import {trace} from './trace.js';
 
-const PAGES = new Map(Object.entries({overview, queues, queue, topics, topic, connections, consumers, transactions, nodes}));
+const PAGES = new Map(Object.entries(
+  {overview, queues, queue, topics, topic, connections, consumers, groups, group, transactions, trace, nodes}));
 const [MIN_POLL_MS, MAX_POLL_MS] = [2000, 15_000];
 const find = selector => document.querySelector(selector);
 const heading = title => h('h1', {tabindex: -1}, title);
@@ -32,15 +35,19 @@ function show(title, ...content) {
   find('h1').focus();
 }
 
-function showPage() {
+async function showPage() {
   if (!signedIn) return;
   const [name, query] = (location.hash.slice(1) || 'overview').split('?');
-  const page = PAGES.get(name)?.(Object.fromEntries(new URLSearchParams(query))) ?? {title: 'Page not found', parts: []};
+  const pending = parts = [];
+  find('main').replaceChildren(heading('Loading…'));
+  const page = await PAGES.get(name)?.(Object.fromEntries(new URLSearchParams(query))) ?? {title: 'Page not found', parts: []};
+  if (parts !== pending) return; // the user has moved on
   parts = page.parts.filter(Boolean);
   document.querySelectorAll('nav a').forEach(item => {
     item.ariaCurrent = item.hash === `#${page.section ?? name}` ? 'page' : null;
   });
-  show(page.title, h('div', {class: 'bar'}, heading(page.title), page.buttons), ...parts.map(part => part.element));
+  const buttons = h('div', {class: 'bar'}, page.buttons);
+  show(page.title, h('div', {class: 'bar'}, heading(page.title), buttons), ...parts.map(part => part.element));
   parts.forEach(part => poll(part, true));
 }
 

@@ -3,6 +3,7 @@
 import {action} from './dialogs.js';
 import {badge, link} from './dom.js';
 import {duration, label} from './format.js';
+import {destinationLink} from './routing.js';
 import {actions, amount, table, text} from './table.js';
 
 const STATUS = {
@@ -31,9 +32,9 @@ export const connections = () => ({
 export const consumerTable = options => table({
   operation: 'consumer/list', keys: ['connection', 'consumer', 'partition'], empty: 'There are no consumers.',
   columns: [
-    {...text('name', 'Destination'), cell: row => link(row.kind.endsWith('queue') ? 'queue' : 'topic', {name: row.name}, row.name)},
-    text('subscription'), CLIENT, text('user'), text('selector'), text('partition'), STATUS, amount('in-flight'),
-    amount('held-ms', 'Held for', duration),
+    {...text('name', 'Destination'), cell: row => destinationLink(row.kind.endsWith('queue') ? 'queue' : 'topic', row.name)},
+    text('subscription'), CLIENT, text('user'), text('selector'), text('stream-partition', 'Partition'), text('partition', 'Log'),
+    STATUS, amount('in-flight'), amount('held-ms', 'Held for', duration),
   ],
   ...options,
 });

@@ -3,16 +3,21 @@
 import {rowsOf} from './api.js';
 import {trafficCharts} from './charts.js';
 import {consumerTable} from './clients.js';
-import {action, ask} from './dialogs.js';
-import {badge, button, fill, h, link, panel, tiles} from './dom.js';
-import {counted, duration, label, number, rateMeter} from './format.js';
+import {diagnosis} from './diagnosis.js';
+import {action, ask, field} from './dialogs.js';
+import {badge, button, fill, h, panel, tiles} from './dom.js';
+import {duration, number, rateMeter} from './format.js';
 import {messageBrowser, sendButton} from './messages.js';
+import {forkButton, rewindButton} from './replay.js';
+import {SUBSCRIBER_COLUMNS, bindingNote, destinationLink, isBinding, patternOf, wildcardNote} from './routing.js';
+import {addPartitionsButton, lagTable, offsetTable} from './streams.js';
 import {actions, amount, table, text, unsorted} from './table.js';
 
 const nameColumn = kind => ({
   ...text('name'),
   cell: row => [
-    link(kind, {name: row.name}, row.name), ' ',
+    destinationLink(kind, row.name), ' ',
+    kind === 'topic' && row.stream === 'true' && badge('Stream', 'good'),
     row.paused === 'true' && badge('Paused', 'warn'),
     row.kind.startsWith('temporary') && badge('Temporary', 'muted'),
   ],
@@ -27,14 +32,31 @@ export const queueTable = (title, query, paged) => table({
     unsorted(amount('out', 'Out/s')), OLDEST],
 });
 
-const createButton = kind => action(`Create ${kind}`, `${kind}/create`,
-  {style: 'primary', main: ['name'], done: (result, {name}) => `Created ${name}.`});
+/** A shortcut for the setting layout=even. */
+const evenPlacement = () => field('even-placement',
+  {type: 'boolean', description: 'Use the least used logs. Clients may need protocol version 2.'}, {
+    name: null,
+    change: ({target: {form, checked}}) => Object.assign(form.elements.layout, {value: checked ? 'even' : '', readOnly: checked}),
+  });
 
-export const queues = () => ({title: 'Queues', buttons: createButton('queue'), parts: [queueTable('All queues')]});
+const createButton = (noun, kind, options) => action(`Create ${noun}`, `${kind}/create`,
+  {style: 'primary', omit: ['stream'], done: (result, {name}) => `Created ${name}.`, ...options});
+
+export const queues = () => ({
+  title: 'Queues',
+  buttons: createButton('queue', 'queue', {main: ['name', 'partitions'], extra: evenPlacement}),
+  parts: [queueTable('All queues')],
+});
 
 export const topics = () => ({
   title: 'Topics',
-  buttons: createButton('topic'),
+  buttons: [
+    createButton('topic', 'topic', {main: ['name'], omit: []}),
+    createButton('stream', 'topic', {
+      summary: 'Create a topic that retains its messages, by default for 7 days, and gives each an offset.',
+      fixed: {stream: true}, main: ['name', 'partitions', 'retention-time'], extra: evenPlacement,
+    }),
+  ],
   parts: [table({
     title: 'All topics', operation: 'topic/list', query: {details: true}, keys: ['name'], prepare: rateMeter(),
     empty: 'There are no topics.',
@@ -43,7 +65,7 @@ export const topics = () => ({
 });
 
 /** What the pages of a queue and a topic share. `onStat` gets each sample and returns the tiles. */
-function destinationPage(kind, name, {buttons, parts, onStat}) {
+function destinationPage(kind, name, {title = name, buttons, parts, onStat}) {
   const figures = h('dl', {class: 'tiles'});
   const withRates = rateMeter();
   let current;
@@ -51,8 +73,9 @@ function destinationPage(kind, name, {buttons, parts, onStat}) {
     [current] = withRates(rows);
     fill(figures, tiles({...onStat(current), Consumers: number(current.consumers), Oldest: duration(current['oldest-ms'])}));
   });
+  const omit = kind === 'topic' ? ['stream', 'partitions'] : ['stream']; // adding partitions needs a confirmation
   const settings = button('Settings', () => ask(`${kind}/alter`,
-    {title: `Settings of ${name}`, verb: 'Save', fixed: {name}, current, done: () => 'Saved the settings.'}));
+    {title: `Settings of ${name}`, verb: 'Save', fixed: {name}, omit, current, done: () => 'Saved the settings.'}));
   const remove = action('Delete', `${kind}/delete`, {
     subject: name, style: 'danger', fixed: {name}, confirm: `Delete this ${kind} permanently.`,
     done() {
@@ -61,29 +84,14 @@ function destinationPage(kind, name, {buttons, parts, onStat}) {
     },
   });
   return {
-    title: name,
+    title,
     section: `${kind}s`,
-    buttons: [sendButton(kind, name), buttons, settings, remove],
+    buttons: [buttons, settings, remove],
     parts: [stat, ...parts, consumerTable({
       title: 'Consumers', body: {pattern: name}, paged: false,
       prepare: rows => rows.filter(row => row.name === name && row.kind.endsWith('queue') === (kind === 'queue')),
     })],
   };
-}
-
-const linkConnections = sentence => sentence.split(/(?<=connection )([0-9a-f-]{36})/)
-  .map((part, i) => i % 2 ? link('consumers', {connection: part}, part) : part);
-
-function diagnosis(name) {
-  const findings = h('div', {class: 'stack'});
-  const element = h('section', {class: 'card'}, h('h2', {}, 'Delivery status'), findings);
-  return panel(element, () => rowsOf('queue/diagnose', {name}), rows => {
-    const partitioned = new Set(rows.map(row => row.partition)).size > 1;
-    fill(findings, rows.map(row => h('p', {},
-      badge(label(row.reason), ['empty', 'flowing'].includes(row.reason) ? 'good' : 'warn'), ' ',
-      row.messages > 0 && h('strong', {}, `${counted(row.messages, 'message')}. `), linkConnections(row.detail),
-      partitioned && h('span', {class: 'muted'}, ` (partition ${row.partition})`))));
-  });
 }
 
 export function queue({name = ''}) {
@@ -95,32 +103,59 @@ export function queue({name = ''}) {
     ask(`queue/${verb.toLowerCase()}`, {title: `${verb} ${name}`, verb, fixed: {name}, done: () => notice});
   });
   return destinationPage('queue', name, {
-    buttons: [browser.buttons, pause],
-    parts: [diagnosis(name), charts, browser],
+    buttons: [sendButton('queue', name), browser.buttons, rewindButton('queue', name, {name}), forkButton(name), pause],
+    parts: [bindingNote(name), diagnosis(name), charts, browser],
     onStat(row) {
       verb = row.paused === 'true' ? 'Resume' : 'Pause';
       fill(pause, verb);
       charts.add(row);
-      return {'Messages': number(row.messages), 'In flight': number(row['in-flight']), 'Delayed': number(row.delayed)};
+      return {
+        'Messages': number(row.messages), 'In flight': number(row['in-flight']), 'Delayed': number(row.delayed),
+        ...row.retained > 0 && {Retained: number(row.retained)},
+        ...row.partitions > 1 && {Partitions: row.partitions},
+      };
     },
   });
 }
 
-export function topic({name = ''}) {
-  const unsubscribe = row => row.kind.endsWith('durable') && action('Unsubscribe', 'subscription/delete', {
-    subject: row.subscription, confirm: 'Delete the subscription and its messages permanently.',
-    fixed: {topic: name, subscription: row.subscription, 'client-id': row['client-id'], shared: row.kind.startsWith('shared')},
-    done: () => `Deleted ${row.subscription}.`,
-  });
-  const subscriptions = table({
+function subscriptionTable(name, isStream) {
+  function buttons(row) {
+    const subject = row.subscription;
+    const fixed = {topic: name, subscription: subject, 'client-id': row['client-id'], shared: row.kind.startsWith('shared')};
+    const [verb, confirm, notice] = isBinding(row)
+      ? ['Unbind', 'The queue misses the messages of this topic until a client binds it again.', `Unbound ${subject}.`]
+      : ['Unsubscribe', 'Delete the subscription and its messages permanently.', `Deleted ${subject}.`];
+    return [
+      !patternOf(name) && !isBinding(row) && rewindButton('subscription', subject, fixed, isStream),
+      action(verb, 'subscription/delete', {subject, fixed, confirm, done: () => notice}),
+    ];
+  }
+  return table({
     title: 'Subscriptions', operation: 'subscription/list', body: {topic: name}, keys: ['subscription', 'client-id', 'kind'],
     empty: 'There are no subscriptions.',
-    columns: [text('subscription'), text('client-id'), text('kind'), amount('messages'), amount('consumers'), actions(unsubscribe)],
+    columns: [...SUBSCRIBER_COLUMNS, amount('messages'), amount('consumers'), actions(row => row.kind.endsWith('durable') && buttons(row))],
   });
+}
+
+export async function topic({name = ''}) {
+  const [layout] = await rowsOf('topic/layout', {name}).catch(() => []); // the panels report failures
+  const isStream = layout?.stream === 'true';
+  const pattern = patternOf(name);
   return destinationPage('topic', name, {
-    buttons: action('Subscribe', 'subscription/create',
-      {fixed: {topic: name}, done: (result, {subscription}) => `Created ${subscription}.`}),
-    parts: [subscriptions, messageBrowser('topic', name)],
-    onStat: row => ({'Subscriptions': number(row.subscriptions), 'In per second': number(row.in), 'Retained': number(row.retained)}),
+    title: pattern && `Wildcard ${pattern}`,
+    buttons: [
+      !pattern && sendButton('topic', name),
+      action('Subscribe', 'subscription/create', {fixed: {topic: name}, done: (result, {subscription}) => `Created ${subscription}.`}),
+      isStream && addPartitionsButton(name),
+    ],
+    parts: [
+      pattern && wildcardNote(pattern), isStream && offsetTable(name), subscriptionTable(name, isStream),
+      isStream && lagTable(name), !pattern && messageBrowser('topic', name, isStream),
+    ],
+    onStat: row => ({
+      ...isStream && {Partitions: row.partitions},
+      Subscriptions: number(row.subscriptions),
+      ...!pattern && {'In per second': number(row.in), 'Retained': number(row.retained)},
+    }),
   });
 }

@@ -64,33 +64,59 @@ function parse(name, type, text) {
 /**
  * Asks for the arguments of an operation and runs it.
  *
+ * - summary, required: replace those of the description
  * - fixed: arguments that are not shown
  * - suggested: initial values
  * - current: initial values that are sent only if changed
  * - main: the fields outside "More options"
+ * - only, omit: the fields to offer, or to leave out
+ * - extra: content below the main fields
+ * - preview: returns the report of a dry run, which must precede the operation with the same arguments
  * - confirm: a consequence that the user must tick
  * - done: returns the notice for a result, or an element to show in the open dialog
  */
-export function ask(operation, {title, verb, fixed = {}, suggested = {}, current = {}, main, confirm, done}) {
-  const {summary, properties, required} = describe(operation);
-  const names = Object.keys(properties).filter(name => !(name in fixed));
+export function ask(operation, options) {
+  const {summary, properties, required} = {...describe(operation), ...options};
+  const {title, verb, fixed = {}, suggested = {}, current = {}, main, only, omit = [], extra, preview, confirm, done} = options;
+  const left = [...Object.keys(fixed), ...omit, ...preview ? ['dry-run', 'check'] : []];
+  const names = only ?? Object.keys(properties).filter(name => !left.includes(name));
   const more = main ? names.filter(name => !main.includes(name)) : [];
-  const input = name =>
-    field(name, properties[name], {required: required.includes(name), value: suggested[name] ?? current[name]});
+  const input = name => field(name, properties[name],
+    {required: required.includes(name), value: suggested[name] ?? current[name], input: preview && (() => showStep())});
   const report = h('div', {role: 'status'});
+  const consent = h('div', {});
   const content = [
     h('p', {class: 'muted'}, summary),
     (main ?? names).map(input),
+    extra?.(),
     more.length > 0 && h('details', {}, h('summary', {}, 'More options'), more.map(input)),
-    confirm && h('label', {class: 'bad'}, h('input', {type: 'checkbox', id: 'confirm', required: true}), ' ', confirm),
     report,
+    consent,
   ];
   const cancel = button('Cancel', () => dialog.close());
-  const submit = h('button', {class: confirm ? 'danger' : 'primary'}, verb);
+  const submit = h('button', {});
+  let step;
+
+  function showStep(dryRunReport) {
+    step = {final: !preview || Boolean(dryRunReport)};
+    fill(report, dryRunReport);
+    fill(consent, step.final && confirm
+      && h('label', {class: 'bad'}, h('input', {type: 'checkbox', id: 'confirm', required: true}), ' ', confirm));
+    fill(submit, step.final ? verb : 'Dry run');
+    submit.className = step.final && confirm ? 'danger' : 'primary';
+  }
+
+  showStep();
   const dialog = openDialog(title, form(content, [cancel, submit], async values => {
     const body = {...fixed};
     for (const [name, text] of Object.entries(values)) {
       if (text !== (current[name] ?? '')) body[name] = parse(name, properties[name].type, text);
+    }
+    if (!step.final) {
+      const asked = step;
+      const result = await call(operation, {...body, 'dry-run': true});
+      if (step === asked) showStep(preview(result)); // otherwise a field has changed meanwhile
+      return;
     }
     fill(cancel, 'Close'); // a submitted operation cannot be cancelled
     const outcome = done(await call(operation, body), body);

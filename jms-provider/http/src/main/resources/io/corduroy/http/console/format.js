@@ -12,6 +12,7 @@ export const number = known(NUMBER.format);
 export const duration = scaled({ms: 1, s: 1e3, min: 6e4, h: 36e5, d: 864e5});
 export const bytes = scaled({B: 1, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30, TiB: 2 ** 40});
 export const counted = (count, noun) => `${number(count)} ${noun}${Number(count) === 1 ? '' : 's'}`;
+export const localTime = time => time ? new Date(time).toLocaleString('sv') : '–';
 export const sum = (rows, key) => rows.reduce((total, row) => total + Number(row[key]), 0);
 
 /** "client-id" becomes "Client ID". */

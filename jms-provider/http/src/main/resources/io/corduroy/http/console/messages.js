@@ -2,14 +2,14 @@
 
 import {call} from './api.js';
 import {action, ask, closeDialogs, openDialog} from './dialogs.js';
-import {button, h, panel} from './dom.js';
-import {bytes, counted, label, number, sum} from './format.js';
-import {actions, amount, grid, pager, text} from './table.js';
+import {button, h, link, panel} from './dom.js';
+import {bytes, counted, label, localTime, number, sum} from './format.js';
+import {actions, amount, grid, offset, pager, text} from './table.js';
 
 const KEPT_PAGES = 40;
 const EXCERPT = 64;
-const HEADERS = ['id', 'timestamp', 'expires', 'priority', 'persistent', 'deliveries', 'partition', 'correlation-id',
-  'reply-to', 'type', 'group', 'origin', 'reason'];
+const HEADERS = ['id', 'timestamp', 'expires', 'priority', 'persistent', 'deliveries', 'partition', 'stream-partition',
+  'offset', 'correlation-id', 'reply-to', 'type', 'group', 'origin', 'reason'];
 
 export const sendButton = (kind, name) => action('Send', 'message/send',
   {subject: `to ${name}`, style: 'primary', fixed: {kind, name}, main: ['text', 'properties'], done: ({id}) => `Sent ${id}.`});
@@ -54,8 +54,9 @@ function inspect(kind, name, message) {
   const properties = (message.properties ?? []).map(each => [each.name, [each.value, ' ', h('small', {}, each.type)]]);
   const onlyThis = () => ({fixed: {selector: `JMSMessageID = '${message.id}'`, limit: 1}});
   openDialog('Message',
-    h('div', {class: 'bar'}, button('Close', closeDialogs), kind === 'queue' && removalButtons(name, 'this message', onlyThis)),
-    facts(HEADERS.filter(key => key in message).map(key => [label(key), String(message[key])])),
+    h('div', {class: 'bar'}, button('Close', closeDialogs), link('trace', {id: message.id}, 'Trace'),
+      kind === 'queue' && removalButtons(name, 'this message', onlyThis)),
+    facts(HEADERS.filter(key => key in message).map(key => [key === 'partition' ? 'Log partition' : label(key), String(message[key])])),
     properties.length > 0 && [h('h3', {}, 'Properties'), facts(properties)],
     h('h3', {}, `Body (${message['body-type'] ?? 'unknown'}, ${bytes(message['body-bytes'])})`),
     message.truncated && h('p', {class: 'warn'}, 'Only the first 64 KiB are shown.'),
@@ -68,12 +69,16 @@ function excerpt(message) {
 }
 
 /** The server's cursor only moves forward, so earlier pages are kept here. */
-export function messageBrowser(kind, name) {
+export function messageBrowser(kind, name, isStream) {
+  const from = h('input', {name: 'from', placeholder: 'Offset or ISO time'});
+  const partition = h('input', {name: 'stream-partition', class: 'short', placeholder: 'All'});
   const selector = h('input', {type: 'search', name: 'filter', 'aria-label': 'Selector', placeholder: "Selector, such as region = 'EU'"});
   const retained = h('input', {type: 'checkbox', name: 'retained', change: restart});
   const rows = grid('Messages', [
-    {title: 'Sent', cell: row => row.timestamp ? new Date(row.timestamp).toLocaleString('sv') : '–'},
-    {title: 'Body', cell: excerpt}, text('origin', 'Moved from'), amount('priority'), amount('body-bytes', 'Size', bytes),
+    ...isStream ? [amount('stream-partition', 'Partition'), offset('offset')] : [],
+    {title: 'Sent', cell: row => localTime(row.timestamp)},
+    {title: 'Body', cell: excerpt}, isStream ? text('group', 'Key') : text('origin', 'Moved from'),
+    amount('priority'), amount('body-bytes', 'Size', bytes),
     actions(row => button('Inspect', () => inspect(kind, name, row), {subject: row.id})),
   ], ['id', 'deliveries']);
   let pass;
@@ -85,7 +90,8 @@ export function messageBrowser(kind, name) {
 
   function restart(event) {
     event?.preventDefault();
-    pass = {query: {kind, name, selector: selector.value, retained: retained.checked}, pages: [], shown: 0, wanted: 0};
+    const start = isStream && {'from': from.value.trim() || 'earliest', 'stream-partition': partition.value.trim() || undefined};
+    pass = {query: {kind, name, selector: selector.value, retained: retained.checked, ...start}, pages: [], shown: 0, wanted: 0};
     return part.refresh();
   }
 
@@ -100,7 +106,8 @@ export function messageBrowser(kind, name) {
   }
 
   const filter = h('form', {class: 'bar', submit: restart}, h('h2', {}, 'Messages'),
-    kind === 'queue' && h('label', {}, retained, ' In flight and retained'), selector, h('button', {}, 'Browse'));
+    kind === 'queue' && h('label', {}, retained, ' In flight and retained'),
+    isStream && [h('label', {}, 'Partition ', partition), h('label', {}, 'From ', from)], selector, h('button', {}, 'Browse'));
   const part = panel(h('section', {class: 'card'}, filter, rows.element, pages.element), () => load(pass), page => {
     pass.shown = pass.wanted;
     const range = `Messages ${number(page.offset + 1)}–${number(page.offset + page.rows.length)}`;

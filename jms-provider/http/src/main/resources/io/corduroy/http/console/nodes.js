@@ -1,8 +1,8 @@
 // Nodes, replicas and the storage of each partition.
 
-import {session} from './api.js';
+import {rowsOf, session} from './api.js';
 import {action} from './dialogs.js';
-import {badge} from './dom.js';
+import {badge, fill, h, panel, tiles} from './dom.js';
 import {bytes, label} from './format.js';
 import {actions, amount, table, text} from './table.js';
 
@@ -23,10 +23,32 @@ function drain({node, presence: status}) {
   });
 }
 
+const growButton = () => action('Add log partitions', 'cluster/grow', {
+  confirm: 'I understand that log partitions cannot be removed.',
+  done: (result, body) => `${session.clustered ? 'Growing to' : 'The node has'} ${body['partition-count']} log partitions.`,
+});
+
+const factorButton = () => action('Set replication factor', 'cluster/replication-factor',
+  {done: (result, {factor}) => `Changing the replication factor to ${factor}.`});
+
+function settings() {
+  const figures = h('dl', {class: 'tiles'});
+  return panel(h('div', {class: 'stack'}, figures), () => rowsOf('cluster/settings'), ([row]) =>
+    fill(figures, tiles({'Log partitions': row['partition-count'], 'Replication factor': row['replication-factor']})));
+}
+
 export const nodes = () => ({
   title: 'Nodes and partitions',
-  buttons: session.clustered && action('Rebalance', 'cluster/rebalance', {done: () => 'Rebalancing has started.'}),
+  buttons: [
+    growButton(),
+    session.clustered && [factorButton(), action('Rebalance', 'cluster/rebalance', {done: () => 'Rebalancing has started.'})],
+  ],
   parts: [
+    settings(),
+    session.clustered && table({
+      title: 'Changes in progress', operation: 'cluster/moves', keys: ['move'], empty: 'No change is in progress.',
+      columns: [text('move', 'Change'), text('progress')],
+    }),
     session.clustered && table({
       title: 'Nodes', operation: 'cluster/status', keys: ['node'], empty: 'The cluster has not formed yet.',
       columns: [text('node'), {title: 'Status', cell: presence}, text('address'), text('leads', 'Leader of'),

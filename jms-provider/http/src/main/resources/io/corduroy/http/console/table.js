@@ -9,6 +9,8 @@ const PAGE_ROWS = 25;
 export const text = (key, title = label(key)) => ({title, sort: key, cell: row => row[key] || '–'});
 export const amount = (key, title = label(key), format = number) =>
   ({title, sort: `-${key}`, align: 'right', cell: row => format(row[key])});
+/** Without digit grouping, so that it can be copied into a field. */
+export const offset = (key, title) => amount(key, title, value => String(value ?? '') || '–');
 export const unsorted = column => ({...column, sort: undefined});
 export const actions = cell => ({title: 'Actions', align: 'right', cell});
 
@@ -67,10 +69,10 @@ export function pager(turn) {
   };
 }
 
-/** A live table of an operation's rows. */
+/** A live table of an operation's rows. With `local`, the browser pages a result that the server returns whole. */
 export function table({title, operation, body, columns, keys, empty, query = {}, prepare = rows => rows,
-  paged = operation.endsWith('/list')}) {
-  const state = paged ? {search: '', offset: 0, count: PAGE_ROWS, ...query} : query;
+  paged = operation.endsWith('/list'), local = false}) {
+  const state = paged || local ? {search: '', offset: 0, count: PAGE_ROWS, ...query} : query;
   const change = values => {
     Object.assign(state, {offset: 0}, values);
     part.refresh();
@@ -87,15 +89,19 @@ export function table({title, operation, body, columns, keys, empty, query = {},
   });
   const element = h('section', {class: 'card'},
     h('div', {class: 'bar'}, h('h2', {}, title), search), rows.element, pages.element);
-  const part = panel(element, () => call(operation, body, state), result => {
+  async function loadLocalPage() {
+    const all = prepare((await call(operation, body)).rows);
+    return {total: all.length, rows: all.slice(state.offset, state.offset + state.count)};
+  }
+  const part = panel(element, local ? loadLocalPage : () => call(operation, body, state), result => {
     if (state.offset > 0 && result.rows.length === 0) return change({});
-    const prepared = prepare(result.rows);
-    const offset = state.offset ?? 0;
-    const end = offset + prepared.length;
-    const range = `${number(offset + 1)}–${number(end)} of ${number(result.total)}`;
+    const prepared = local ? result.rows : prepare(result.rows);
+    const start = state.offset ?? 0;
+    const end = start + prepared.length;
+    const range = `${number(start + 1)}–${number(end)} of ${number(result.total)}`;
     const nothing = state.search ? 'Nothing matches the search.' : empty;
     rows.show(prepared);
-    pages.show(prepared.length > 0 ? range : nothing, offset > 0, paged && end < result.total);
+    pages.show(prepared.length > 0 ? range : nothing, start > 0, (paged || local) && end < result.total);
     pages.element.hidden = !paged && prepared.length > 0 && result.rows.length === result.total;
   });
   return part;
