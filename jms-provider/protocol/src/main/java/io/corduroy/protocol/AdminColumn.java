@@ -156,7 +156,7 @@ public enum AdminColumn {
     /** A queue. */
     PAUSED("paused", "Whether dispatch is paused."),
     /** A stream partition. */
-    STREAM_PARTITION("stream-partition", "Partition of the stream, from 0."),
+    STREAM_PARTITION("stream-partition", "Partition of the stream or queue, from 0."),
     /** A stream partition. */
     START_OFFSET("start-offset", "Oldest retained offset."),
     /** A stream partition. */

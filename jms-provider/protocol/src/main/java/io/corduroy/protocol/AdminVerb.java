@@ -441,7 +441,8 @@ public enum AdminVerb {
                     AdminColumn.STATUS,
                     AdminColumn.PARTITION,
                     AdminColumn.IN_FLIGHT,
-                    AdminColumn.HELD_MS)),
+                    AdminColumn.HELD_MS,
+                    AdminColumn.STREAM_PARTITION)),
     /** A row per consumer group, by name. */
     GROUP_LIST(
             "group.list",

@@ -132,10 +132,14 @@ public final class AdminTables {
         for (SegmentInfo each : segments) {
             liveBytes += each.liveShare() * (each.endPosition() - each.basePosition());
         }
-        long[] sums = new long[2];
+        long[] messages = new long[1];
+        Map<DestinationName, Long> consumers = new LinkedHashMap<>();
         state.subscriptions().forEach(subscription -> {
-            sums[0] += subscription.depth();
-            sums[1] += delivery(subscription).consumers().openCount();
+            messages[0] += subscription.depth();
+            long open = delivery(subscription).consumers().openCount();
+            if (open > 0) {
+                consumers.merge(subscription.destination().name(), open, Long::sum);
+            }
         });
         Map<AdminColumn, String> cells = new LinkedHashMap<>();
         cells.put(AdminColumn.PARTITION, Integer.toString(partition));
@@ -152,12 +156,19 @@ public final class AdminTables {
         cells.put(AdminColumn.SENT, Long.toString(state.traffic().sent()));
         cells.put(AdminColumn.ACKNOWLEDGED, Long.toString(state.traffic().acknowledged()));
         cells.put(AdminColumn.DESTINATIONS, Integer.toString(shareCount()));
-        cells.put(AdminColumn.MESSAGES, Long.toString(sums[0]));
+        cells.put(AdminColumn.MESSAGES, Long.toString(messages[0]));
         cells.put(AdminColumn.CLIENTS, Long.toString(externalClients()));
-        cells.put(AdminColumn.CONSUMERS, Long.toString(sums[1]));
+        cells.put(AdminColumn.CONSUMERS, Long.toString(distinctConsumers(consumers)));
         cells.put(
                 AdminColumn.TRANSACTIONS, Integer.toString(state.transactions().size()));
         return row(verb, cells);
+    }
+
+    /** A consumer is open on every share of its destination, and counts once. */
+    private static long distinctConsumers(Map<DestinationName, Long> byShare) {
+        Map<DestinationName, Long> byDestination = new LinkedHashMap<>();
+        byShare.forEach((share, count) -> byDestination.merge(share.withShare(0), count, Math::max));
+        return byDestination.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private int shareCount() {

@@ -36,10 +36,16 @@ record ClientTables(int partition, AttachedClients clients) {
         row.put(
                 AdminColumn.CONSUMER.key(),
                 consumers.stream()
-                        .filter(each -> !each.isClosed())
+                        .filter(each -> !each.isClosed() && isOnFirstShare(each))
                         .map(each -> String.valueOf(each.id()))
                         .collect(Collectors.joining(",")));
         return row;
+    }
+
+    /** On the other shares of an explicit layout, the same consumer has other numbers. */
+    private static boolean isOnFirstShare(Consumer consumer) {
+        Destination destination = consumer.destination();
+        return destination == null || destination.name().share() == 0;
     }
 
     /** The clients that a request selects: the one it names, or all. */
@@ -75,6 +81,9 @@ record ClientTables(int partition, AttachedClients clients) {
         cells.put(AdminColumn.KIND, AdminTables.kind(destination.name().kind()));
         cells.put(AdminColumn.CONSUMER, String.valueOf(consumer.id()));
         cells.put(AdminColumn.SELECTOR, consumer.selectorText());
+        if (!destination.settings().layout().isEmpty()) {
+            cells.put(AdminColumn.STREAM_PARTITION, String.valueOf(destination.name().share()));
+        }
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery != null && !destination.isQueue()) {
             cells.put(AdminColumn.SUBSCRIPTION, delivery.subscription().spec().name());
