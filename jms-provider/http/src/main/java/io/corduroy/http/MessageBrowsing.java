@@ -46,7 +46,10 @@ final class MessageBrowsing implements AutoCloseable {
         new Commands(context.node().administration())
                 .authorize(caller, "message.browse", user -> user.denial(Right.BROWSE, destination));
         BrowseCursor.Query query = new BrowseCursor.Query(
-                destination, fields.text("selector").orElse(""), fields.chooses("retained", "false", "true"), streamOptions(fields));
+                destination,
+                fields.text("selector").orElse(""),
+                fields.chooses("retained", "false", "true"),
+                streamOptions(fields));
         long count = fields.number("count", 1, 100, 25);
         BrowseCursor cursor = fields.text("cursor")
                 .map(token -> take(new CursorKey(token, caller.user(), query))

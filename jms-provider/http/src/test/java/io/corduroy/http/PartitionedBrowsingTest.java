@@ -16,19 +16,27 @@ class PartitionedBrowsingTest {
         try (TestNode node = new TestNode("node.partitions=1")) {
             node.ok("queue/create", "name", "q", "partitions", 12);
             List<String> ids = IntStream.range(0, 80)
-                    .mapToObj(n -> node.ok("message/send", "name", "q", "group", "k" + n).field("id").toString())
+                    .mapToObj(n -> node.ok("message/send", "name", "q", "group", "k" + n)
+                            .field("id")
+                            .toString())
                     .toList();
 
-            assertThat(browse(node, "id", "name", "q")).doesNotHaveDuplicates().containsExactlyInAnyOrderElementsOf(ids);
+            assertThat(browse(node, "id", "name", "q"))
+                    .doesNotHaveDuplicates()
+                    .containsExactlyInAnyOrderElementsOf(ids);
             assertThat(node.stat("q", "messages")).isEqualTo("80");
             assertThat(node.ok("queue/list").column("messages")).containsExactly("80");
             assertThat(node.ok("node/stat").column("messages")).containsExactly("80");
             try (JMSContext jms = node.jms("")) {
                 jms.createConsumer(jms.createQueue("q"));
                 for (String operation : List.of("queue/list", "connection/list", "node/stat")) {
-                    assertThat(node.ok(operation).column("consumers")).as(operation).containsExactly("1");
+                    assertThat(node.ok(operation).column("consumers"))
+                            .as(operation)
+                            .containsExactly("1");
                 }
-                assertThat(node.ok("consumer/list").column("stream-partition")).hasSize(12).doesNotHaveDuplicates();
+                assertThat(node.ok("consumer/list").column("stream-partition"))
+                        .hasSize(12)
+                        .doesNotHaveDuplicates();
             }
         }
     }
@@ -42,19 +50,41 @@ class PartitionedBrowsingTest {
             for (int n = 0; n < 120; n++) {
                 jms.createProducer()
                         .setProperty("n", n)
-                        .send(jms.createTopic("s?stream.partition=" + n % 2), "x".repeat(n % 40 == 0 ? 300_000 : 3_000));
+                        .send(
+                                jms.createTopic("s?stream.partition=" + n % 2),
+                                "x".repeat(n % 40 == 0 ? 300_000 : 3_000));
             }
 
-            assertThat(browse(node, "id", "kind", "topic", "name", "s", "from", "earliest")).hasSize(120).doesNotHaveDuplicates();
+            assertThat(browse(node, "id", "kind", "topic", "name", "s", "from", "earliest"))
+                    .hasSize(120)
+                    .doesNotHaveDuplicates();
             assertThat(browse(node, "offset", "kind", "topic", "name", "s", "from", 7, "stream-partition", 1))
                     .isEqualTo(IntStream.range(7, 60).mapToObj(String::valueOf).toList());
-            assertThat(browse(node, "stream-partition", "kind", "topic", "name", "s", "from", "2001-01-01T00:00:00Z", "selector", "n = 119"))
+            assertThat(browse(
+                            node,
+                            "stream-partition",
+                            "kind",
+                            "topic",
+                            "name",
+                            "s",
+                            "from",
+                            "2001-01-01T00:00:00Z",
+                            "selector",
+                            "n = 119"))
                     .containsExactly("1");
-            assertThat(browse(node, "id", "kind", "topic", "name", "s", "from", "latest")).isEmpty();
-            assertThat(node.post("message/browse", "kind", "topic", "name", "s", "from", 61).text()).contains("out of range");
-            assertThat(node.post("message/browse", "kind", "topic", "name", "s", "stream-partition", 3).text()).contains("0 to 2");
-            assertThat(node.post("message/browse", "kind", "topic", "name", "plain", "from", 0).text()).contains("stream");
-            assertThat(node.post("message/browse", "name", "s", "from", 0).status()).isEqualTo(400);
+            assertThat(browse(node, "id", "kind", "topic", "name", "s", "from", "latest"))
+                    .isEmpty();
+            assertThat(node.post("message/browse", "kind", "topic", "name", "s", "from", 61)
+                            .text())
+                    .contains("out of range");
+            assertThat(node.post("message/browse", "kind", "topic", "name", "s", "stream-partition", 3)
+                            .text())
+                    .contains("0 to 2");
+            assertThat(node.post("message/browse", "kind", "topic", "name", "plain", "from", 0)
+                            .text())
+                    .contains("stream");
+            assertThat(node.post("message/browse", "name", "s", "from", 0).status())
+                    .isEqualTo(400);
         }
     }
 

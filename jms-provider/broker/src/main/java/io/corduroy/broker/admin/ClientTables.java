@@ -82,7 +82,9 @@ record ClientTables(int partition, AttachedClients clients) {
         cells.put(AdminColumn.CONSUMER, String.valueOf(consumer.id()));
         cells.put(AdminColumn.SELECTOR, consumer.selectorText());
         if (!destination.settings().layout().isEmpty()) {
-            cells.put(AdminColumn.STREAM_PARTITION, String.valueOf(destination.name().share()));
+            cells.put(
+                    AdminColumn.STREAM_PARTITION,
+                    String.valueOf(destination.name().share()));
         }
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery != null && !destination.isQueue()) {

@@ -46,13 +46,13 @@ export const nodes = () => ({
   parts: [
     settings(),
     session.clustered && table({
-      title: 'Changes in progress', operation: 'cluster/moves', keys: ['move'], empty: 'No change is in progress.',
-      columns: [text('move', 'Change'), text('progress')],
-    }),
-    session.clustered && table({
       title: 'Nodes', operation: 'cluster/status', keys: ['node'], empty: 'The cluster has not formed yet.',
       columns: [text('node'), {title: 'Status', cell: presence}, text('address'), text('leads', 'Leader of'),
         text('under-replicated', 'Out of sync on'), text('release'), text('level'), actions(drain)],
+    }),
+    session.clustered && table({
+      title: 'Changes in progress', operation: 'cluster/moves', keys: ['move'], empty: 'No change is in progress.',
+      columns: [text('move', 'Change'), text('progress')],
     }),
     session.clustered && table({
       title: 'Replication', operation: 'cluster/partitions', keys: ['partition'], empty: 'No partition is assigned yet.',
