@@ -19,6 +19,7 @@ import io.corduroy.broker.consume.Deliveries;
 import io.corduroy.broker.consume.PartitionDeliveryPort;
 import io.corduroy.broker.consume.Subscriptions;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.destination.BoundQueueDepths;
 import io.corduroy.broker.destination.DeadLetterCopies;
 import io.corduroy.broker.destination.DeadLetterRouter;
 import io.corduroy.broker.destination.Deletions;
@@ -171,7 +172,8 @@ public final class PartitionEngine {
         fence = new LayoutFence(state, journal, placement, effects);
         Deletions deletions = new Deletions(state, journal, dispatcher, fence);
         outboxes = new Outboxes(partition, state, journal, placement, deletions, effects);
-        virtualTopics = new VirtualTopics(state, journal, outboxes);
+        BoundQueueDepths depths = new BoundQueueDepths(state, journal, outboxes, effects);
+        virtualTopics = new VirtualTopics(state, journal, outboxes, depths);
         wildcards = new WildcardTopics(partition, config, state, journal);
         wildcardCopies = new WildcardReplication(
                 partition,
@@ -190,7 +192,7 @@ public final class PartitionEngine {
         agreement = new Agreement(partition, state, journal, clients, transactions, inDoubt, decider);
         limits = new RequestLimits(partition, config, state, journal, clients);
         sends = new Sends(
-                partition, config, state, journal, deletions, placement, transactions, clients, limits.memory);
+                partition, config, state, journal, deletions, placement, depths, transactions, clients, limits.memory);
         Expiry expiry = new Expiry(state, journal, dispatcher, removals);
         port.use(expiry);
         deliveries = new Deliveries(state, journal, dispatcher, transactions, redelivery, clients);

@@ -74,6 +74,16 @@ class RoutingCommandTest {
             publish(admin, "VirtualTopic.x");
             assertReceives(ada.createConsumer(ada.createQueue(CONSUMER_QUEUE)), "VirtualTopic.x");
 
+            server.administer("acl grant user:ada manage --on topic:VirtualTopic.*");
+            String bind =
+                    "subscription create VirtualTopic.x Consumer.%s.VirtualTopic.x --shared --client-id corduroy.virtual-topic";
+            server.run("ada", bind.replace("%s", "Permitted"));
+            server.administer("acl revoke user:ada consume --on queue:*");
+            server.run("ada", bind.replace("%s", "Denied"));
+            assertThat(server.run("admin", "subscription list").out())
+                    .contains("Permitted")
+                    .doesNotContain("Denied");
+
             server.administer("acl revoke user:ada consume --on topic:open.*");
             publish(admin, "open.a");
             assertThatThrownBy(() -> permitted.receive(20_000)).isInstanceOf(JMSException.class);

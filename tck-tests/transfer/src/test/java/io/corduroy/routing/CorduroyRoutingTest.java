@@ -129,7 +129,7 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
     }
 
     @Test
-    void aDeadLetterNamesItsTopic() throws Exception {
+    void aDeadLetterNamesItsTopicOrConsumerQueue() throws Exception {
         try (RoutingClient failing = connectWith("?routing=true&maxDeliveries=1&deadLetterQueue=" + client.word)) {
             Session session = failing.transacted();
             List<MessageConsumer> consumers = List.of(
@@ -144,7 +144,8 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
                 session.rollback();
                 Message dead = client.next(deadLetters);
                 assertThat(dead.getStringProperty(Origin.DESTINATION_PROPERTY))
-                        .isEqualTo("topic://VirtualTopic." + client.word + ".a");
+                        .isEqualTo((consumer.equals(consumers.get(2)) ? "queue://Consumer.A." : "topic://")
+                                + "VirtualTopic." + client.word + ".a");
                 assertThat(dead.getStringProperty(Origin.REASON_PROPERTY)).isEqualTo("DELIVERIES_USED_UP");
             }
         }

@@ -6,6 +6,7 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
+import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,8 +53,9 @@ public final class VerbRules {
             case QUEUE_CREATE -> user.denial(Right.CREATE, queue(request));
             case TOPIC_CREATE -> user.denial(Right.CREATE, topic(request));
             case QUEUE_ALTER, QUEUE_DELETE, MESSAGE_PURGE -> user.denial(Right.MANAGE, queue(request));
-            case TOPIC_ALTER, TOPIC_DELETE, SUBSCRIPTION_CREATE, SUBSCRIPTION_DELETE ->
-                user.denial(Right.MANAGE, topic(request));
+            case SUBSCRIPTION_CREATE ->
+                user.denial(Right.MANAGE, topic(request)).or(() -> denialToBind(user, request));
+            case TOPIC_ALTER, TOPIC_DELETE, SUBSCRIPTION_DELETE -> user.denial(Right.MANAGE, topic(request));
             case MESSAGE_MOVE ->
                 user.denial(Right.MANAGE, queue(request))
                         .or(() -> user.denial(
@@ -149,5 +151,13 @@ public final class VerbRules {
 
     private static DestinationName topic(AdminRequest request) {
         return new DestinationName(Kind.TOPIC, queue(request).name());
+    }
+
+    /** The binding of a virtual topic fills a queue, so it needs the same right as when a consumer creates it. */
+    private static Optional<String> denialToBind(Permissions user, AdminRequest request) {
+        return request.text(AdminArgument.CLIENT_ID)
+                .filter(VirtualQueue.CLIENT_ID::equals)
+                .flatMap(id -> VirtualQueue.of(request.required(AdminArgument.SUBSCRIPTION)))
+                .flatMap(bound -> user.denial(Right.CONSUME, bound.queue()));
     }
 }

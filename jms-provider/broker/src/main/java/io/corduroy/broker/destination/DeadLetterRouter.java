@@ -2,10 +2,12 @@ package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
@@ -47,6 +49,9 @@ public final class DeadLetterRouter {
 
     /** Below cluster level 2 a message cannot leave its partition, so NAME.n stands in for a queue elsewhere. */
     private DestinationName localQueue(Subscription from, String named) {
+        if (outboxes.canForward() && holdsCopies(from.destination())) {
+            return outboxes.openFrom(from.destination().name(), queue(named));
+        }
         return outboxes.canForward()
                 ? outboxes.localQueueFor(from.destination(), queue(named))
                 : placement.queueHere(named);
@@ -97,5 +102,11 @@ public final class DeadLetterRouter {
     /** For PERSISTENT messages in the transient log: forwarding makes them durable, even if the target is on this partition. */
     private DestinationName persistingQueue(String named) {
         return outboxes.canForward() ? outboxes.open(queue(named)) : placement.queueHere(named);
+    }
+
+    /** The records of such a queue name a destination that has its own copy, so a retry must not return them there. */
+    private boolean holdsCopies(Destination source) {
+        return state.replays().isFork(source)
+                || (source.isQueue() && VirtualQueue.of(source.name().name()).isPresent());
     }
 }

@@ -190,7 +190,9 @@ public final class LayoutFence {
             resume(opening, settings.isEmpty() ? journal.nowMs() + RETRY_MS : 0);
         };
         if (!placement.isHere(name)) {
-            shell.forwarder().orElseThrow().confirmLayout(name, opening.createsHome, answered);
+            shell.forwarder()
+                    .orElseThrow()
+                    .confirmLayout(name, opening.command.partition(), opening.createsHome, answered);
             return;
         }
         Optional.ofNullable(state.destination(name)).ifPresent(this::cancelChanges);

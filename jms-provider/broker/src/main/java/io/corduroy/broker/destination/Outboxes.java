@@ -7,11 +7,13 @@ import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.Origins;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Spread;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,17 +118,25 @@ public final class Outboxes {
 
     /** The outbox of a target, created if necessary. */
     public DestinationName open(DestinationName target) {
-        DestinationName name = outboxOf(target);
+        return open(outboxOf(target), target, Map.of());
+    }
+
+    /** An outbox whose messages reach the target with a given queue as their original destination. */
+    DestinationName openFrom(DestinationName source, DestinationName target) {
+        String pair = target.name() + "." + UUID.nameUUIDFromBytes(source.name().getBytes(StandardCharsets.UTF_8));
+        return open(
+                outboxOf(new DestinationName(target.kind(), pair)),
+                target,
+                Map.of(DestinationSetting.EXPIRY_QUEUE.key(), source.name()));
+    }
+
+    private DestinationName open(DestinationName name, DestinationName target, Map<String, String> extraSettings) {
         Destination outbox = state.destination(name);
         if (outbox == null || !deletions.admit(outbox)) {
-            journal.append(journal.write.destinationCreated(
-                    name,
-                    0,
-                    Map.of(
-                            DestinationSetting.DEAD_LETTER_QUEUE.key(),
-                            target.name(),
-                            DestinationSetting.MAX_DELIVERIES.key(),
-                            "unlimited")));
+            Map<String, String> settings = new TreeMap<>(extraSettings);
+            settings.put(DestinationSetting.DEAD_LETTER_QUEUE.key(), target.name());
+            settings.put(DestinationSetting.MAX_DELIVERIES.key(), "unlimited");
+            journal.append(journal.write.destinationCreated(name, 0, settings));
         }
         return name;
     }
@@ -300,9 +312,12 @@ public final class Outboxes {
      */
     private void scan() {
         nextScanMs = journal.nowMs() + SCAN_MS;
+        List<Destination> orphans = new ArrayList<>();
         state.destinations().forEach(each -> {
             if (each.name().isOutbox() && !isEmpty(each)) {
                 activate(each.name());
+            } else if (isOrphan(each)) {
+                orphans.add(each);
             } else if (!checkingShare
                     && each.isQueue()
                     && !each.hasLayout()
@@ -312,6 +327,9 @@ public final class Outboxes {
                 sharesToCheck.add(each.name());
             }
         });
+        if (journal.isAllApplied()) { // otherwise a source may be about to be created again
+            orphans.forEach(each -> journal.append(journal.write.destinationDeleted(each.id())));
+        }
         if (!checkingShare) {
             checkNextShare();
         }
@@ -323,5 +341,19 @@ public final class Outboxes {
         if (next != null) {
             shell.forwarder().orElseThrow().checkShare(next, partition, failure -> checkNextShare());
         } // the next scan retries
+    }
+
+    /** Whether this is the idle outbox of a source that has been deleted. */
+    private boolean isOrphan(Destination outbox) {
+        return Origins.sourceOfOutbox(outbox)
+                .filter(source -> !isInUse(outbox.name())
+                        && IntStream.range(0, Spread.MOST)
+                                .allMatch(share -> state.destination(source.withShare(share)) == null))
+                .isPresent();
+    }
+
+    /** Whether messages are on their way to a target. */
+    boolean isForwardingTo(DestinationName target) {
+        return isInUse(outboxOf(target));
     }
 }

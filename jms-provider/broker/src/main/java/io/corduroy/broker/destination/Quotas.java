@@ -4,6 +4,8 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.TopicRoutes;
 import io.corduroy.protocol.DestinationSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ public final class Quotas {
 
     private final PartitionState state;
     private final Journal journal;
+    private final BoundQueueDepths depths;
     private final NumberMap<Use> uses = new NumberMap<>();
 
     private static final class Use {
@@ -34,13 +37,16 @@ public final class Quotas {
         }
     }
 
-    public Quotas(PartitionState state, Journal journal) {
+    public Quotas(PartitionState state, Journal journal, BoundQueueDepths depths) {
+        this.depths = depths;
         this.state = state;
         this.journal = journal;
     }
 
-    private static boolean isLimited(DestinationSettings settings) {
-        return settings.maxMessages() > 0 || settings.maxBytes() > 0;
+    /** A virtual topic is also subject to the limits of its queues. */
+    private static boolean isCounted(Destination destination) {
+        DestinationSettings settings = destination.settings();
+        return settings.maxMessages() > 0 || settings.maxBytes() > 0 || TopicRoutes.isVirtual(destination);
     }
 
     /**
@@ -55,23 +61,20 @@ public final class Quotas {
                 return full;
             }
         }
-        DestinationSettings settings = destination.settings();
-        if (!isLimited(settings)) {
+        if (!isCounted(destination)) {
             return null;
         }
         Use use = uses.get(destination.id());
-        long waiting = destination.waitingCount() + (use == null ? 0 : use.underWay);
-        if (settings.maxMessages() > 0 && waiting >= settings.maxMessages()) {
-            return destination.name() + " is full: " + waiting + " messages wait, its max-messages is "
-                    + settings.maxMessages() + "; consume some, or raise the limit";
-        }
+        long underWay = use == null ? 0 : use.underWay;
         double average = use == null ? bytes : use.averageBytes;
-        long waitingBytes = (long) (waiting * average);
-        if (settings.maxBytes() > 0 && waiting > 0 && waitingBytes + bytes > settings.maxBytes()) {
-            return destination.name() + " is full: " + waiting + " messages of about " + waitingBytes
-                    + " bytes wait, its max-bytes is " + settings.maxBytes() + "; consume some, or raise the limit";
+        String full = Backlog.of(destination).refusal(underWay, average, bytes);
+        if (TopicRoutes.isVirtual(destination)) {
+            for (Subscription binding : destination.subscriptions()) {
+                Backlog queue = full == null ? depths.ofQueueBoundBy(binding) : null;
+                full = queue == null ? full : queue.refusal(underWay + binding.depth(), average, bytes);
+            }
         }
-        return null;
+        return full;
     }
 
     /** A message was appended, which is applied when everything is that was appended until now. */
@@ -81,7 +84,7 @@ public final class Quotas {
                 onAppended(wildcard, bytes);
             }
         }
-        if (!isLimited(destination.settings())) {
+        if (!isCounted(destination)) {
             return;
         }
         Use use = uses.get(destination.id());

@@ -27,10 +27,12 @@ public final class VirtualTopics {
     private final PartitionState state;
     private final Journal journal;
     private final Outboxes outboxes;
+    private final BoundQueueDepths depths;
     private final Set<Destination> due = new LinkedHashSet<>();
     private long nextScanMs;
 
-    public VirtualTopics(PartitionState state, Journal journal, Outboxes outboxes) {
+    public VirtualTopics(PartitionState state, Journal journal, Outboxes outboxes, BoundQueueDepths depths) {
+        this.depths = depths;
         this.state = state;
         this.journal = journal;
         this.outboxes = outboxes;
@@ -38,6 +40,7 @@ public final class VirtualTopics {
 
     /** Called on every turn; returns whether another turn is needed. */
     public boolean run() {
+        depths.run();
         state.routes().drainVirtualArrivals(due);
         if (journal.nowMs() >= nextScanMs) { // for messages from a checkpoint, or whose queue vanished during the move
             nextScanMs = journal.nowMs() + SCAN_MS;
@@ -66,7 +69,7 @@ public final class VirtualTopics {
         return moves > 0;
     }
 
-    private static Optional<VirtualQueue> boundQueue(Subscription subscription) {
+    static Optional<VirtualQueue> boundQueue(Subscription subscription) {
         return VirtualQueue.boundBy(subscription.spec())
                 .filter(bound ->
                         bound.topic().equals(subscription.destination().name().withShare(0))
@@ -96,6 +99,9 @@ public final class VirtualTopics {
             DestinationName local = outboxes.localQueueFor(binding.destination(), queue);
             outboxes.move(MoveReason.COMMAND, binding, durable.build(), volatiles.build(), local);
             journal.hurry();
+            if (local.isOutbox()) {
+                depths.watch(queue);
+            }
         }
         return count > 0;
     }

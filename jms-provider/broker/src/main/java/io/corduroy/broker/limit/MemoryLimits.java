@@ -116,6 +116,9 @@ public final class MemoryLimits {
             index.expect(
                     (count - 1L) * (ENTRY_BYTES + destination.subscriptions().size() / 4));
         }
+        for (Destination wildcard : state.routes().wildcardsOf(destination)) {
+            refusal = refusal == null ? admitBatch(wildcard, laneNumber, count) : refusal;
+        }
         return refusal;
     }
 

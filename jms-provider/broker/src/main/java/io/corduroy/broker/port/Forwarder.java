@@ -19,8 +19,13 @@ public interface Forwarder {
     /**
      * Reads a destination's settings from its home, and cancels any repartitioning or deletion that is under way.
      *
+     * @param partition where a share is to be created; an added one first gets the wildcard subscribers of a topic
      * @param create whether to create a missing destination first
      * @param whenEnded gets no map if the home did not answer, and an empty one if the destination does not exist
      */
-    void confirmLayout(DestinationName name, boolean create, Consumer<Optional<Map<String, String>>> whenEnded);
+    void confirmLayout(
+            DestinationName name, int partition, boolean create, Consumer<Optional<Map<String, String>>> whenEnded);
+
+    /** Reads the statistics of a queue's fullest share; empty if the queue is missing or its partitions did not respond. */
+    void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded);
 }

@@ -3,6 +3,7 @@ package io.corduroy.broker.send;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.destination.BoundQueueDepths;
 import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.Quotas;
@@ -62,6 +63,7 @@ public final class Sends {
             Journal journal,
             Deletions deletions,
             Placement placement,
+            BoundQueueDepths depths,
             Transactions transactions,
             AttachedClients clients,
             MemoryLimits limits) {
@@ -73,7 +75,7 @@ public final class Sends {
         this.deletions = deletions;
         this.placement = placement;
         this.transactions = transactions;
-        this.quotas = new Quotas(state, journal);
+        this.quotas = new Quotas(state, journal, depths);
         this.appends = new Appends(partition, config, state, journal, deletions, quotas, limits);
         this.large = new LargeSends(partition, config, journal, clients, limits);
         this.confirmations = new Confirmations((side, first, last) -> {

@@ -16,6 +16,9 @@ final class Forks {
     /** By source ID, the forks that wait for its delayed messages. A fork is younger than its source, so there is no cycle. */
     private final NumberMap<NumberMap<Destination>> waiting = new NumberMap<>();
 
+    /** The queues that were created by a fork, by ID. */
+    private final NumberMap<Destination> created = new NumberMap<>();
+
     Forks(PartitionState state) {
         this.state = state;
     }
@@ -72,7 +75,23 @@ final class Forks {
         });
     }
 
+    void onStarted(Destination target) {
+        created.put(target.id(), target);
+    }
+
+    boolean isFork(Destination queue) {
+        return created.get(queue.id()) != null;
+    }
+
     void write(ItemWriter writer) {
+        created.forEach(fork -> {
+            if (fork.isDeleted()) {
+                created.remove(fork.id());
+            } else {
+                writer.begin(StateWriter.FORK_TARGET, 0);
+                Varints.put(writer.out, fork.id());
+            }
+        });
         for (long source : waiting.sortedKeys()) {
             NumberMap<Destination> targets = Objects.requireNonNull(waiting.get(source));
             targets.forEach(target -> {

@@ -3,8 +3,10 @@ package io.corduroy.broker.state;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.MoveReason;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.routing.TopicPattern;
+import java.util.Optional;
 
 /**
  * Says where a moved message comes from: the record still names the destination that it was sent to, and the lane knows
@@ -25,6 +27,13 @@ public final class Origins {
      * @return {@link Origin#HERE} if it is where it was sent to
      */
     public Origin of(Destination destination, Lane lane, long sequence, MessageRecord message) {
+        Optional<DestinationName> source = sourceOfOutbox(destination);
+        if (source.isPresent()) {
+            return new Origin(
+                    Origin.textOf(source.get()),
+                    reasonOf(lane.moveReasonOf(sequence)),
+                    message.origin().identity());
+        }
         if (message.origin().identity().isPresent()) {
             return ofForwarded(destination, lane.moveReasonOf(sequence), message.origin());
         }
@@ -36,9 +45,19 @@ public final class Origins {
         if (TopicPattern.isWildcardTopic(destination.name())) {
             return new Origin(sentTo == null ? "" : Origin.textOf(sentTo.name()), Origin.WILDCARD);
         }
-        return new Origin(
-                sentTo == null ? "" : Origin.textOf(sentTo.name()),
-                (reason == 0 ? MoveReason.COMMAND : MoveReason.of(reason - 1)).name());
+        return new Origin(sentTo == null ? "" : Origin.textOf(sentTo.name()), reasonOf(reason));
+    }
+
+    /** The queue that all messages of an outbox count as coming from; its {@code expiry-queue} setting names it. */
+    public static Optional<DestinationName> sourceOfOutbox(Destination destination) {
+        String source = destination.settings().expiryQueue();
+        return source.isEmpty() || !destination.name().isOutbox()
+                ? Optional.empty()
+                : Optional.of(new DestinationName(DestinationName.Kind.QUEUE, source));
+    }
+
+    private static String reasonOf(int stored) {
+        return (stored == 0 ? MoveReason.COMMAND : MoveReason.of(stored - 1)).name();
     }
 
     private static Origin ofForwarded(Destination destination, int laterReason, Origin recorded) {

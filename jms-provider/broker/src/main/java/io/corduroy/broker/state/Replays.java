@@ -54,6 +54,11 @@ public final class Replays {
                         && destination.subscriptions().stream().anyMatch(each -> running.get(each.id()) != null));
     }
 
+    /** Whether a queue was created by a fork. */
+    public boolean isFork(Destination queue) {
+        return forks.isFork(queue);
+    }
+
     public boolean wasRewound(Subscription subscription) {
         return rewound.get(subscription.id()) != null;
     }
@@ -65,6 +70,9 @@ public final class Replays {
         }
         for (int left = Varints.getInt(record); left > 0; left--) {
             startLane(replay, RecordFields.lane(record), Varints.get(record));
+        }
+        if (replay.kind().isFork()) {
+            forks.onStarted(replay.target);
         }
         if (replay.kind() == ReplayKind.REWIND) {
             rewound.put(replay.subscription().id(), replay.subscription());

@@ -107,6 +107,7 @@ public final class StateReader {
             case StateWriter.REPLAY -> state.replays().readReplay(in);
             case StateWriter.REWOUND -> state.replays().readRewound(in);
             case StateWriter.FORKED -> state.replays().forks.read(in);
+            case StateWriter.FORK_TARGET -> state.replays().forks.onStarted(destinationOf(Varints.get(in)));
             case StateWriter.HORIZON -> state.horizons().read(in);
             case StateWriter.ZONES -> state.traceIndex().zones().read(in);
             case StateWriter.REMOVED_ENTRIES -> state.traceIndex().removed().read(in);

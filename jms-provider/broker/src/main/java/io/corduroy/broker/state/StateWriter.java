@@ -73,6 +73,7 @@ import java.util.Set;
  * 81 REWOUND      subscription
  * 82 FORKED       source target
  * 83 HORIZON      destination time
+ * 86 FORK_TARGET  destination
  * </pre>
  *
  * <p>A checkpoint, which nobody compares, has these instead of ENTRIES, RETAINED and PROGRESS for lanes that are
@@ -159,6 +160,7 @@ final class StateWriter extends ItemWriter {
     static final int HORIZON = 83;
     static final int ZONES = 84;
     static final int REMOVED_ENTRIES = 85;
+    static final int FORK_TARGET = 86;
 
     private static final int COUNTS_PER_ITEM = 4_096;
     private static final int PIECES_PER_ITEM = 4_096;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class ReplayItemsGoldenTest {
     private static final String REPLAY = "500103020161ac02" + "000000".repeat(4) + "050900" + "000000".repeat(5);
     private static final String REWOUND = "5101";
+    private static final String FORK_TARGET = "5602";
     private static final String FORKED = "520102";
     private static final String HORIZON = "5301e807";
     private static final String ZONES = "540a01000000070a140205";
@@ -37,8 +38,8 @@ class ReplayItemsGoldenTest {
                     .destinationCreated(new DestinationName(DestinationName.Kind.QUEUE, name), 0)
                     .position(1));
         }
-        ByteBuffer golden =
-                ByteBuffer.wrap(HexFormat.of().parseHex(REPLAY + REWOUND + FORKED + HORIZON + ZONES + REMOVED_ENTRIES));
+        ByteBuffer golden = ByteBuffer.wrap(
+                HexFormat.of().parseHex(REPLAY + REWOUND + FORK_TARGET + FORKED + HORIZON + ZONES + REMOVED_ENTRIES));
         ItemWriter writer = new ItemWriter(2) {};
 
         new StateReader(state).accept(golden.duplicate());

@@ -14,6 +14,7 @@ import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.transport.Loop;
 import java.nio.ByteBuffer;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +24,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
-/** Runs the node's own clients: one per transfer, and one that administrative operations share. Any thread. */
+/** Runs the node's own clients: one per transfer, and shared ones for everything else. Any thread. */
 public final class InternalClients implements Forwarder {
     /** The shared client is replaced after this time, which bounds what it caches. */
     private static final int SHARED_LIFE_MS = 60_000;
@@ -37,7 +37,16 @@ public final class InternalClients implements Forwarder {
     private final Optional<Tunnels> tunnels;
     private final IntSupplier level;
     private BooleanSupplier caughtUp = () -> true;
-    private @Nullable Shared shared;
+    private final Map<Purpose, Shared> shared = new EnumMap<>(Purpose.class);
+
+    /**
+     * A client that attaches to a partition sends nothing else there until its shares are open. Confirming a share on the
+     * client that opens it could therefore deadlock.
+     */
+    private enum Purpose {
+        OPERATIONS,
+        CONFIRMATIONS
+    }
 
     /** Ends when its time is over and its last operation is done. */
     private static final class Shared {
@@ -126,15 +135,28 @@ public final class InternalClients implements Forwarder {
     }
 
     @Override
-    public void confirmLayout(DestinationName name, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
-        run(
-                operation -> operation.confirmHome(name, create),
+    public void confirmLayout(
+            DestinationName name, int partition, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
+        this.<List<Map<String, String>>>lend(
+                Purpose.CONFIRMATIONS,
+                (engine, done) -> new AdminOperation(engine, true, done)
+                        .withTimer(loop::schedule)
+                        .confirmShare(name, partition, create),
                 Completion.of(
                         rows -> whenEnded.accept(Optional.of(rows.get(0))),
                         failure -> whenEnded.accept(
                                 failure.code() == ErrorCode.DESTINATION_UNKNOWN
                                         ? Optional.of(Map.of())
                                         : Optional.empty())));
+    }
+
+    @Override
+    public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
+        run(
+                operation -> operation.statFullestShare(queue),
+                Completion.of(
+                        rows -> whenEnded.accept(Optional.of(rows.get(0))),
+                        failure -> whenEnded.accept(Optional.empty())));
     }
 
     /** Executes a request on its own client, so that partitions can tell its steps from those of other requests. */
@@ -162,8 +184,12 @@ public final class InternalClients implements Forwarder {
 
     /** Lends the shared client to an operation, until it calls the completion that it is given. */
     <T> void withEngine(BiConsumer<ClientEngine, Completion<T>> start, Completion<T> completion) {
+        lend(Purpose.OPERATIONS, start, completion);
+    }
+
+    private <T> void lend(Purpose purpose, BiConsumer<ClientEngine, Completion<T>> start, Completion<T> completion) {
         onLoop(completion, () -> {
-            Shared used = shared();
+            Shared used = shared(purpose);
             used.references++;
             Completion<T> releasing = after(used::release, completion);
             used.client.whenOpen(
@@ -171,16 +197,15 @@ public final class InternalClients implements Forwarder {
         });
     }
 
-    private Shared shared() {
-        if (shared != null && !shared.client.hasEnded()) {
-            return shared;
+    private Shared shared(Purpose purpose) {
+        Shared current = shared.get(purpose);
+        if (current != null && !current.client.hasEnded()) {
+            return current;
         }
         Shared created = new Shared(newClient());
-        shared = created;
+        shared.put(purpose, created);
         loop.schedule(SHARED_LIFE_MS, () -> {
-            if (shared == created) {
-                shared = null;
-            }
+            shared.remove(purpose, created);
             created.release();
         });
         return created;

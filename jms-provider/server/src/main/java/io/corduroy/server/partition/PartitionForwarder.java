@@ -22,8 +22,15 @@ record PartitionForwarder(CompletionStage<Forwarder> node, Consumer<Runnable> on
     }
 
     @Override
-    public void confirmLayout(DestinationName name, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
-        node.thenAccept(started ->
-                started.confirmLayout(name, create, layout -> onPartition.accept(() -> whenEnded.accept(layout))));
+    public void confirmLayout(
+            DestinationName name, int partition, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
+        node.thenAccept(started -> started.confirmLayout(
+                name, partition, create, layout -> onPartition.accept(() -> whenEnded.accept(layout))));
+    }
+
+    @Override
+    public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
+        node.thenAccept(
+                started -> started.readFullestShare(queue, row -> onPartition.accept(() -> whenEnded.accept(row))));
     }
 }

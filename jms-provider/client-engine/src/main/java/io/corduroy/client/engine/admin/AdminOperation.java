@@ -11,6 +11,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -170,6 +171,23 @@ public final class AdminOperation {
                 ask.run();
             }
         });
+    }
+
+    /** Returns the row of the share that has the most messages. */
+    public void statFullestShare(DestinationName name) {
+        steps.stat(
+                name,
+                found -> steps.finish(List.of(Collections.max(
+                        found.rows(), Comparator.comparingLong(row -> SpreadRows.number(row, AdminColumn.MESSAGES))))));
+    }
+
+    /** As {@link #confirmHome}, for a share on a partition. An added partition first gets a topic's wildcard subscribers. */
+    public void confirmShare(DestinationName name, int partition, boolean create) {
+        if (name.kind() == DestinationName.Kind.TOPIC && partition > engine.hashModulus()) {
+            new WildcardCoverage(steps, timer, name, partition).await(() -> confirmHome(name, create));
+        } else {
+            confirmHome(name, create);
+        }
     }
 
     void moveBetween(AdminRequest request, String source, String target) {

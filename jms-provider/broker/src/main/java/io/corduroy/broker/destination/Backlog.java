@@ -1,0 +1,33 @@
+package io.corduroy.broker.destination;
+
+import io.corduroy.broker.state.Destination;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSettings;
+import org.jspecify.annotations.Nullable;
+
+/** The number of messages that wait in a destination, with the settings that limit it. */
+record Backlog(DestinationName name, DestinationSettings settings, long count) {
+    static Backlog of(Destination destination) {
+        return new Backlog(destination.name(), destination.settings(), destination.waitingCount());
+    }
+
+    boolean isLimited() {
+        return settings.maxMessages() > 0 || settings.maxBytes() > 0;
+    }
+
+    /** Why there is no room for one more message behind those that are arriving; null if there is. */
+    @Nullable
+    String refusal(long arriving, double averageBytes, int bytes) {
+        long waiting = count + arriving;
+        if (settings.maxMessages() > 0 && waiting >= settings.maxMessages()) {
+            return name + " is full: " + waiting + " messages wait, its max-messages is " + settings.maxMessages()
+                    + "; consume some, or raise the limit";
+        }
+        long waitingBytes = (long) (waiting * averageBytes);
+        if (settings.maxBytes() > 0 && waiting > 0 && waitingBytes + bytes > settings.maxBytes()) {
+            return name + " is full: " + waiting + " messages of about " + waitingBytes
+                    + " bytes wait, its max-bytes is " + settings.maxBytes() + "; consume some, or raise the limit";
+        }
+        return null;
+    }
+}
