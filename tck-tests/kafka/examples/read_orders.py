@@ -16,7 +16,10 @@ try:
         if record is None:
             continue
         if record.error():
-            raise KafkaException(record.error())
+            if record.error().fatal():
+                raise KafkaException(record.error())
+            print(record.error(), file=sys.stderr)  # Such as a change of the coordinator.
+            continue
         region = dict(record.headers())["region"].decode()
         print(record.key().decode(), region, json.loads(record.value())["cents"])
         remaining -= 1

@@ -31,7 +31,10 @@ def consume(bootstrap, topic):
         if record is None:
             continue
         if record.error():
-            raise KafkaException(record.error())
+            if record.error().fatal():
+                raise KafkaException(record.error())
+            print(record.error(), file=sys.stderr)  # Such as a change of the coordinator.
+            continue
         print(record.key().decode(), record.value().decode(), flush=True)
     consumer.close()
 
