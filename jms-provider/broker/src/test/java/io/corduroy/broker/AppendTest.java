@@ -51,6 +51,21 @@ class AppendTest {
     }
 
     @Test
+    void aProducerContinuesItsSequenceInARecreatedStream() {
+        appender.append(7, 0, 0, "a", "b");
+        client.done(client.admin("topic.delete", Map.of("name", "news")));
+        partition.assertRebuilt();
+        StreamAppender again = new StreamAppender(partition);
+
+        assertThat(again.append(7, 0, 3, "d")).isEqualTo("OUT_OF_ORDER -1");
+        assertThat(again.append(7, 0, 2, "c")).isEqualTo("STORED 0");
+        assertThat(again.append(7, 0, 2, "c")).isEqualTo("DUPLICATE 0");
+        assertThat(again.append(7, 0, 3, "d")).isEqualTo("STORED 1");
+        assertThat(again.readAll()).containsExactly("c", "d");
+        partition.assertRebuilt();
+    }
+
+    @Test
     void aFullStreamRejectsNewBatchesButConfirmsRetries() {
         subscribe();
         client.done(client.admin("topic.alter", Map.of("name", "news", "max-messages", "2")));

@@ -178,7 +178,7 @@ final class Appends {
         if (journal.isFull(LogKind.DURABLE)) {
             return Sends.DISK_FULL;
         }
-        if (!state.batches().producers().hasRoomFor(batch, journal.nowMs())) {
+        if (!state.batches().producers().hasRoomFor(stream, batch, journal.nowMs())) {
             return tooManyProducers();
         }
         String overQuota = quotas.refusal(stream, bytes);
@@ -215,7 +215,7 @@ final class Appends {
     /** A retry of a stored batch is confirmed, whatever holds now; the first attempt may still be unapplied. */
     private void refuse(Request request, BatchRecord batch, Refusal refusal) {
         journal.whenApplied(() -> {
-            long offset = state.batches().producers().offsetOf(batch);
+            long offset = state.batches().producers().offsetOf(request.stream, batch);
             if (offset >= 0) {
                 respond(request, AppendStatus.DUPLICATE, offset);
             } else {

@@ -42,14 +42,14 @@ public final class AppendedBatches {
             throw new MalformedRecordException(batch.count() + " appended messages do not fit their log batch");
         }
         Destination stream = state.destination(batch.destination());
-        if (stream == null || !producers.hasRoomFor(batch, records.baseTimestampMs())) {
+        if (stream == null || !producers.hasRoomFor(stream, batch, records.baseTimestampMs())) {
             listener.onApplied(null, -1);
             return batch.count();
         }
-        AppendStatus status = producers.check(batch);
+        AppendStatus status = producers.check(stream, batch);
         listener.onApplied(
                 status,
-                status == AppendStatus.STORED ? store(stream, batch, records, index + 1) : producers.offsetOf(batch));
+                status == AppendStatus.STORED ? store(stream, batch, records, index + 1) : producers.offsetOf(stream, batch));
         return batch.count();
     }
 
@@ -66,7 +66,7 @@ public final class AppendedBatches {
             state.lanes.enqueue(
                     stream, Streams.LANE, position, i, message.recordBytes(), 0, null, message, state.logId);
         }
-        producers.onStored(batch, baseOffset, timeMs);
+        producers.onStored(stream, batch, baseOffset, timeMs);
         return baseOffset;
     }
 }

@@ -21,13 +21,24 @@ public final class ProducerStates {
     public static final long PROTECTED_MS = 15 * 60_000L;
 
     private static final int KEPT_BATCHES = 5;
+    private static final long FNV_BASIS = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
 
     /** The least recently used comes first. */
     private final Map<Key, State> states = new LinkedHashMap<>();
 
-    private record Key(int destination, long producerId) {
-        static Key of(BatchRecord batch) {
-            return new Key(batch.destination(), batch.producerId());
+    /**
+     * The share is a hash of its name (FNV-1a), which outlives its ID: a producer continues its sequence when the stream
+     * is deleted and created again. Only shares of one producer could collide.
+     */
+    private record Key(long share, long producerId) {
+        static Key of(Destination stream, BatchRecord batch) {
+            String name = stream.name().name();
+            long hash = (FNV_BASIS ^ stream.name().share()) * FNV_PRIME;
+            for (int i = 0; i < name.length(); i++) {
+                hash = (hash ^ name.charAt(i)) * FNV_PRIME;
+            }
+            return new Key(hash & Long.MAX_VALUE, batch.producerId());
         }
     }
 
@@ -42,8 +53,8 @@ public final class ProducerStates {
     }
 
     /** The base offset of the stored batch that a batch repeats, or -1. */
-    public long offsetOf(BatchRecord batch) {
-        State state = states.get(Key.of(batch));
+    public long offsetOf(Destination stream, BatchRecord batch) {
+        State state = states.get(Key.of(stream, batch));
         if (state != null && state.epoch == batch.producerEpoch()) {
             for (Stored each : state.batches) {
                 if (each.baseSequence == batch.baseSequence() && each.count == batch.count()) {
@@ -55,18 +66,18 @@ public final class ProducerStates {
     }
 
     /** Whether a batch needs no new state, or there is room for one. */
-    public boolean hasRoomFor(BatchRecord batch, long nowMs) {
+    public boolean hasRoomFor(Destination stream, BatchRecord batch, long nowMs) {
         return !batch.isIdempotent()
                 || states.size() < batch.maxProducers()
-                || states.containsKey(Key.of(batch))
+                || states.containsKey(Key.of(stream, batch))
                 || nowMs - states.values().iterator().next().usedMs >= PROTECTED_MS;
     }
 
-    AppendStatus check(BatchRecord batch) {
+    AppendStatus check(Destination stream, BatchRecord batch) {
         if (!batch.isIdempotent()) {
             return AppendStatus.STORED;
         }
-        State state = states.get(Key.of(batch));
+        State state = states.get(Key.of(stream, batch));
         if (state == null) {
             // Kafka accepts any sequence here, which lets a second batch overtake a rejected first one.
             return batch.baseSequence() == 0 ? AppendStatus.STORED : AppendStatus.UNKNOWN_PRODUCER;
@@ -74,7 +85,7 @@ public final class ProducerStates {
         if (batch.producerEpoch() < state.epoch) {
             return AppendStatus.STALE_EPOCH;
         }
-        if (offsetOf(batch) >= 0) {
+        if (offsetOf(stream, batch) >= 0) {
             return AppendStatus.DUPLICATE;
         }
         Stored last = state.batches.getLast();
@@ -82,9 +93,9 @@ public final class ProducerStates {
         return batch.baseSequence() == expected ? AppendStatus.STORED : AppendStatus.OUT_OF_ORDER;
     }
 
-    void onStored(BatchRecord batch, long baseOffset, long timeMs) {
+    void onStored(Destination stream, BatchRecord batch, long baseOffset, long timeMs) {
         if (batch.isIdempotent()) {
-            Key key = Key.of(batch);
+            Key key = Key.of(stream, batch);
             State old = states.remove(key);
             ArrayDeque<Stored> batches =
                     old != null && old.epoch == batch.producerEpoch() ? old.batches : new ArrayDeque<>(KEPT_BATCHES);
@@ -105,7 +116,7 @@ public final class ProducerStates {
         states.forEach((key, state) -> {
             items.begin(StateWriter.PRODUCER_STATE, 3 * Varints.MAX_BYTES * KEPT_BATCHES);
             ByteBuffer out = items.out;
-            Varints.put(out, key.destination);
+            Varints.put(out, key.share);
             Varints.put(out, key.producerId);
             Varints.put(out, state.epoch);
             Varints.put(out, state.usedMs);
@@ -119,7 +130,7 @@ public final class ProducerStates {
     }
 
     void read(ByteBuffer in) {
-        Key key = new Key(Varints.getInt(in), Varints.get(in));
+        Key key = new Key(Varints.get(in), Varints.get(in));
         State state = new State(Varints.getInt(in), Varints.get(in), new ArrayDeque<>(KEPT_BATCHES));
         for (int left = Varints.getInt(in); left > 0; left--) {
             state.batches.add(new Stored(Varints.getInt(in), Varints.getInt(in), Varints.get(in)));

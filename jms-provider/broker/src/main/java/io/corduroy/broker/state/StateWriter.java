@@ -67,7 +67,7 @@ import java.util.Set;
  * 60 ACCESS_POLICY, 61 CLIENT_OWNER, 62 SUBSCRIPTION_OWNER as their records
  * 63 BRANCH_OWNER branch user:s
  * 66 STREAM_INDEX destination highestDeferred blockBytes lastBlockBytes blocks { offset delta, timestamp delta:z }
- * 70 PRODUCER_STATE destination producerId epoch usedMs batches { baseSequence count baseOffset }; oldest first
+ * 70 PRODUCER_STATE shareHash producerId epoch usedMs batches { baseSequence count baseOffset }; oldest first
  * 71 GROUP          as GROUP_GENERATION, with the offsets
  * 80 REPLAY       subscription kind target selector:s count, for each of the ten lanes { next end joinedAt }
  * 81 REWOUND      subscription
