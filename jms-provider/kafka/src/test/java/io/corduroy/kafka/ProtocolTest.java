@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
@@ -174,6 +176,29 @@ class ProtocolTest extends SharedBroker {
             }
             assertThat(other.send(new ApiVersionsRequestData(), 0).receive().errorCounts())
                     .containsOnlyKeys(Errors.NONE);
+        }
+    }
+
+    @Test
+    void refusesTransactionsWithAnErrorThatTheClientDoesNotRetry() throws Exception {
+        assertThat(findTransactionCoordinator("apache-kafka-java")).containsOnlyKeys(Errors.UNSUPPORTED_VERSION);
+        for (String software : List.of("librdkafka", "confluent-kafka-python")) {
+            assertThat(findTransactionCoordinator(software))
+                    .containsOnlyKeys(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+        }
+    }
+
+    private Map<Errors, Integer> findTransactionCoordinator(String software) throws Exception {
+        try (RawClient client = new RawClient(broker.bootstrap())) {
+            client.send(
+                            new ApiVersionsRequestData()
+                                    .setClientSoftwareName(software)
+                                    .setClientSoftwareVersion("1"),
+                            3)
+                    .receive();
+            return client.send(new FindCoordinatorRequestData().setKey("t").setKeyType((byte) 1), 2)
+                    .receive()
+                    .errorCounts();
         }
     }
 

@@ -49,7 +49,9 @@ public final class AppendedBatches {
         AppendStatus status = producers.check(stream, batch);
         listener.onApplied(
                 status,
-                status == AppendStatus.STORED ? store(stream, batch, records, index + 1) : producers.offsetOf(stream, batch));
+                status == AppendStatus.STORED
+                        ? store(stream, batch, records, index + 1)
+                        : producers.offsetOf(stream, batch));
         return batch.count();
     }
 

@@ -15,6 +15,7 @@ public final class ConnectionState {
     private final MemoryBudget budget;
     private long heldBytes;
     private boolean closed;
+    private String clientSoftware = "";
 
     public ConnectionState(MemoryBudget budget) {
         this.budget = budget;
@@ -23,6 +24,15 @@ public final class ConnectionState {
     /** The connection's one object of a class, created at its first use. */
     public <T> T get(Class<T> type, Supplier<T> initial) {
         return type.cast(byType.computeIfAbsent(type, missing -> initial.get()));
+    }
+
+    /** The client library's name (KIP-511); empty if it gave none. */
+    public String clientSoftware() {
+        return clientSoftware;
+    }
+
+    public void onClientSoftware(String name) {
+        clientSoftware = name;
     }
 
     /** Defers a task until the current request's response has been written to the socket. */

@@ -2,6 +2,7 @@ package io.corduroy.kafka.data;
 
 import io.corduroy.kafka.api.ApiHandler;
 import io.corduroy.kafka.api.Call;
+import io.corduroy.kafka.api.FailureLog;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.record.BatchReader;
 import io.corduroy.kafka.record.ProducedBatch;
@@ -71,7 +72,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
                                 () -> append(call, name, partition.index(), reader.read(partition.records())))
                         .handle((appended, failure) -> failure == null
                                 ? report(result, appended)
-                                : report(result, OpenShares.onFailure(call, name, failure))));
+                                : reject(call, result, OpenShares.onFailure(call, name, failure))));
                 partition.setRecords(MemoryRecords.EMPTY); // the request is kept until its response
             }
         }
@@ -128,7 +129,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
                 .setLogStartOffset(appended.startOffset());
     }
 
-    private static PartitionProduceResponse report(PartitionProduceResponse result, ApiError error) {
+    private static PartitionProduceResponse reject(Call call, PartitionProduceResponse result, ApiError error) {
+        FailureLog.report(call, "produce", error);
         return result.setErrorCode(error.error().code())
                 .setErrorMessage(error.message())
                 .setBaseOffset(-1);

@@ -4,6 +4,7 @@ import io.corduroy.kafka.api.ApiHandler;
 import io.corduroy.kafka.api.Broker;
 import io.corduroy.kafka.api.Brokers;
 import io.corduroy.kafka.api.Call;
+import io.corduroy.kafka.api.FailureLog;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.protocol.ErrorCode;
@@ -11,7 +12,6 @@ import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
-import io.corduroy.server.text.Printable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -27,16 +27,9 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePart
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tells clients the nodes and the leader of each partition, and creates missing topics if that is enabled. */
 final class MetadataHandler implements ApiHandler<MetadataRequestData> {
-
-    private static final Logger LOG = LoggerFactory.getLogger(MetadataHandler.class);
-
-    /** The errors that have been logged for a connection; clients repeat a failed request many times a second. */
-    private record Logged(Set<Errors> errors) {}
 
     private final NodeConfig config;
     private final Topology topology;
@@ -54,7 +47,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
             return Topics.list(call)
                     .whenComplete((topics, failure) -> {
                         if (failure != null) {
-                            log(call, KafkaErrors.of(failure));
+                            FailureLog.report(call, "metadata", KafkaErrors.of(failure));
                         }
                     })
                     .thenApply(topics -> respond(call, topics, List.of()));
@@ -90,25 +83,11 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
 
     private static MetadataResponseTopic failed(Call call, String name, Throwable failure) {
         ApiError error = KafkaErrors.of(failure);
-        log(call, error);
+        FailureLog.report(call, "metadata", error);
         boolean temporary = error.is(Errors.NOT_LEADER_OR_FOLLOWER) || error.is(Errors.KAFKA_STORAGE_ERROR);
         return new MetadataResponseTopic()
                 .setName(name)
                 .setErrorCode((temporary ? Errors.LEADER_NOT_AVAILABLE : error.error()).code());
-    }
-
-    /** The response has no field for a message. */
-    private static void log(Call call, ApiError error) {
-        if (!error.is(Errors.UNKNOWN_TOPIC_OR_PARTITION)
-                && call.connection()
-                        .get(Logged.class, () -> new Logged(new HashSet<>()))
-                        .errors()
-                        .add(error.error())) {
-            LOG.info(
-                    "Kafka metadata request failed: peer={} reason={}",
-                    call.session().peer(),
-                    Printable.line(error.message()));
-        }
     }
 
     /** Every node serves administrative requests, so each names itself as the controller. */

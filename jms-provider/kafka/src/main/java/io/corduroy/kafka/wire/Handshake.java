@@ -3,6 +3,7 @@ package io.corduroy.kafka.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.ConnectionState;
 import io.corduroy.server.listener.NativeSession;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,12 +42,14 @@ final class Handshake {
 
     private final Apis apis;
     private final NativeSession session;
+    private final ConnectionState connection;
     private State state = State.NEW;
     private String product = "Kafka client";
 
-    Handshake(Apis apis, NativeSession session) {
+    Handshake(Apis apis, NativeSession session, ConnectionState connection) {
         this.apis = apis;
         this.session = session;
+        this.connection = connection;
     }
 
     static boolean covers(short apiKey) {
@@ -81,6 +84,7 @@ final class Handshake {
 
     private ApiMessage versions(ApiVersionsRequestData request, short version) {
         if (!request.clientSoftwareName().isEmpty()) {
+            connection.onClientSoftware(request.clientSoftwareName());
             product = "Kafka client " + request.clientSoftwareName() + " " + request.clientSoftwareVersion();
         }
         ApiVersionCollection versions = apis.versions();

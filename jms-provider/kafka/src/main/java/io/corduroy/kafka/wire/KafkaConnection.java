@@ -70,7 +70,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         this.link = link;
         this.state = new ConnectionState(budget);
         this.session = new NativeSession(context.door(), link, this::end);
-        this.handshake = new Handshake(apis, session);
+        this.handshake = new Handshake(apis, session, state);
     }
 
     /** A client that needs no password may stay idle, or begin with a large request. */
