@@ -1,5 +1,6 @@
 package io.corduroy.broker.consume;
 
+import io.corduroy.broker.stream.StreamSelectors;
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.delivery.Consumer;
@@ -94,7 +95,7 @@ public final class Subscriptions {
                     ErrorCode.INVALID_ARGUMENT,
                     "mode " + command.mode() + " with credit " + command.credit() + " is not supported");
         }
-        Selector selector = parse(command.selector());
+        Selector selector = parse(command.selector(), destination);
         if (spec.kind().isDurable() && !DurableSelectors.fitsLevel(selector, journal.level())) {
             throw new Refused(ErrorCode.INVALID_SELECTOR, DurableSelectors.LEVEL_TOO_LOW);
         }
@@ -178,7 +179,7 @@ public final class Subscriptions {
 
     /** After a reconnection a browser begins anew: there is nothing that it holds. */
     private void browse(AttachedClient client, OpenConsumer command, Destination destination) throws Refused {
-        Selector selector = parse(command.selector());
+        Selector selector = parse(command.selector(), destination);
         Consumer before = client.consumers.remove(command.consumerId());
         if (before != null) {
             discard(before);
@@ -200,12 +201,16 @@ public final class Subscriptions {
         }
     }
 
-    private static @Nullable Selector parse(String text) throws Refused {
+    private static @Nullable Selector parse(String text, Destination destination) throws Refused {
         if (text.isEmpty()) {
             return null;
         }
         try {
-            return Selector.parse(text);
+            Selector selector = Selector.parse(text);
+if (StreamSelectors.usesPosition(selector, destination)) {
+throw new Refused(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
+}
+return selector;
         } catch (SelectorException e) {
             throw new Refused(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()));
         }

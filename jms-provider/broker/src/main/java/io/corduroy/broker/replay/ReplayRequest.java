@@ -1,5 +1,6 @@
 package io.corduroy.broker.replay;
 
+import io.corduroy.broker.stream.StreamSelectors;
 import io.corduroy.broker.delivery.Consumers;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
@@ -73,6 +74,10 @@ final class ReplayRequest {
             fail(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()));
             return;
         }
+if (StreamSelectors.usesPosition(selector, source)) {
+fail(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
+return;
+}
         // A record that discards retained messages may be on its way.
         afterApplied(() -> defect().ifPresentOrElse(
                         text -> fail(ErrorCode.INVALID_ARGUMENT, text),

@@ -28,7 +28,7 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
             if (c == ',' || c == '?' || c == ':' || c == '*' || c == '>' || c == '#') {
                 return !destination.kind().isTemporary()
                         && !TopicPattern.isWildcardTopic(destination)
-                        && !name.contains("?stream.")
+                        && !StreamOptions.areIn(destination)
                         && (name.contains(",")
                                 || name.contains("?")
                                 || name.contains("::")

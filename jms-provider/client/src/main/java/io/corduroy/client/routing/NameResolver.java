@@ -63,7 +63,7 @@ public final class NameResolver {
             return false;
         }
         if (options.routing() == RoutingMode.UNSET) {
-            NameProblems.warn(name, LITERAL);
+            NameProblems.warn(name, name.name().contains(StreamOptions.MARK) ? "is taken literally: " + StreamOptions.USAGE : LITERAL);
         }
         return options.routing() == RoutingMode.ON;
     }
@@ -79,7 +79,7 @@ public final class NameResolver {
             targets = isStoredLiterally(name)
                     ? List.of(destination)
                     : (StreamOptions.areIn(name)
-                                    ? List.of(StreamOptions.forProducer(name))
+                                    ? List.of(existingStream(name))
                                     : resolveTargets(ForeignName.parse(name)))
                             .stream().map(CorduroyDestination::of).toList();
             if (producerTargets.size() >= MAX_CACHED) {
@@ -96,6 +96,20 @@ public final class NameResolver {
         return !name.equals(target.destinationName()) && StreamOptions.areIn(name)
                 ? StreamOptions.partitionIn(name)
                 : OptionalInt.empty();
+    }
+
+    /** Automatic creation would make a plain topic, which could never become the stream. */
+    private DestinationName existingStream(DestinationName written) throws JMSException {
+        DestinationName stream = StreamOptions.forProducer(written);
+        try {
+            catalog.requireTopic(stream);
+            return stream;
+        } catch (InvalidDestinationException e) {
+            throw new InvalidDestinationException(
+                    e.getMessage() + "; "
+                            + (ForeignName.isForeign(stream) ? StreamOptions.USAGE : "create it with \"corduroy stream create\""),
+                    e.getErrorCode(), e);
+        }
     }
 
     private List<DestinationName> resolveTargets(ForeignName name) throws JMSException {

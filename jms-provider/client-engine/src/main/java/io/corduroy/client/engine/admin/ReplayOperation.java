@@ -1,5 +1,6 @@
 package io.corduroy.client.engine.admin;
 
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
@@ -73,6 +74,8 @@ final class ReplayOperation {
                 respond();
             } else if (forks && !request.flag(AdminArgument.DRY_RUN)) {
                 createTarget(source);
+            } else if (forks) {
+                requireNoTarget(() -> askAll(false, this::respond));
             } else {
                 askAll(false, this::respond);
             }
@@ -100,6 +103,19 @@ final class ReplayOperation {
             } else {
                 withoutMessage.forEach(share -> share.arguments.put(pointKey, cell(others.get(0), AdminColumn.TIME)));
                 check(then);
+            }
+        });
+    }
+
+    /** A dry run fails where the fork itself would. */
+    private void requireNoTarget(Runnable then) {
+        Steps steps = new Steps(engine, completion);
+        DestinationName target = new DestinationName(DestinationName.Kind.QUEUE, request.required(AdminArgument.FORK_NAME));
+        steps.askEach(List.of(steps.homeOf(target)), AdminVerb.QUEUE_STAT, Steps.named(target), rows -> {
+            if (rows.isEmpty()) {
+                then.run();
+            } else {
+                steps.refuse(ErrorCode.DESTINATION_CONFLICT, target, "exists already");
             }
         });
     }
