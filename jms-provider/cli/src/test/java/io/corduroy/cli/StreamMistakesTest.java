@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class StreamMistakesTest {
     private final EmbeddedBroker broker = EmbeddedBroker.inMemory(Map.of("node.partitions", "2"));
-    private final Connection connection = new CorduroyConnectionFactory(broker.url() + "&routing=true").createConnection();
+    private final Connection connection =
+            new CorduroyConnectionFactory(broker.url() + "&routing=true").createConnection();
     private final Session session = connection.createSession();
 
     StreamMistakesTest() throws IOException, JMSException {}
@@ -66,7 +67,8 @@ class StreamMistakesTest {
         run(0, "stream create s --partitions 2");
         send(topic);
 
-        assertThat(run(0, "stream read s --partition 1 --count 1 --wait 30s --body-only")).startsWith("sent");
+        assertThat(run(0, "stream read s --partition 1 --count 1 --wait 30s --body-only"))
+                .startsWith("sent");
     }
 
     @Test
@@ -80,7 +82,8 @@ class StreamMistakesTest {
                         .isInstanceOf(InvalidSelectorException.class);
             }
             for (String verb : List.of("create s h", "rewind s g --to earliest --yes")) {
-                assertThat(run(2, "subscription " + verb + " --shared --selector " + selector)).contains("cannot refer to");
+                assertThat(run(2, "subscription " + verb + " --shared --selector " + selector))
+                        .contains("cannot refer to");
             }
         }
     }
@@ -92,7 +95,8 @@ class StreamMistakesTest {
         send(session.createTopic("s?stream.partition=0"));
 
         assertThat(run(3, "subscription rewind s g --to 0 --yes")).contains("add --shared");
-        assertThat(run(2, "subscription rewind s g --shared --to 1 --yes")).contains("retained range of partition 1 of", "0 to 0");
+        assertThat(run(2, "subscription rewind s g --shared --to 1 --yes"))
+                .contains("retained range of partition 1 of", "0 to 0");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.stream.StreamSelectors;
 import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.VerbRules;
 import io.corduroy.broker.attachment.AttachedClient;
@@ -24,6 +23,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.stream.StreamReads;
+import io.corduroy.broker.stream.StreamSelectors;
 import io.corduroy.broker.transaction.XABranches;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
@@ -630,9 +630,9 @@ public final class Administration {
         if (topic.name().kind().isTemporary()) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, topic.name() + " is temporary");
         }
-if (StreamSelectors.usesPosition(selector(asked), topic)) {
-throw new Refused(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
-}
+        if (StreamSelectors.usesPosition(selector(asked), topic)) {
+            throw new Refused(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
+        }
         if (!DurableSelectors.fitsLevel(selector(asked), journal.level())) {
             throw new Refused(ErrorCode.INVALID_SELECTOR, DurableSelectors.LEVEL_TOO_LOW);
         }
@@ -658,12 +658,14 @@ throw new Refused(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
         SubscriptionSpec spec = spec(asked);
         Subscription found = state.subscription(spec, topic.name().share());
         if (found == null || found.destination() != topic || found.spec().kind() != spec.kind()) {
-            String hint = found == null || found.destination() != topic ? ""
-                : spec.kind().isShared() ? "; it is unshared: omit --shared" : "; it is shared: add --shared";
+            String hint = found == null || found.destination() != topic
+                    ? ""
+                    : spec.kind().isShared() ? "; it is unshared: omit --shared" : "; it is shared: add --shared";
             throw new Refused(
                     ErrorCode.SUBSCRIPTION_UNKNOWN,
                     topic.name() + " has no " + (spec.kind().isShared() ? "shared" : "unshared")
-                            + " durable subscription \"" + spec.name() + "\" of client \"" + spec.clientId() + '"' + hint);
+                            + " durable subscription \"" + spec.name() + "\" of client \"" + spec.clientId() + '"'
+                            + hint);
         }
         return found;
     }

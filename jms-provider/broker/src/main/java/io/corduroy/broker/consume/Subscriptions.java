@@ -1,6 +1,5 @@
 package io.corduroy.broker.consume;
 
-import io.corduroy.broker.stream.StreamSelectors;
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.delivery.Consumer;
@@ -15,6 +14,7 @@ import io.corduroy.broker.record.ReplayRecords;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.stream.StreamSelectors;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -207,10 +207,10 @@ public final class Subscriptions {
         }
         try {
             Selector selector = Selector.parse(text);
-if (StreamSelectors.usesPosition(selector, destination)) {
-throw new Refused(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
-}
-return selector;
+            if (StreamSelectors.usesPosition(selector, destination)) {
+                throw new Refused(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
+            }
+            return selector;
         } catch (SelectorException e) {
             throw new Refused(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()));
         }

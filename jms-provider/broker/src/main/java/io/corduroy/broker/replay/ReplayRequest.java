@@ -1,6 +1,5 @@
 package io.corduroy.broker.replay;
 
-import io.corduroy.broker.stream.StreamSelectors;
 import io.corduroy.broker.delivery.Consumers;
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
@@ -11,6 +10,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Replay;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.stream.StreamSelectors;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -74,10 +74,10 @@ final class ReplayRequest {
             fail(ErrorCode.INVALID_SELECTOR, String.valueOf(e.getMessage()));
             return;
         }
-if (StreamSelectors.usesPosition(selector, source)) {
-fail(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
-return;
-}
+        if (StreamSelectors.usesPosition(selector, source)) {
+            fail(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
+            return;
+        }
         // A record that discards retained messages may be on its way.
         afterApplied(() -> defect().ifPresentOrElse(
                         text -> fail(ErrorCode.INVALID_ARGUMENT, text),

@@ -72,8 +72,8 @@ final class StartSearch {
         } else if (offset < start || offset > end) {
             failure.accept(
                     ErrorCode.INVALID_ARGUMENT,
-                    "offset " + offset + " is outside the retained range of partition " + destination.name().share() + " of " + destination.name() + ", " + start
-                            + " to " + end);
+                    "offset " + offset + " is outside the retained range of partition "
+                            + destination.name().share() + " of " + destination.name() + ", " + start + " to " + end);
         } else {
             Arrays.setAll(from, lane -> from[lane] < 0 ? -1 : offset);
             then.run();

@@ -109,10 +109,13 @@ public final class StreamReads {
                             String.valueOf(e.getMessage())));
             return;
         }
-if (StreamSelectors.usesPosition(read.selector, stream)) {
-end(read, new ServerFrame.Failed(partition, command.requestId(), ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION));
-return;
-}
+        if (StreamSelectors.usesPosition(read.selector, stream)) {
+            end(
+                    read,
+                    new ServerFrame.Failed(
+                            partition, command.requestId(), ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION));
+            return;
+        }
         PendingRead earlier = reads.put(read.key(), read);
         if (earlier != null) {
             respond(earlier, 0, ByteBuffer.allocate(0));

@@ -36,8 +36,10 @@ final class BrokerCatalog {
     /** Fails if a topic is missing or the user has no right on it, which a listing cannot tell apart. */
     void requireTopic(DestinationName topic) throws JMSException {
         repeating(() -> core.<List<Map<String, String>>>askInterruptibly((engine, completion) -> engine.admin(
-                engine.partitionOfName(topic.name()), AdminVerb.TOPIC_STAT.key(),
-                Map.of(AdminArgument.NAME.key(), topic.name()), completion)));
+                engine.partitionOfName(topic.name()),
+                AdminVerb.TOPIC_STAT.key(),
+                Map.of(AdminArgument.NAME.key(), topic.name()),
+                completion)));
     }
 
     /** The durable subscriptions with a client ID and a name, on any topic. */

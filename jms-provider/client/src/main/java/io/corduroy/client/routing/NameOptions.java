@@ -54,8 +54,12 @@ record NameOptions(Map<String, String> values) {
             case "consumer.dispatchAsync", "producer.dispatchAsync", "producer.windowSize" ->
                 NameProblems.warn(name, "has the tuning option " + key + ", which is ignored");
             default ->
-                throw new IllegalArgumentException(key.startsWith("stream.") ? StreamOptions.USAGE : "option \"" + key + "\" is none of "
-                        + String.join(", ", EXCLUSIVE, PREFETCH, NO_LOCAL, SELECTOR, ARTEMIS_EXCLUSIVE));
+                throw new IllegalArgumentException(
+                        key.startsWith("stream.")
+                                ? StreamOptions.USAGE
+                                : "option \"" + key + "\" is none of "
+                                        + String.join(
+                                                ", ", EXCLUSIVE, PREFETCH, NO_LOCAL, SELECTOR, ARTEMIS_EXCLUSIVE));
         }
     }
 

@@ -63,7 +63,9 @@ public final class NameResolver {
             return false;
         }
         if (options.routing() == RoutingMode.UNSET) {
-            NameProblems.warn(name, name.name().contains(StreamOptions.MARK) ? "is taken literally: " + StreamOptions.USAGE : LITERAL);
+            NameProblems.warn(
+                    name,
+                    name.name().contains(StreamOptions.MARK) ? "is taken literally: " + StreamOptions.USAGE : LITERAL);
         }
         return options.routing() == RoutingMode.ON;
     }
@@ -107,8 +109,11 @@ public final class NameResolver {
         } catch (InvalidDestinationException e) {
             throw new InvalidDestinationException(
                     e.getMessage() + "; "
-                            + (ForeignName.isForeign(stream) ? StreamOptions.USAGE : "create it with \"corduroy stream create\""),
-                    e.getErrorCode(), e);
+                            + (ForeignName.isForeign(stream)
+                                    ? StreamOptions.USAGE
+                                    : "create it with \"corduroy stream create\""),
+                    e.getErrorCode(),
+                    e);
         }
     }
 

@@ -12,7 +12,8 @@ import java.util.TreeMap;
 /** The options in a topic name that position a consumer: {@code orders?stream.start=earliest&stream.partition=2}. */
 final class StreamOptions {
     static final String MARK = "?stream.";
-    static final String USAGE = "stream options apply to a single topic, not to a queue, and cannot be mixed with other options";
+    static final String USAGE =
+            "stream options apply to a single topic, not to a queue, and cannot be mixed with other options";
 
     private static final List<String> KNOWN = List.of(StreamStart.OPTION, StreamStart.PARTITION_OPTION);
 

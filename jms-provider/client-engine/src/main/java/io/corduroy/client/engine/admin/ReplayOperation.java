@@ -1,6 +1,5 @@
 package io.corduroy.client.engine.admin;
 
-import io.corduroy.protocol.DestinationName;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
@@ -8,6 +7,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
@@ -110,7 +110,8 @@ final class ReplayOperation {
     /** A dry run fails where the fork itself would. */
     private void requireNoTarget(Runnable then) {
         Steps steps = new Steps(engine, completion);
-        DestinationName target = new DestinationName(DestinationName.Kind.QUEUE, request.required(AdminArgument.FORK_NAME));
+        DestinationName target =
+                new DestinationName(DestinationName.Kind.QUEUE, request.required(AdminArgument.FORK_NAME));
         steps.askEach(List.of(steps.homeOf(target)), AdminVerb.QUEUE_STAT, Steps.named(target), rows -> {
             if (rows.isEmpty()) {
                 then.run();
