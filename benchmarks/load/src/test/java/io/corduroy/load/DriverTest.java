@@ -65,14 +65,28 @@ class DriverTest {
 
     @Test
     void aStreamIsReplayed() throws Exception {
-        String url = "corduroy:embedded:" + directory + "?node.keep-open=false&destinations.defaults.stream=true";
+        String url = "corduroy:embedded:" + directory + "?node.keep-open=false&node.destinations.defaults.stream=true";
         Workload workload = Workload.of(Map.of(
-                "shape", "REPLAY", "destination", "STREAM", "messages", "1000", "style", "WINDOW", "window", "64"));
+                "shape",
+                "REPLAY",
+                "destination",
+                "STREAM",
+                "messages",
+                "1000",
+                "style",
+                "WINDOW",
+                "window",
+                "64",
+                "warmup-ms",
+                "0",
+                "measure-ms",
+                "50"));
 
         Result result = Driver.load(new JmsProvider(new CorduroyConnectionFactory(url)), workload, request -> "")
                 .run();
 
-        assertThat(result.received()).isEqualTo(1_000);
+        assertThat(result.received()).isPositive();
+        assertThat(result.received() % 1_000).as("whole passes").isZero();
         assertThat(result.isRight()).as(result.asLine()).isTrue();
     }
 

@@ -3,8 +3,6 @@ package io.corduroy.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.log.storage.MemoryStorage;
-import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -72,7 +70,7 @@ class FailedPartitionTest {
     }
 
     private static ClientFrame open(int partition, String queue) {
-        return new ClientFrame.OpenDestination(partition, 3, new DestinationName(Kind.QUEUE, queue), true);
+        return new ClientFrame.OpenDestination(partition, 3, HomeQueues.on(partition, 2, queue), true);
     }
 
     private RawClient connect(Node node, long instance) throws InterruptedException {

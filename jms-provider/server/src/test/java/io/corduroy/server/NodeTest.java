@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.log.storage.DirectoryLockedException;
-import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationName.Kind;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.codec.ProtocolCodec;
@@ -35,8 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeTest {
-
-    private static final DestinationName ORDERS = new DestinationName(Kind.QUEUE, "orders");
 
     @TempDir
     private Path directory;
@@ -233,7 +229,7 @@ class NodeTest {
     }
 
     private static int openDestination(RawClient client, int partition) throws InterruptedException {
-        client.say(new ClientFrame.OpenDestination(partition, 4, ORDERS, true));
+        client.say(new ClientFrame.OpenDestination(partition, 4, HomeQueues.on(partition, 4, "orders"), true));
         return client.expect(ServerFrame.DestinationOpened.class).destinationId();
     }
 

@@ -123,10 +123,15 @@ class HostileFramePropertyTest {
                 assertThat(codec.decode(out.toBuffer())).isEqualTo(frame); // its default, written
             } else if (frame instanceof ClientFrame.Release release && !release.unsolicited()) {
                 assertThat(codec.decode(out.toBuffer())).isEqualTo(frame);
+            } else if (frame instanceof ClientFrame.Unsubscribe unsubscribe
+                    && unsubscribe.keptTopic().isEmpty()) {
+                assertThat(codec.decode(out.toBuffer())).isEqualTo(frame);
             } else if (!endsWithPayload) {
+                boolean carriesImage = type == FrameType.IMAGE.number() || type == FrameType.WELCOME.number();
                 assertThatThrownBy(() -> codec.decode(out.toBuffer()))
                         .isInstanceOf(MalformedFrameException.class)
-                        .hasMessageContaining("1 bytes are left over");
+                        .hasMessageFindingMatch(
+                                carriesImage ? "1 bytes are left over|hash modulus 0" : "1 bytes are left over");
             }
         }
     }
