@@ -76,11 +76,6 @@ public final class MetadataReplica {
 
     /** What it wants done; outcomes come back through the methods that are named. */
     public interface Outbox extends ReplicaOutbox {
-        @Override
-        default int partitionNumber() {
-            return 0;
-        }
-
         /** Writes and forces: {@link MetadataReplica#onFlushed}. */
         void flush(FlushTask task);
 

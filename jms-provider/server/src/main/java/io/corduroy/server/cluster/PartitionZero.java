@@ -371,6 +371,11 @@ final class PartitionZero implements MetadataReplica.Outbox {
     }
 
     @Override
+    public int partitionNumber() {
+        return 0;
+    }
+
+    @Override
     public void onBetter(int better) {
         LOG.debug("partition 0: node {} is a better candidate for leader", better);
     }
