@@ -95,4 +95,42 @@ class ForkTest extends ReplayFixture {
         assertThat(texts(orders)).containsExactly(sent);
         partition.assertRebuilt();
     }
+
+    @Test
+    void queuesStayUntilTheirForksHaveTheDelayedMessages() {
+        for (int i = 0; i < 4; i++) {
+            client.tell(client.draft(producer, orders, "before")
+                    .deliveryDelayMs(600_000)
+                    .frame());
+        }
+        create("copy");
+        run("queue.fork", "name=orders", "new=copy");
+        int second = create("second");
+        run("queue.fork", "name=copy", "new=second");
+        client.tell(client.draft(producer, orders, "after")
+                .deliveryDelayMs(6_000_000)
+                .frame());
+        run("message.purge", "name=orders");
+        assertCheckpointMatches();
+        restart();
+
+        assertThat(refusal("queue.delete", "name=orders", "force=true")).contains("its fork \"copy\"");
+        assertThat(refusal("queue.delete", "name=copy", "force=true")).contains("its fork \"second\"");
+        assertThat(refusal("queue.delete", "name=second")).contains("not due yet");
+
+        partition.advance(600_000);
+        client.done(admin("queue.delete", "name=orders", "force=true"));
+        client.done(admin("queue.delete", "name=copy", "force=true"));
+        assertThat(texts(second)).hasSize(4).containsOnly("before");
+    }
+
+    @Test
+    void aRetryDoesNotMoveAForkIntoItsSource() {
+        client.send(producer, orders, "once");
+        create("copy");
+        run("queue.fork", "name=orders", "new=copy");
+
+        assertThat(refusal("message.retry", "name=copy", "only-to=orders")).contains("duplicate");
+        assertThat(texts(orders)).containsExactly("once");
+    }
 }

@@ -88,4 +88,29 @@ class SharesTest {
                     .contains("requires cluster level 2");
         }
     }
+
+    @Test
+    void levelOneKeepsAPartitionedQueueWhileAClientKnowsItsCount() {
+        TestPartition partition = TestPartition.atLevel(1);
+        partition.partitionCount = 2;
+        Map<String, String> orders = Map.of("name", "orders");
+        TestClient operator = TestClient.attached(partition);
+        operator.done(operator.admin("queue.create", Map.of("name", "orders", "partitions", "2")));
+        TestClient producer = new TestClient(partition, "", true);
+        producer.attach();
+        producer.open(TestClient.ORDERS);
+        operator.rows("queue.stat", orders);
+        assertThat(operator.failed(operator.admin("queue.delete", orders)).text())
+                .contains("may still send");
+
+        partition.crash();
+        operator = TestClient.attached(partition);
+        operator.rows("queue.stat", orders);
+        assertThat(operator.failed(operator.admin("queue.delete", orders)).text())
+                .contains("may still send");
+
+        partition.advance(60_000);
+        TestClient.attached(partition).open(TestClient.NEWS);
+        operator.done(operator.admin("queue.delete", orders));
+    }
 }

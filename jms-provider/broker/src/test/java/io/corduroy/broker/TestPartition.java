@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.journal.LingerPolicy;
 import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
@@ -81,6 +82,7 @@ final class TestPartition implements PartitionShell {
     int level = ClusterLevel.NEWEST;
     boolean checking = true;
     int partitionCount = 1;
+    Optional<Forwarder> forwarder = Optional.empty();
     long servingSinceMs = Long.MIN_VALUE;
     /** How many reads were asked for so far. */
     int reads;
@@ -187,6 +189,11 @@ final class TestPartition implements PartitionShell {
     @Override
     public int partitionCount() {
         return partitionCount;
+    }
+
+    @Override
+    public Optional<Forwarder> forwarder() {
+        return forwarder;
     }
 
     private final class Committed implements Replication {

@@ -1,6 +1,7 @@
 package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
@@ -19,6 +20,7 @@ import jakarta.jms.Session;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +44,7 @@ class CopiedMessagesTest {
     void start() throws Exception {
         node = Node.start(NodeConfig.defaults()
                 .withAssignment("listen.address=127.0.0.1:0")
+                .withAssignment("delivery.grace-period=200ms")
                 .withAssignment("log.segment-size=8MiB")
                 .withAssignment("node.partitions=" + PARTITIONS));
         url = node.listen();
@@ -110,17 +113,57 @@ class CopiedMessagesTest {
                 Connection slow = connect(relay.url())) {
             MessageConsumer subscriber = slow.createSession().createConsumer(session.createTopic("VirtualTopic.*"));
             relay.holdResponses(1_500);
-            run(AdminVerb.CLUSTER_GROW, "partition-count=3");
-            while (!((AdminConnection) connection)
-                    .administer(AdminVerb.CLUSTER_MOVES, Map.of())
-                    .isEmpty()) {
-                Thread.sleep(10);
-            }
-            run(AdminVerb.TOPIC_CREATE, "layout=3 name=" + TOPIC);
+            createTopicOnAddedPartition();
             String id = publish();
 
             assertThat(next(subscriber).getJMSMessageID()).isEqualTo(id);
         }
+    }
+
+    @Test
+    void aWildcardSubscriberThatMissedMessagesOfAnAddedPartitionIsTold() throws Exception {
+        try (HoldingRelay relay = new HoldingRelay(url);
+                Connection absent = connect(relay.url())) {
+            CompletableFuture<JMSException> told = new CompletableFuture<>();
+            absent.setExceptionListener(told::complete);
+            absent.createSession()
+                    .createConsumer(session.createTopic("VirtualTopic.*"))
+                    .setMessageListener(message -> {});
+            MessageConsumer polling = absent.createSession().createConsumer(session.createTopic("VirtualTopic.*"));
+            relay.disconnect();
+            createTopicOnAddedPartition();
+            publish();
+            relay.acceptNext();
+
+            assertThat(told.get()).hasMessageContainingAll("may have missed messages", TOPIC);
+            assertThatThrownBy(() -> next(polling)).hasMessageContaining("may have missed messages");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5})
+    void aRetryReturnsAMessageThatWasMovedOutOfAForkToTheFork(int shares) throws Exception {
+        run(AdminVerb.QUEUE_CREATE, "name=orders partitions=" + shares);
+        run(AdminVerb.QUEUE_CREATE, "name=parked");
+        session.createProducer(session.createQueue("orders")).send(session.createMessage());
+        run(AdminVerb.QUEUE_FORK, "name=orders new=trial");
+
+        run(AdminVerb.MESSAGE_MOVE, "from=trial to=parked");
+        assertThat(depth("parked")).isOne();
+        run(AdminVerb.MESSAGE_RETRY, "name=parked");
+
+        assertThat(depth("trial")).isOne();
+        assertThat(depth("orders")).isOne();
+    }
+
+    private void createTopicOnAddedPartition() throws Exception {
+        run(AdminVerb.CLUSTER_GROW, "partition-count=3");
+        while (!((AdminConnection) connection)
+                .administer(AdminVerb.CLUSTER_MOVES, Map.of())
+                .isEmpty()) {
+            Thread.sleep(10);
+        }
+        run(AdminVerb.TOPIC_CREATE, "layout=3 name=" + TOPIC);
     }
 
     private Message failTwiceAndReceive(String queue) throws Exception {

@@ -458,9 +458,18 @@ public final class Administration {
     private void deleteNow(Asked asked) throws Refused {
         Destination destination = destination(asked, AdminArgument.NAME);
         if (asked.request().flag(AdminArgument.FORCE)) {
+            Optional<String> needed = state.replays().obstacleToDeleting(destination);
+            if (needed.isPresent()) {
+                throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + needed.get());
+            }
             journal.append(journal.write.destinationDeleted(destination.id()));
             journal.whenApplied(announcement(destination));
             journal.doneWhenApplied(asked.link(), asked.requestId());
+        } else if (layouts.couldStrandSends(destination, asked.link().instance())) {
+            throw new Refused(
+                    ErrorCode.IN_USE,
+                    destination.name()
+                            + " is partitioned and connected clients may still send to it; stop them, or run \"corduroy cluster upgrade\" first");
         } else {
             deletions.delete(destination, announcement(destination), asked.link(), asked.requestId());
         }
@@ -696,6 +705,11 @@ public final class Administration {
 
     /** One step of a retry: a count by origin, or the move to one queue. */
     private MessageRemoval retry(Asked asked) throws Refused {
+        if (state.replays().isFork(destination(asked, AdminArgument.NAME))) {
+            throw new Refused(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "a fork holds copies, so a retry would duplicate messages; use \"corduroy message move\"");
+        }
         Optional<String> only = asked.request()
                 .text(AdminArgument.ONLY_TO)
                 .map(name -> Origin.textOf(new DestinationName(DestinationName.Kind.QUEUE, name)));
@@ -752,7 +766,7 @@ public final class Administration {
                 asked,
                 from,
                 count -> outboxes.whenForwarded(
-                        target,
+                        to,
                         stuck -> stuck.ifPresentOrElse(
                                 why -> asked.link().failed(asked.requestId(), ErrorCode.RESOURCE_EXHAUSTED, why),
                                 () -> answerAffected(asked, count))),
@@ -773,7 +787,14 @@ public final class Administration {
     private DestinationName localQueue(Asked asked, Destination from, DestinationName target, AdminArgument goal)
             throws Refused {
         boolean missingOrTemporary = placement.isHere(target) && state.destination(target) == null;
+        // The records of a fork name its source, where a later retry would duplicate them.
+        boolean leavesFork = state.replays().isFork(from)
+                && outboxes.canForward()
+                && !from.name().equals(target);
         if (asked.link().isInternal() && outboxes.canForward() && !missingOrTemporary) {
+            if (leavesFork) {
+                return outboxes.openFrom(from.name(), target);
+            }
             return from.name().equals(target) ? outboxes.open(target) : outboxes.localQueueFor(from, target);
         }
         requireHere(target);
@@ -781,7 +802,11 @@ public final class Administration {
         if (local.hasLayout()) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, "a move to " + target + " must be sent to partition 0");
         }
-        return local.name();
+        if (leavesFork && local.name().kind().isTemporary()) {
+            throw new Refused(
+                    ErrorCode.INVALID_ARGUMENT, "the messages of a fork cannot be moved to a temporary queue");
+        }
+        return leavesFork ? outboxes.openFrom(from.name(), target) : local.name();
     }
 
     private void answerAffected(Asked asked, long count) {

@@ -9,6 +9,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -93,6 +94,15 @@ final class LayoutChanges {
                             + " has duplicate IDs that this layout would lose; to give them up, set duplicate-ids to none first");
         }
         return settings;
+    }
+
+    /** At level 1 a share cannot ask its home, so a client that knew a deleted queue could create a share that nobody reads. */
+    boolean couldStrandSends(Destination queue, ClientInstanceId deleter) {
+        return journal.level() < ClusterLevel.L2
+                && placement.isHome(queue.name())
+                && placement.layoutOf(queue.name(), queue.settings()).size() > 1
+                && clients.external().stream()
+                        .anyMatch(each -> !each.instance.equals(deleter) && each.mayKnowLayout(queue.id()));
     }
 
     private List<Integer> listedIn(Map<String, String> settings) throws InvalidArgumentException {

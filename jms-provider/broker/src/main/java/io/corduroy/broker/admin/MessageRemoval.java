@@ -85,6 +85,9 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
 
     @Override
     public boolean step() {
+        if (dispatcher.replayWaits.defer(subscription, this::onReadEnded)) {
+            return false;
+        }
         @Nullable RangeBuilder[] taken = new RangeBuilder[LaneRange.LANES];
         int looked = 0;
         boolean waiting = false;

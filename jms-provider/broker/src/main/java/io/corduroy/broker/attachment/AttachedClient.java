@@ -56,6 +56,9 @@ public final class AttachedClient {
     /** When it is given up, while it is not connected. */
     public long graceEndMs;
 
+    /** One bit per opened home of a partitioned queue, by ID modulo 64. */
+    private long openedLayouts;
+
     public AttachedClient(ClientInstanceId instance, ClientIdentity info, Effects shell, int partition) {
         this.instance = instance;
         this.info = info;
@@ -74,6 +77,15 @@ public final class AttachedClient {
     /** Whether a consumer is this client's, on this link or the one before. */
     public boolean has(Consumer consumer) {
         return consumers.get(consumer.id()) == consumer || stale.get(consumer.id()) == consumer;
+    }
+
+    public void onLayoutRead(int destinationId) {
+        openedLayouts |= 1L << destinationId;
+    }
+
+    /** Whether it may have cached a queue's partition count. What it opened under an earlier leader is unknown. */
+    public boolean mayKnowLayout(int destinationId) {
+        return !detaching && (reattached || !attached || (openedLayouts & (1L << destinationId)) != 0);
     }
 
     public SessionSide session(int id) {

@@ -197,6 +197,9 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
                         ErrorCode.DESTINATION_UNKNOWN,
                         name + " does not exist and is not created automatically");
             } else {
+                if (destination.settings().partitions() > 1) {
+                    client.onLayoutRead(destination.id());
+                }
                 Placement.versionProblem(destination, link.protocolVersion())
                         .ifPresentOrElse(
                                 problem -> link.failed(command.requestId(), ErrorCode.INVALID_ARGUMENT, problem),

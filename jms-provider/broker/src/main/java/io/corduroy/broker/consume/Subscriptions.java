@@ -23,12 +23,14 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.CloseConsumer;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Unsubscribe;
+import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
 import io.corduroy.protocol.stream.Streams;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,13 +104,18 @@ public final class Subscriptions {
         if (journal.level() < ClusterLevel.L2 && VirtualQueue.boundBy(spec).isPresent()) {
             throw new Refused(ErrorCode.UNSUPPORTED_VERSION, ClusterLevel.required("a virtual topic", ClusterLevel.L2));
         }
-        RedeliveryPolicy redelivery = parse(SubscriptionStart.without(command.redelivery()));
+        Map<String, String> options = new LinkedHashMap<>(SubscriptionStart.without(command.redelivery()));
+        boolean extending = options.remove(TopicPattern.EXTENDS_OPTION) != null;
+        RedeliveryPolicy redelivery = parse(options);
         OptionalLong start = startOf(command, destination);
         Consumer before = client.consumers.remove(command.consumerId());
         if (before != null) {
             client.stale.put(before.id(), before);
         }
         Subscription existing = find(client, destination, command);
+        if (extending && existing == null) {
+            requireNothingMissed(destination, command.partition());
+        }
         Consumer consumer = new Consumer(
                 client.link,
                 command.consumerId(),
@@ -159,6 +166,19 @@ public final class Subscriptions {
             }
             finish(client, command, consumer, created);
         });
+    }
+
+    /** Topics wait for the known wildcard subscribers, so one that is here already has started without this subscriber. */
+    private void requireNothingMissed(Destination wildcard, int partition) throws Refused {
+        for (long id : state.destinations().sortedKeys()) {
+            Destination topic = state.destination(id);
+            if (topic != null && state.routes().wildcardsOf(topic).contains(wildcard)) {
+                throw new Refused(
+                        ErrorCode.SUBSCRIPTION_CONFLICT,
+                        "the wildcard subscriber reached the added partition " + partition
+                                + " late and may have missed messages of " + topic.name() + "; subscribe again");
+            }
+        }
     }
 
     private static OptionalLong startOf(OpenConsumer command, Destination destination) throws Refused {

@@ -89,6 +89,10 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
             close();
             return;
         }
+        if (subscription != null && dispatcher.replayWaits.defer(subscription, this::onReadEnded)) {
+            reading = true;
+            return;
+        }
         for (int left = budget; ; left--) {
             long sequence = find();
             if (sequence < 0 || !consumer.canTake()) {

@@ -15,6 +15,8 @@ import java.util.PriorityQueue;
 
 /** Gives every subscription that may have something to deliver its turn. */
 public final class Dispatcher {
+    public final ReplayWaits replayWaits = new ReplayWaits();
+
     /** Messages looked at for one subscription before the next one has its turn. */
     private static final int BUDGET = 64;
     /** With so many reads under way nothing is read that nobody waits for. */

@@ -110,6 +110,9 @@ public final class Deletions {
         if (destination.scheduledCount() > 0) {
             return Optional.of(destination.scheduledCount() + " messages that are not due yet");
         }
+        if (state.replays().awaitsDelayed(destination)) {
+            return Optional.of("messages from its source that are not due yet");
+        }
         if (!destination.isQueue() && !destination.subscriptions().isEmpty()) {
             return Optional.of(destination.subscriptions().size() + " subscriptions");
         }

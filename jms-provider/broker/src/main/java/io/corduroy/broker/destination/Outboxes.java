@@ -122,7 +122,7 @@ public final class Outboxes {
     }
 
     /** An outbox whose messages reach the target with a given queue as their original destination. */
-    DestinationName openFrom(DestinationName source, DestinationName target) {
+    public DestinationName openFrom(DestinationName source, DestinationName target) {
         String pair = target.name() + "." + UUID.nameUUIDFromBytes(source.name().getBytes(StandardCharsets.UTF_8));
         return open(
                 outboxOf(new DestinationName(target.kind(), pair)),
@@ -202,9 +202,9 @@ public final class Outboxes {
         return active.computeIfAbsent(outbox, name -> new Active());
     }
 
-    /** Calls back when the messages now in the outbox have reached the target, or with the reason why they are stuck. */
+    /** Calls back when the messages now in an outbox, or in that of a target, have arrived, or with the reason why they are stuck. */
     public void whenForwarded(DestinationName target, Consumer<Optional<String>> whenEnded) {
-        Destination outbox = state.destination(outboxOf(target));
+        Destination outbox = state.destination(target.isOutbox() ? target : outboxOf(target));
         if (outbox == null) {
             whenEnded.accept(Optional.empty());
             return;

@@ -88,7 +88,7 @@ public final class VirtualTopics {
                 continue;
             }
             for (long s = progress.nextAvailable(0);
-                    s >= 0 && count < MESSAGES_PER_MOVE;
+                    s >= 0 && !progress.awaitsReplay(s) && count < MESSAGES_PER_MOVE;
                     s = progress.nextAvailable(s + 1)) {
                 progress.take(s);
                 (binding.isDurable(lane) ? durable : volatiles).add(lane, s);

@@ -34,6 +34,13 @@ final class NewLayouts {
         String requested = ShareLayout.textIn(settings);
         settings.remove(LAYOUT);
         int count = Integer.parseInt(settings.getOrDefault(PARTITIONS, "1").strip());
+        if (requested.isEmpty() && !stream && count > shell.hashModulus()) {
+            LOG.warn(
+                    "{} gets {} of its {} partitions, one per original log; for all of them, create it with layout=even at cluster level 2",
+                    name,
+                    shell.hashModulus(),
+                    count);
+        }
         if (name.kind().isTemporary() || (requested.isEmpty() && !(stream && count > 1))) {
             return;
         }

@@ -63,6 +63,7 @@ public final class ReplayService {
         if (!pagingBehind) {
             runner.run();
         }
-        return work.run();
+        boolean more = work.run();
+        return work.dispatcher.replayWaits.resume() || more;
     }
 }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -163,6 +164,18 @@ public final class Schedule {
             }
             requeue(run);
         }
+    }
+
+    /** Whether a destination has a message that passes a test. May read pages. */
+    public boolean anyMatch(int destination, Predicate<DelayedMessage> test) {
+        Predicate<DelayedMessage> wanted = message -> message.destination() == destination && test.test(message);
+        boolean[] found = {buffer.stream().anyMatch(wanted)};
+        for (Run run : runs) {
+            if (!found[0] && (run.summary().destinations() & (1L << destination)) != 0) {
+                run.forEach((message, at) -> found[0] |= wanted.test(message));
+            }
+        }
+        return found[0];
     }
 
     // By address

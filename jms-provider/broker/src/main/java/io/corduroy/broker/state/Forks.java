@@ -5,7 +5,10 @@ import io.corduroy.broker.record.MalformedRecordException;
 import io.corduroy.broker.record.Varints;
 import io.corduroy.broker.schedule.DelayedMessage;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Adds entries to a forked queue that refer to the records of its source. A delayed message stays in the source's schedule,
@@ -73,6 +76,39 @@ final class Forks {
                 onDue(target, message);
             }
         });
+    }
+
+    /** A fork that has yet to get delayed messages from a queue, or through it. */
+    Optional<Destination> dependentOf(Destination source) {
+        NumberMap<Destination> targets = waiting.get(source.id());
+        List<Destination> forks = new ArrayList<>();
+        if (targets != null) {
+            targets.forEach(forks::add);
+        }
+        return forks.stream()
+                .filter(fork -> !fork.isDeleted() && awaitsDelayed(fork))
+                .findFirst();
+    }
+
+    boolean awaitsDelayed(Destination fork) {
+        if (!isFork(fork)) {
+            return false;
+        }
+        int subscription = fork.subscriptions().get(0).id();
+        for (long id : waiting.sortedKeys()) {
+            Destination source = state.destination(id);
+            if (source != null
+                    && Objects.requireNonNull(waiting.get(id)).get(fork.id()) != null
+                    && (hasDelayedBefore(source, subscription) || awaitsDelayed(source))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasDelayedBefore(Destination source, int subscription) {
+        return source.delayedCount() > 0
+                && state.schedules.of(false).anyMatch(source.id(), message -> !message.concerns(subscription));
     }
 
     void onStarted(Destination target) {

@@ -9,6 +9,7 @@ import io.corduroy.protocol.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Applies rewinds and forks. They are replicated state, so a new leader continues them. A subscription has one at a time. */
@@ -57,6 +58,21 @@ public final class Replays {
     /** Whether a queue was created by a fork. */
     public boolean isFork(Destination queue) {
         return forks.isFork(queue);
+    }
+
+    /** Whether delayed messages of its source have yet to enter a fork. */
+    public boolean awaitsDelayed(Destination fork) {
+        return forks.awaitsDelayed(fork);
+    }
+
+    /** What a queue has that its forks would lose with it. */
+    public Optional<String> obstacleToDeleting(Destination queue) {
+        if (queue.isQueue() && isPinned(queue) && (queue.scheduledCount() > 0 || awaitsDelayed(queue))) {
+            return Optional.of("delayed messages and is being rewound or forked; retry when that has finished");
+        }
+        return forks.dependentOf(queue)
+                .map(fork -> "delayed messages for its fork \"" + fork.name().name()
+                        + "\"; wait until they are due, or delete the fork first");
     }
 
     public boolean wasRewound(Subscription subscription) {
@@ -144,6 +160,7 @@ public final class Replays {
             }
         }
         replay.subscription().signal(lane);
+        state.routes().onArrival(replay.target); // a virtual topic's binding follows the cursor
         if (replay.nextLane() < 0) {
             replay.complete = true;
             end(replay);

@@ -140,6 +140,7 @@ final class Consumers {
                     && first.takesDeliveries()
                     && !first.isBrowser()
                     && widening.add(first.id())) {
+                first.window.extended = true;
                 widen(first.spec, home, first.window, first.window.shares(), Completion.of(open -> {}, failure -> {
                     widening.remove(first.id());
                     if (!first.window.hasEnded() && registry.isOpen(first.spec.sessionId())) {

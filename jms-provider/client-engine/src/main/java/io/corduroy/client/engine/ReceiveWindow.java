@@ -9,6 +9,8 @@ package io.corduroy.client.engine;
  * application wants messages again, and begins anew with a small window.
  */
 final class ReceiveWindow {
+    /** Whether shares were added after the application got the consumer. */
+    boolean extended;
 
     private static final int FIRST_WINDOW = 32;
     private static final int UNCONFIRMED_WINDOWS = 8;

@@ -7,9 +7,12 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;
 import io.corduroy.protocol.frame.ServerFrame.DestinationOpened;
 import io.corduroy.protocol.frame.ServerFrame.ProducerOpened;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -301,7 +304,19 @@ final class Resumption {
                 consumer.creditToOpenWith(consumer.state == ConsumerState.State.OPENING && registry.isFlowing()),
                 spec.mode(),
                 consumer.isBrowser() ? List.of() : consumer.claims(),
-                spec.redelivery());
+                optionsOf(consumer));
+    }
+
+    private static Map<String, String> optionsOf(ConsumerState consumer) {
+        if (!consumer.window.extended
+                || consumer.state != ConsumerState.State.OPENING
+                || !consumer.destination.isWildcard()
+                || consumer.spec.subscription().kind().isDurable()) {
+            return consumer.spec.redelivery();
+        }
+        Map<String, String> options = new TreeMap<>(consumer.spec.redelivery());
+        options.put(TopicPattern.EXTENDS_OPTION, "true");
+        return options;
     }
 
     void openDestination(DestinationState destination, Runnable afterwards) {

@@ -36,7 +36,7 @@ record WildcardCoverage(Steps steps, AdminOperation.Timer timer, DestinationName
                         timer.schedule(PAUSE_MS, () -> compare(pausesLeft - 1, then));
                     } else {
                         LOG.warn(
-                                "wildcard subscribers miss the messages of an added partition until they connect to it: partition={} topic={} patterns={}",
+                                "wildcard subscribers have not reached an added partition and will fail when they do: partition={} topic={} patterns={}",
                                 partition,
                                 topic.name(),
                                 missing.keySet());
