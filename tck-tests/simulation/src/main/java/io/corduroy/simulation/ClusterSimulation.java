@@ -57,7 +57,7 @@ public final class ClusterSimulation implements Run {
         world = new World(seed, keepsTrace);
         chance = world.chance("scenario");
         network = new SimulatedNetwork(world, chance.pick(List.of(20L, 200L, 2_000L)), false);
-        ledger = new Ledger(world, totals, partitions);
+        ledger = new Ledger(world, totals);
         int longestRecord = world.chance("longest record").pick(List.of(2 << 10, 8 << 10));
         NodeSettings settings = RandomSettings.of(
                 chance,

@@ -49,7 +49,7 @@ public final class Simulation implements Run {
         Chance chance = world.chance("scenario");
         troubleUs = chance.between(1, 4) * SECOND_US;
         network = new SimulatedNetwork(world, chance.pick(List.of(20L, 200L, 2_000L)), chance.oneIn(4));
-        ledger = new Ledger(world, totals, partitions);
+        ledger = new Ledger(world, totals);
         int longestRecord = world.chance("longest record").pick(List.of(2 << 10, 8 << 10));
         Chance retention = world.chance("retention");
         Spreads spreads = new Spreads(world.chance("spreads"), partitions);

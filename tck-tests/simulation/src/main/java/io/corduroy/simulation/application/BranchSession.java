@@ -91,7 +91,7 @@ final class BranchSession extends ReceivingSession {
     }
 
     private void leave(SimulatedBranch leaving) {
-        held.forEach(each -> client.ledger.acknowledging(each.consumption, leaving.record));
+        held.forEach(each -> client.ledger.acknowledging(each.consumption, each.partition, leaving.record));
         client.engine.leaveBranch(id(), lastWork, byConsumer(held));
         leaving.works.add(new Work(this, lastWork, List.copyOf(held)));
         held.clear();

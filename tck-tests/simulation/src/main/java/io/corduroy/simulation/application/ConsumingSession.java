@@ -53,7 +53,7 @@ public final class ConsumingSession extends ReceivingSession {
     void onSeen(HeldDelivery taken) {
         if (plan.acknowledges() == Mode.TRANSACTED) {
             unit = Optional.of(unit.orElseGet(client.ledger::begin));
-            taken.attempt = client.ledger.acknowledging(taken.consumption, unit);
+            taken.attempt = client.ledger.acknowledging(taken.consumption, taken.partition, unit);
             client.engine.acknowledge(taken.consumerId, true, List.of(taken.range), Completion.ignored());
         }
     }
@@ -72,7 +72,7 @@ public final class ConsumingSession extends ReceivingSession {
         for (int consumerId : consumersOf(held)) {
             List<HeldDelivery> group =
                     held.stream().filter(h -> h.consumerId == consumerId).toList();
-            group.forEach(h -> h.attempt = client.ledger.acknowledging(h.consumption, Optional.empty()));
+            group.forEach(h -> h.attempt = client.ledger.acknowledging(h.consumption, h.partition, Optional.empty()));
             underWay.addAll(group);
             Completion<Nothing> ended =
                     Completion.of(done -> ended(group, Outcome.CONFIRMED), failure -> ended(group, Outcome.UNKNOWN));

@@ -11,14 +11,16 @@ import org.jspecify.annotations.Nullable;
 final class HeldDelivery {
 
     final int consumerId;
+    final int partition;
     final LaneRange range;
     final Consumption consumption;
 
     @Nullable
     AcknowledgmentAttempt attempt;
 
-    HeldDelivery(int consumerId, LaneRange range, Consumption consumption) {
+    HeldDelivery(int consumerId, int partition, LaneRange range, Consumption consumption) {
         this.consumerId = consumerId;
+        this.partition = partition;
         this.range = range;
         this.consumption = consumption;
     }

@@ -5,8 +5,6 @@ import io.corduroy.log.LogConfig;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
 import io.corduroy.protocol.ClientInstanceId;
-import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.MetadataImage;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
@@ -199,7 +197,7 @@ public final class SimulatedCluster implements NodeView {
             throne.leader = leader;
             throne.watch = watch;
             throne.absences.onReign();
-            ledger.onCrash(destination -> partitionOf(destination) == leader.number);
+            ledger.onCrash(leader.number);
         }
         return watch;
     }
@@ -235,10 +233,6 @@ public final class SimulatedCluster implements NodeView {
         if (watch != null) {
             watch.onOutcome(transaction);
         }
-    }
-
-    private int partitionOf(DestinationName destination) {
-        return MetadataImage.partitionOf(destination, settings.partitions());
     }
 
     // What applications may know

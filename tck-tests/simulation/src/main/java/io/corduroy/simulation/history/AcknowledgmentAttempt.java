@@ -4,6 +4,10 @@ package io.corduroy.simulation.history;
 public final class AcknowledgmentAttempt {
 
     final Consumption consumption;
+
+    /** The partition that delivered the message. */
+    final int partition;
+
     Outcome outcome = Outcome.PENDING;
 
     /** The message was delivered again since: this attempt has had no effect. */
@@ -14,8 +18,9 @@ public final class AcknowledgmentAttempt {
 
     boolean inTransaction;
 
-    AcknowledgmentAttempt(Consumption consumption) {
+    AcknowledgmentAttempt(Consumption consumption, int partition) {
         this.consumption = consumption;
+        this.partition = partition;
     }
 
     boolean mayHaveWorked() {

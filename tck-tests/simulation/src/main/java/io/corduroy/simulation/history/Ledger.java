@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The history of a run as its applications lived it. Judges at once what can be judged at once: what is acknowledged does not
@@ -60,15 +59,8 @@ public final class Ledger {
     private final SenderOrder senderOrder = new SenderOrder();
     private long tick;
 
-    private final int partitions;
-
-    /**
-     * Begins with nothing sent.
-     *
-     * @param partitions how many there are; the name of a destination says on which one it lives
-     */
-    public Ledger(World world, Totals totals, int partitions) {
-        this.partitions = partitions;
+    /** Begins with nothing sent. */
+    public Ledger(World world, Totals totals) {
         this.world = world;
         this.totals = totals;
     }
@@ -196,17 +188,15 @@ public final class Ledger {
 
     /** The broker has lost its memory, and with it all subscriptions that are not durable. */
     public void onCrash() {
-        onCrash(everywhere -> true);
+        subscriptions.values().stream().filter(s -> !s.durable).forEach(lost -> {
+            ended(lost);
+            lost.keepers.clear();
+        });
     }
 
-    /** The same where some destinations lie. */
-    public void onCrash(Predicate<DestinationName> there) {
-        subscriptions.values().stream()
-                .filter(s -> !s.durable && (s.isWildcard() || there.test(s.destination)))
-                .forEach(lost -> {
-                    ended(lost);
-                    lost.keepers.clear();
-                });
+    /** One partition has lost its memory. Non-durable subscriptions are still owed the messages of the others. */
+    public void onCrash(int partition) {
+        subscriptions.values().stream().filter(s -> !s.durable).forEach(s -> s.onCrash(partition));
     }
 
     // Receiving
@@ -330,7 +320,7 @@ public final class Ledger {
 
     /** A part of its transaction that could not be reached when the others were committed is so a little after its client has heard the outcome. */
     boolean maybeCommittedLater(SentMessage message) {
-        return message.unit.map(unit -> unit.isSpread(partitions)).orElse(false);
+        return message.unit.map(UnitOfWork::isSpread).orElse(false);
     }
 
     private void judgeRepetition(Consumption consumption, Sight sight) {
@@ -425,8 +415,8 @@ public final class Ledger {
     // Acknowledging
 
     /** The application asks for an acknowledgment, or includes it in its transaction. */
-    public AcknowledgmentAttempt acknowledging(Consumption consumption, Optional<UnitOfWork> unit) {
-        AcknowledgmentAttempt attempt = new AcknowledgmentAttempt(consumption);
+    public AcknowledgmentAttempt acknowledging(Consumption consumption, int partition, Optional<UnitOfWork> unit) {
+        AcknowledgmentAttempt attempt = new AcknowledgmentAttempt(consumption, partition);
         attempt.inTransaction = unit.isPresent();
         consumption.attempts.add(attempt);
         unit.ifPresent(u -> u.acknowledgments.add(attempt));
@@ -434,8 +424,8 @@ public final class Ledger {
     }
 
     /** The application includes an acknowledgment in a branch, which may be decided when its session has gone on. */
-    public void acknowledging(Consumption consumption, BranchRecord branch) {
-        acknowledging(consumption, Optional.of(branch.unit)).inBranch = true;
+    public void acknowledging(Consumption consumption, int partition, BranchRecord branch) {
+        acknowledging(consumption, partition, Optional.of(branch.unit)).inBranch = true;
     }
 
     /** An acknowledgment outside of transactions has ended. */

@@ -36,6 +36,9 @@ public final class SubscriptionRecord {
     /** Of a non-durable subscription: its uninterrupted consumers, each with the tick since when it keeps it alive. */
     final Map<String, Long> keepers = new HashMap<>();
 
+    /** By crashed partition: the keepers that the crash interrupted there. */
+    private final Map<Integer, Set<String>> interrupted = new HashMap<>();
+
     private final String name;
     private final Optional<TopicPattern> pattern;
 
@@ -69,8 +72,15 @@ public final class SubscriptionRecord {
         return durable && !destination.kind().isTemporary();
     }
 
-    private boolean existsSince(long tick) {
-        return (!ended && existsTick <= tick) || keepers.values().stream().anyMatch(since -> since <= tick);
+    void onCrash(int partition) {
+        interrupted.put(partition, Set.copyOf(keepers.keySet()));
+    }
+
+    private boolean existsSince(long tick, int partition) {
+        Set<String> lost = interrupted.getOrDefault(partition, Set.of());
+        return (!ended && !interrupted.containsKey(partition) && existsTick <= tick)
+                || keepers.entrySet().stream()
+                        .anyMatch(keeper -> keeper.getValue() <= tick && !lost.contains(keeper.getKey()));
     }
 
     boolean isWildcard() {
@@ -97,7 +107,7 @@ public final class SubscriptionRecord {
      */
     boolean isOwedIfItExists(SentMessage message, IntToLongFunction life, long byMs) {
         return selects(message)
-                && existsSince(message.sentTick)
+                && existsSince(message.sentTick, message.partition)
                 && (message.facts.timeToLiveMs() == 0 || message.sentAtMs + message.facts.timeToLiveMs() > byMs)
                 && ((message.facts.persistent() && durable) || message.sawNoCrash(life));
     }

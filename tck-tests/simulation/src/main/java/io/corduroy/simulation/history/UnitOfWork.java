@@ -1,6 +1,5 @@
 package io.corduroy.simulation.history;
 
-import io.corduroy.protocol.MetadataImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -42,12 +41,10 @@ public final class UnitOfWork {
     }
 
     /** Whether it has parts on several partitions: one that cannot be reached when the others decide hears of that later, and only then anybody sees what is there. */
-    boolean isSpread(int partitions) {
+    boolean isSpread() {
         return Stream.concat(
-                                sends.stream().map(sent -> sent.facts.destination()),
-                                acknowledgments.stream()
-                                        .map(attempt -> attempt.consumption.message.facts.destination()))
-                        .map(destination -> MetadataImage.partitionOf(destination, partitions))
+                                sends.stream().map(sent -> sent.partition),
+                                acknowledgments.stream().map(attempt -> attempt.partition))
                         .distinct()
                         .count()
                 > 1;

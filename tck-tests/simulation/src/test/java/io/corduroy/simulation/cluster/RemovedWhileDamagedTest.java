@@ -40,7 +40,7 @@ class RemovedWhileDamagedTest {
                 world,
                 new SimulatedNetwork(world, 20, false),
                 settings,
-                new Ledger(world, new Totals(), 1),
+                new Ledger(world, new Totals()),
                 3,
                 50,
                 ClusterMutant.NONE);

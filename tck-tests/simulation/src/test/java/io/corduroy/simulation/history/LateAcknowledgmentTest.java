@@ -13,7 +13,7 @@ class LateAcknowledgmentTest {
     private static final DestinationName QUEUE = new DestinationName(DestinationName.Kind.QUEUE, "orders");
 
     private final World world = new World(1, false);
-    private final Ledger ledger = new Ledger(world, new Totals(), 1);
+    private final Ledger ledger = new Ledger(world, new Totals());
     private int deliveries;
 
     LateAcknowledgmentTest() {
@@ -24,7 +24,7 @@ class LateAcknowledgmentTest {
     private AcknowledgmentAttempt receive(Optional<UnitOfWork> unit) {
         deliveries++;
         Ledger.Sight sight = new Ledger.Sight("consumer " + deliveries, 1, deliveries, true, false, 0);
-        return ledger.acknowledging(ledger.seen(ledger.queue(QUEUE), sight).orElseThrow(), unit);
+        return ledger.acknowledging(ledger.seen(ledger.queue(QUEUE), sight).orElseThrow(), 1, unit);
     }
 
     private void competitorRollsBack() {

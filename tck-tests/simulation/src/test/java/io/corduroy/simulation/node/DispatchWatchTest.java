@@ -32,7 +32,7 @@ class DispatchWatchTest {
     private final DispatchWatch watch = watch();
 
     private DispatchWatch watch() {
-        Ledger ledger = new Ledger(world, new Totals(), 1);
+        Ledger ledger = new Ledger(world, new Totals());
         NodeSettings settings = new NodeSettings(
                 2, BrokerConfig.builder().build(), LogConfig.durable(), LogConfig.transientLog(), 5, 50);
         SimulatedNode node =
