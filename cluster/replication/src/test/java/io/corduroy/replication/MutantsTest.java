@@ -11,102 +11,102 @@ import org.junit.jupiter.api.TestFactory;
 class MutantsTest {
     private static final int SEEDS = Integer.getInteger("mutantSeeds", 3000);
 
-    /** Rules of which one does not hold. */
-    record Mutant(String name, Rules rules) {}
+    /** Rules of which one does not hold. The search starts at a seed known to detect that, to keep it short. */
+    record Mutant(String name, int firstSeed, Rules rules) {}
 
     static List<Mutant> mutants() {
         return List.of(
-                new Mutant("two promises in an epoch", new Rules() {
+                new Mutant("two promises in an epoch", 70, new Rules() {
                     @Override
                     boolean mayPromise(Promise given, long epoch, long to) {
                         return epoch >= given.epoch();
                     }
                 }),
-                new Mutant("voters that have lost their disks", new Rules() {
+                new Mutant("voters that have lost their disks", 7, new Rules() {
                     @Override
                     boolean isVoter(Membership membership, int node, long disk) {
                         return membership.isVoter(node);
                     }
                 }),
-                new Mutant("a first leader that not everybody has elected", new Rules() {
+                new Mutant("a first leader that not everybody has elected", 12, new Rules() {
                     @Override
                     int votesToLead(Membership membership) {
                         return membership.majority();
                     }
                 }),
-                new Mutant("promises that a crash takes back", new Rules() {
+                new Mutant("promises that a crash takes back", 338, new Rules() {
                     @Override
                     boolean isSaved(Promise given, Promise saved) {
                         return true;
                     }
                 }),
-                new Mutant("leaders that lack something", new Rules() {
+                new Mutant("leaders that lack something", 1, new Rules() {
                     @Override
                     boolean isAsGood(long lastEpoch, long endPosition, long ownLastEpoch, long ownEndPosition) {
                         return true;
                     }
                 }),
-                new Mutant("former leaders that are followed", new Rules() {
+                new Mutant("former leaders that are followed", 3, new Rules() {
                     @Override
                     boolean mayFollow(long epoch, long promisedEpoch) {
                         return true;
                     }
                 }),
-                new Mutant("batches appended without a look at the one before", new Rules() {
+                new Mutant("batches appended without a look at the one before", 0, new Rules() {
                     @Override
                     boolean isEqualUpTo(long ownEpochThere, long leadersEpochThere) {
                         return ownEpochThere >= 0;
                     }
                 }),
-                new Mutant("late requests that take back what came after them", new Rules() {
+                new Mutant("late requests that take back what came after them", 0, new Rules() {
                     @Override
                     boolean isHeld(long ownEpochAtItsEnd, long batchEpoch) {
                         return false;
                     }
                 }),
-                new Mutant("followers that vouch for what is not forced", new Rules() {
+                new Mutant("followers that vouch for what is not forced", 56, new Rules() {
                     @Override
                     long matchPosition(long provenPosition, long durablePosition) {
                         return provenPosition;
                     }
                 }),
-                new Mutant("followers that vouch for what is not proven", new Rules() {
+                new Mutant("followers that vouch for what is not proven", 0, new Rules() {
                     @Override
                     long matchPosition(long provenPosition, long durablePosition) {
                         return durablePosition;
                     }
                 }),
-                new Mutant("a leader that counts what it has not forced", new Rules() {
+                new Mutant("a leader that counts what it has not forced", 158, new Rules() {
                     @Override
                     long leadersMatchPosition(long durablePosition, long endPosition) {
                         return endPosition;
                     }
                 }),
-                new Mutant("batches of earlier reigns committed by counting copies", new Rules() {
+                new Mutant("batches of earlier reigns committed by counting copies", 139, new Rules() {
                     @Override
                     boolean mayCommit(long position, long reignStart) {
                         return true;
                     }
                 }),
-                new Mutant("followers that commit what is not proven", new Rules() {
+                new Mutant("followers that commit what is not proven", 0, new Rules() {
                     @Override
                     long followersCommitPosition(long leadersCommitPosition, long provenPosition) {
                         return leadersCommitPosition;
                     }
                 }),
-                new Mutant("voters that elect while a leader is heard", new Rules() {
+                new Mutant("voters that elect while a leader is heard", 68, new Rules() {
                     @Override
                     boolean isBound(long sinceHeardNs, long boundNs) {
                         return false;
                     }
                 }),
-                new Mutant("leaders that serve unheard", new Rules() {
+                new Mutant("leaders that serve unheard", 14, new Rules() {
                     @Override
                     boolean hasLease(long sinceSentNs, long leaseNs) {
                         return true;
                     }
                 }),
-                new Mutant("memberships changed by leaps", new Rules() {
+                new Mutant("memberships changed by leaps", 5, new Rules() {
                     @Override
                     boolean mayChange(Membership from, Membership to, boolean reignCommitted, boolean formerCommitted) {
                         return true;
@@ -118,11 +118,11 @@ class MutantsTest {
     Stream<DynamicTest> everyRuleIsNeeded() {
         return mutants().stream()
                 .map(mutant -> DynamicTest.dynamicTest(mutant.name(), () -> {
-                    int seed = 0;
+                    int seed = mutant.firstSeed();
                     while (seed < SEEDS && isSound(seed, mutant.rules())) {
                         seed++;
                     }
-                    System.out.println(mutant.name() + ": noticed after " + seed + " seeds");
+                    System.out.println(mutant.name() + ": detected by seed " + seed);
                     assertThat(seed).as("seeds that did not notice").isLessThan(SEEDS);
                 }));
     }

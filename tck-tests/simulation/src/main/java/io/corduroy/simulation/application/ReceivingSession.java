@@ -104,7 +104,8 @@ abstract class ReceivingSession extends SimulatedSession {
             return;
         }
         slot.checkSelected(seen.get());
-        HeldDelivery taken = new HeldDelivery(slot.consumerId(), delivery.partition(), Inbox.rangeOf(delivery), seen.get());
+        HeldDelivery taken =
+                new HeldDelivery(slot.consumerId(), delivery.partition(), Inbox.rangeOf(delivery), seen.get());
         held.add(taken);
         onSeen(taken);
         wake();
