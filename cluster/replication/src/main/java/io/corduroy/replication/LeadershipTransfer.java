@@ -39,8 +39,12 @@ final class LeadershipTransfer {
         return blocksAppends;
     }
 
-    /** Takes the next step; returns whether the successor has the whole log and can take over. */
-    boolean advance(Leadership leading, long nowNs) {
+    /**
+     * Takes the next step; returns whether the successor has the whole log and can take over.
+     *
+     * @param owesResponses delays the transfer by up to half a lease: a client without deduplication would repeat its request
+     */
+    boolean advance(Leadership leading, boolean owesResponses, long nowNs) {
         boolean timedOut = !blocksAppends && nowNs - beganNs > CATCH_UP_LEASES * config.leaseNs();
         if (successor < 0 || timedOut || !copy.history().membership().isVoter(successor)) {
             cancel();
@@ -56,7 +60,7 @@ final class LeadershipTransfer {
         copy.seal();
         leading.onAppended(nowNs);
         if (leading.hasEverything(successor)) {
-            return true;
+            return !owesResponses || nowNs - blockedSinceNs > config.leaseNs() / 2;
         }
         if (nowNs - blockedSinceNs > config.leaseNs()) {
             cancel();

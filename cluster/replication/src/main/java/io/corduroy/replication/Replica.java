@@ -654,7 +654,7 @@ public final class Replica {
     // Handing over
 
     private void handOver(Leadership leading, long nowNs) {
-        if (transfer.advance(leading, nowNs)) {
+        if (transfer.advance(leading, outbox.owesResponses(), nowNs)) {
             int next = transfer.successor();
             become(Role.FOLLOWER, "node " + next + " takes over");
             outbox.send(next, new TakeOver(leading.epoch()));

@@ -38,6 +38,11 @@ public interface ReplicaOutbox {
     /** This replica was nominated, and a voter's log is better, or this one has no vote with its disk: that node should be nominated instead. */
     void onBetter(int node);
 
+    /** Whether the leader has appended requests that it has not applied and responded to. */
+    default boolean owesResponses() {
+        return false;
+    }
+
     /** The replica's partition, for log lines; -1 if it is unknown. */
     default int partitionNumber() {
         return -1;

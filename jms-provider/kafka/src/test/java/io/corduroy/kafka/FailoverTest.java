@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -17,9 +18,10 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("full")
 @Timeout(180)
@@ -28,8 +30,9 @@ class FailoverTest {
     private static final int RECORDS = 30_000;
     private static final int PARTITIONS = 6;
 
-    @Test
-    void clientsFollowLeadersWhenTheirBootstrapNodeStops(@TempDir Path directory) throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void clientsFollowLeadersWhenTheirBootstrapNodeStops(boolean idempotent, @TempDir Path directory) throws Exception {
         int port = new Random()
                 .ints(100, 20_000, 30_000)
                 .filter(first -> IntStream.range(first, first + 6).allMatch(FailoverTest::isFree))
@@ -47,15 +50,18 @@ class FailoverTest {
                         "kafka.default-partitions=" + PARTITIONS,
                         "node.data=" + directory.resolve("node-" + id)));
             }
-            produceAndReadWhileStopping(nodes.get(0));
+            produceAndReadWhileStopping(nodes.get(0), idempotent);
         } finally {
             nodes.forEach(Node::close);
         }
     }
 
-    private static void produceAndReadWhileStopping(Node node) throws Exception {
+    private static void produceAndReadWhileStopping(Node node, boolean idempotent) throws Exception {
         Map<String, Object> config = TestNodes.clientConfig(node);
-        try (var producer = TestNodes.producer(config);
+        Map<String, Object> producing = new HashMap<>(config);
+        producing.put("enable.idempotence", idempotent);
+        producing.put("max.in.flight.requests.per.connection", idempotent ? 5 : 1);
+        try (var producer = TestNodes.producer(producing);
                 var consumer = TestNodes.consumer(config)) {
             producer.send(record(0)).get();
             var records = Clients.read(consumer, "moving", 1);

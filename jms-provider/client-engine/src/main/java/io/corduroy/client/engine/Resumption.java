@@ -80,7 +80,9 @@ final class Resumption {
             dropOvertaken(attachment.partition);
         }
         if (forgotten) {
-            LOG.info("the broker has discarded this client's state: partition={}", attachment.partition);
+            LOG.warn(
+                    "the disconnect exceeded the grace period; non-durable subscriptions may have missed messages: partition={}",
+                    attachment.partition);
             forgetWithIt(attachment);
         }
         for (ProducerState producer : registry.producersOn(attachment.partition)) {

@@ -205,6 +205,9 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     }
 
     private void tick() {
+        if (leading) {
+            runner.let(this::onTurnEnding); // responds to what is committed before a transfer ends this epoch
+        }
         let(mine -> {
             if (leaving) {
                 mine.resign(nowNs());
@@ -549,6 +552,11 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     }
 
     // Outbox
+
+    @Override
+    public boolean owesResponses() {
+        return leading && log != null && log.appliedPosition() < log.endPosition();
+    }
 
     @Override
     public int partitionNumber() {
