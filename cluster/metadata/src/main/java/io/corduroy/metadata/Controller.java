@@ -15,6 +15,7 @@ import io.corduroy.metadata.Fact.Rebalancing;
 import io.corduroy.metadata.Fact.Runs;
 import io.corduroy.metadata.Fact.Upgraded;
 import io.corduroy.metadata.Report.OfReplica;
+import io.corduroy.replication.Release;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -178,12 +179,21 @@ public final class Controller {
         }
     }
 
-    /** A cluster begins with what all can read who begin it; from then on an administrator says when more is written. */
+    /**
+     * A new cluster starts at the highest level that all its nodes support. A node that joined and is down again counts with the
+     * release it reported, so that it cannot delay the start.
+     */
     private static void beginAtALevel(ClusterImage image, List<Fact> facts) {
         boolean areFoundersThere = image.partitions().values().stream()
                 .allMatch(partition -> partition.founders().stream().allMatch(image::isPresent));
-        if (areFoundersThere && image.possibleLevel() > 0) {
-            facts.add(new Upgraded(image.possibleLevel()));
+        Map<Integer, Release> releases = image.releases().byNode();
+        boolean allReported =
+                image.nodes().keySet().stream().filter(image::isPresent).allMatch(releases::containsKey);
+        if (areFoundersThere && allReported) {
+            releases.values().stream()
+                    .mapToInt(release -> release.levels().newest())
+                    .min()
+                    .ifPresent(level -> facts.add(new Upgraded(level)));
         }
     }
 
@@ -336,7 +346,7 @@ public final class Controller {
 
     /** Who should lead a partition that nobody leads; nobody if that may still mend itself. */
     private int successor(ClusterImage image, Partition partition) {
-        if (isAwaitingFounders(partition)) {
+        if (isAwaitingFounders(image, partition)) {
             return ClusterImage.NOBODY;
         }
         long sinceNs = vacantSinceNs.computeIfAbsent(partition.number(), key -> nowNs);
@@ -352,9 +362,9 @@ public final class Controller {
         return next >= 0 ? next : next(partition, ClusterImage.NOBODY, node -> isThere(image, node));
     }
 
-    /** Whether nobody can be elected yet: the first leader needs everybody. */
-    private boolean isAwaitingFounders(Partition partition) {
-        boolean isThere = true;
+    /** Whether nobody can be elected yet: the first leader needs all founders, and the cluster level to write at. */
+    private boolean isAwaitingFounders(ClusterImage image, Partition partition) {
+        boolean isThere = image.releases().level() > 0;
         for (int founder : partition.founders()) {
             Heard from = heard.get(founder);
             OfReplica replica = from == null ? null : from.replicas().get(partition.number());

@@ -380,6 +380,34 @@ class ControllerTest {
     }
 
     @Test
+    void aNodeThatJoinedAndIsDownDoesNotDelayTheFirstLevel() {
+        ClusterTwin cluster = new ClusterTwin(3, 3);
+        List.of(1, 2, 3).forEach(node -> cluster.releases.put(node, ClusterTwin.release(3)));
+        cluster.releases.put(4, ClusterTwin.release(2));
+        cluster.kill(3);
+        cluster.start(4);
+        cluster.run(1_000);
+
+        cluster.kill(4);
+        cluster.start(3);
+
+        assertThat(cluster.run(1_000)).isPositive();
+        assertThat(cluster.image.releases().level()).isEqualTo(2);
+    }
+
+    @Test
+    void noPartitionGetsItsFirstLeaderBeforeTheClusterHasALevel() {
+        ClusterTwin cluster = new ClusterTwin(5, 10);
+        cluster.kill(5);
+
+        cluster.run(5_000);
+        assertThat(cluster.facts).noneMatch(Nominated.class::isInstance);
+
+        cluster.start(5);
+        assertThat(cluster.run(1_000)).isPositive();
+    }
+
+    @Test
     void newerProgramsChangeNothingUntilAnAdministratorSaysSo() {
         ClusterTwin cluster = new ClusterTwin(3, 3);
         cluster.run(1_000);
