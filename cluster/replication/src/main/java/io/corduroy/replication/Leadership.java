@@ -339,7 +339,10 @@ final class Leadership {
 
     /** Whether a follower's log ends before what it once acknowledged: its recovery took damage for a torn write. */
     private static boolean hasLostItsTail(Peer peer, AppendAnswer answer) {
-        return !answer.matches() && answer.sentNs() > peer.answeredSentNs && answer.tryPosition() < peer.matchPosition;
+        // An intact follower also suggests an earlier position if this leader has forgotten the epoch at its end.
+        return !answer.matches()
+                && answer.sentNs() > peer.answeredSentNs
+                && Math.max(answer.tryPosition(), answer.matchPosition()) < peer.matchPosition;
     }
 
     /** It lacks something, and should go on where both logs are equal: at once, but if it has refused what comes there before, no sooner than it hears from this leader anyway. */

@@ -90,6 +90,12 @@ class ClusterSimulationTest {
 
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
+    void aFollowerCatchesUpAfterTheLeaderHasForgottenItsLastEpoch() {
+        assertThat(cluster(10_852, NODES, 2, false).run().world().violations()).isEmpty();
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void theSameSeedGoesTheSameWay() {
         for (long seed = 1; seed <= 5; seed++) {
             Run once = cluster(seed, NODES, 1, false).run();
