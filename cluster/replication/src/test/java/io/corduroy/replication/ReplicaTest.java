@@ -2,6 +2,8 @@ package io.corduroy.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.replication.PeerMessage.AppendAnswer;
+import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.replication.PeerMessage.VoteAnswer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,32 @@ class ReplicaTest {
         cluster.advance(100 * MS);
 
         assertThat(commit(2)).isEqualTo(commit(0));
+    }
+
+    @Test
+    void aFollowerWhoseLastEpochTheLeaderHasForgottenGetsACopy() {
+        cluster.deleteWhatIsApplied();
+        long oldEpoch = elect(0).replica().epoch();
+        long end = node(2).endPosition();
+        cluster.isolate(2, true);
+        SimulatedNode leader = elect(1);
+        cluster.advance(30 * MS);
+        long epoch = leader.replica().epoch();
+        // The follower acknowledges the end of the old epoch, and reports that it missed the next batch.
+        node(2).receive(1, new AppendRequest(epoch, end, oldEpoch, List.of(), end, 0, leader.clockNs()));
+        leader.receive(2, new AppendAnswer(epoch, false, end, end, oldEpoch, end, leader.clockNs(), node(2).disk()));
+        for (int i = 0; i < 200; i++) {
+            leader.append("message " + i, 100);
+            cluster.advance(3 * MS);
+            leader.checkpoint();
+        }
+        assertThat(leader.firstPosition()).isGreaterThan(end);
+
+        cluster.isolate(2, false);
+        cluster.advance(600 * MS);
+
+        assertThat(node(2).copies()).isEqualTo(1);
+        assertThat(commit(2)).isEqualTo(leader.endPosition());
     }
 
     @Test
