@@ -1,0 +1,298 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.delivery.DeliveryPort;
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.LayoutFence;
+import io.corduroy.broker.destination.Outboxes;
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.WildcardTopics;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.StreamSettings;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.routing.TopicPattern;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds, creates, alters, deletes and lists the queues and topics of one partition. */
+final class DestinationVerbs {
+    private final PartitionState state;
+    private final Journal journal;
+    private final AttachedClients clients;
+    private final Dispatcher dispatcher;
+    private final DeliveryPort port;
+    private final AdminTables tables;
+    private final Placement placement;
+    private final Deletions deletions;
+    private final LayoutFence fence;
+    private final LayoutChanges layouts;
+
+    DestinationVerbs(
+            PartitionState state,
+            Journal journal,
+            AttachedClients clients,
+            Dispatcher dispatcher,
+            DeliveryPort port,
+            AdminTables tables,
+            Placement placement,
+            Deletions deletions,
+            LayoutFence fence,
+            LayoutChanges layouts) {
+        this.state = state;
+        this.journal = journal;
+        this.clients = clients;
+        this.dispatcher = dispatcher;
+        this.port = port;
+        this.tables = tables;
+        this.placement = placement;
+        this.deletions = deletions;
+        this.fence = fence;
+        this.layouts = layouts;
+    }
+
+    void createDestination(Asked asked, DestinationName.Kind kind) throws Refused, InvalidArgumentException {
+        DestinationName name = new DestinationName(kind, asked.request().required(AdminArgument.NAME));
+        if (state.destination(name) != null) {
+            throw new Refused(ErrorCode.DESTINATION_CONFLICT, name + " exists already");
+        }
+        if (TopicPattern.isWildcardTopic(name)) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, WildcardTopics.RESERVED);
+        }
+        Map<String, String> settings = layouts.forCreation(
+                name, asked.request().settings(), asked.link().protocolVersion());
+        requireValid(name, settings);
+        journal.createDestination(name, 0, forLevel(settings));
+        journal.doneWhenApplied(asked.link(), asked.requestId());
+    }
+
+    private void requireValid(DestinationName name, Map<String, String> settings) throws Refused {
+        if (name.isOutbox() || namesOutbox(settings)) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, Outboxes.RESERVED);
+        }
+        Optional<String> problem = StreamSettings.problemOf(name, settings);
+        if (problem.isPresent()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, problem.get());
+        }
+        boolean spread =
+                !settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1").equals("1");
+        boolean stream = Boolean.parseBoolean(settings.getOrDefault(
+                DestinationSetting.STREAM.key(), String.valueOf(journal.configured(name).stream())));
+        if (spread && name.kind() != DestinationName.Kind.QUEUE && !stream) {
+            throw new Refused(
+                    ErrorCode.INVALID_ARGUMENT,
+                    name + " must have one partition: only queues and streams can be partitioned");
+        }
+        if (spread && name.kind().isQueue() && "true".equals(settings.get(DestinationSetting.EXCLUSIVE.key()))) {
+            throw new Refused(
+                    ErrorCode.INVALID_ARGUMENT,
+                    name + " cannot be partitioned and exclusive: an exclusive consumer requires a single partition");
+        }
+    }
+
+    private static boolean namesOutbox(Map<String, String> settings) {
+        return settings.values().stream().anyMatch(value -> value.startsWith(DestinationName.OUTBOX_PREFIX));
+    }
+
+    /** The settings as the cluster level lets them be recorded. */
+    private Map<String, String> forLevel(Map<String, String> settings) throws Refused {
+        Map<String, String> recorded = new LinkedHashMap<>(settings);
+        if (journal.level() < ClusterLevel.L2 && "true".equals(recorded.remove(DestinationSetting.PAUSED.key()))) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, ClusterLevel.required("pausing", ClusterLevel.L2));
+        }
+        if (journal.level() < ClusterLevel.L2 && "true".equals(recorded.remove(DestinationSetting.STREAM.key()))) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, ClusterLevel.required("a stream", ClusterLevel.L2));
+        }
+        if (journal.level() < ClusterLevel.L2) {
+            ClusterLevel.removeNewerDefaults(recorded);
+        }
+        return recorded;
+    }
+
+    /** Messages and clients depend on a queue's partition count, so changing it replaces the queue. */
+    void alter(Asked asked, Map<String, String> changes) throws Refused, InvalidArgumentException {
+        Destination destination = destination(asked, AdminArgument.NAME);
+        Map<String, String> settings = destination.settings().toMap();
+        String partitions = String.valueOf(destination.settings().partitions());
+        Optional<String> problem = StreamSettings.problemOfChange(destination.name(), destination.settings(), changes);
+        if (problem.isPresent()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, problem.get());
+        }
+        settings.putAll(changes);
+        requireValid(destination.name(), settings);
+        boolean sameCount = partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()))
+                && destination.settings().layout().equals(ShareLayout.textIn(settings));
+        if (asked.link().isInternal()
+                && destination.isQueue()
+                && changes.containsKey(DestinationSetting.PARTITIONS.key())
+                && changes.size() == 1
+                && (sameCount || !placement.isHere(destination.name()))) {
+            announceRepartitioning(asked, destination);
+        } else if (sameCount) {
+            fence.cancelChanges(destination);
+            journal.append(journal.write.destinationAltered(destination.id(), forLevel(changes)));
+            if ("false".equals(changes.get(DestinationSetting.PAUSED.key()))) {
+                journal.whenApplied(() -> destination
+                        .subscriptions()
+                        .forEach(each -> dispatcher.of(each).onResumed()));
+            }
+            journal.doneWhenApplied(asked.link(), asked.requestId());
+        } else if (asked.address().given() && destination.settings().stream() && placement.isHome(destination.name())) {
+            layouts.widen(destination, changes);
+            journal.doneWhenApplied(asked.link(), asked.requestId());
+        } else if (asked.link().isInternal() && destination.isQueue() && journal.level() >= ClusterLevel.L2) {
+            deletions.replace(
+                    destination,
+                    layouts.forReplacement(destination, changes),
+                    announcement(destination),
+                    asked.link(),
+                    asked.requestId());
+        } else {
+            throw new Refused(
+                    ErrorCode.IN_USE,
+                    destination.name() + " is partitioned across " + partitions
+                            + " partitions for as long as it exists; delete and recreate it");
+        }
+    }
+
+    private void announceRepartitioning(Asked asked, Destination queue) throws Refused {
+        Optional<String> ids = fence.immovableIds(queue);
+        if (ids.isPresent()) {
+            throw new Refused(ErrorCode.IN_USE, queue.name() + " has " + ids.get());
+        }
+        fence.announce(asked.link().instance(), queue);
+        asked.link().done(asked.requestId());
+    }
+
+    void delete(Asked asked) throws Refused {
+        DestinationName share = nameIn(asked, AdminArgument.NAME);
+        if (asked.request().flag(AdminArgument.FORCE)) {
+            fence.onForcedDeletion(share);
+        } else if (fence.isOpening(share)) {
+            throw new Refused(ErrorCode.IN_USE, share + " is being opened by a client; try again");
+        }
+        if (!fence.isOpening(share)) {
+            deleteNow(asked);
+            return;
+        }
+        journal.whenApplied(
+                () -> { // the share's creation may be appended already
+                    try {
+                        deleteNow(asked);
+                    } catch (Refused e) {
+                        asked.link().failed(asked.requestId(), e.code, String.valueOf(e.getMessage()));
+                    }
+                });
+    }
+
+    private void deleteNow(Asked asked) throws Refused {
+        Destination destination = destination(asked, AdminArgument.NAME);
+        if (asked.request().flag(AdminArgument.FORCE)) {
+            Optional<String> needed = state.replays().obstacleToDeleting(destination);
+            if (needed.isPresent()) {
+                throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + needed.get());
+            }
+            journal.append(journal.write.destinationDeleted(destination.id()));
+            journal.whenApplied(announcement(destination));
+            journal.doneWhenApplied(asked.link(), asked.requestId());
+        } else if (layouts.couldStrandSends(destination, asked.link().instance())) {
+            throw new Refused(
+                    ErrorCode.IN_USE,
+                    destination.name()
+                            + " is partitioned and connected clients may still send to it; stop them, or run \"corduroy cluster upgrade\" first");
+        } else {
+            deletions.delete(destination, announcement(destination), asked.link(), asked.requestId());
+        }
+    }
+
+    private Runnable announcement(Destination deleted) {
+        return () -> clients.announceDeleted(deleted.id(), deleted.name());
+    }
+
+    private static boolean isOfQueues(AdminVerb verb) {
+        return switch (verb) {
+            case TOPIC_CREATE, TOPIC_DELETE, TOPIC_ALTER, TOPIC_LIST, TOPIC_STAT, STREAM_OFFSETS, STREAM_LAG -> false;
+            case SUBSCRIPTION_LIST, SUBSCRIPTION_CREATE, SUBSCRIPTION_DELETE, SUBSCRIPTION_STAT, SUBSCRIPTION_REWIND ->
+                false;
+            default -> true;
+        };
+    }
+
+    private static DestinationName nameIn(Asked asked, AdminArgument argument) {
+        return new DestinationName(
+                isOfQueues(asked.verb()) ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC,
+                asked.request().required(argument),
+                isAddressed(asked, argument) ? asked.address().share() : 0);
+    }
+
+    private static boolean isAddressed(Asked asked, AdminArgument argument) {
+        return asked.verb().destinationArgument().equals(Optional.of(argument));
+    }
+
+    /** The queue or topic that an argument names: the temporary one only if there is no other. */
+    Destination destination(Asked asked, AdminArgument argument) throws Refused {
+        String name = asked.request().required(argument);
+        boolean queue = isOfQueues(asked.verb());
+        DestinationName lasting = nameIn(asked, argument);
+        DestinationName temporary = new DestinationName(
+                queue ? DestinationName.Kind.TEMPORARY_QUEUE : DestinationName.Kind.TEMPORARY_TOPIC, name);
+        Destination found = state.destination(lasting);
+        found = found == null ? state.destination(temporary) : found;
+        if (found == null || (isAddressed(asked, argument) && !asked.address().matches(found))) {
+            throw new Refused(ErrorCode.DESTINATION_UNKNOWN, lasting + " does not exist");
+        }
+        Optional<String> tooOld = Placement.versionProblem(found, asked.link().protocolVersion());
+        if (tooOld.isPresent()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, tooOld.get());
+        }
+        return found;
+    }
+
+    void listDestinations(Asked asked) {
+        boolean queues = isOfQueues(asked.verb());
+        List<Destination> found = new ArrayList<>();
+        Pattern pattern = asked.pattern();
+        state.destinations().forEach(each -> {
+            boolean hidden = each.name().isOutbox() && each.waitingCount() == 0;
+            if (!hidden
+                    && each.isQueue() == queues
+                    && pattern.matcher(each.name().name()).matches()) {
+                found.add(each);
+            }
+        });
+        List<Map<String, String>> rows = found.stream()
+                .sorted(Comparator.comparing(each -> each.name().name()))
+                .takeWhile(asked.withinLimit(each -> each.name().withShare(0)))
+                .map(each -> tables.destination(asked.verb(), each, OldestMessageSearch.NONE, journal.nowMs()))
+                .toList();
+        asked.answer(rows);
+    }
+
+    void statDestination(Asked asked) throws Refused {
+        Destination destination = destination(asked, AdminArgument.NAME);
+        fence.onRead(asked.link().instance(), destination);
+        List<Subscription> subscriptions = List.copyOf(destination.subscriptions());
+        new OldestMessageSearch(
+                        subscriptions,
+                        port,
+                        dispatcher,
+                        oldest -> asked.answer(
+                                List.of(tables.destination(asked.verb(), destination, oldest, journal.nowMs()))))
+                .find();
+    }
+}

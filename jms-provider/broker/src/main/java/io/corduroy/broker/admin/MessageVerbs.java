@@ -1,0 +1,192 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.delivery.DeliveryPort;
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.destination.Outboxes;
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.record.MoveReason;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Purges, moves and retries the messages of a queue on one partition. */
+final class MessageVerbs {
+    private final int partition;
+    private final PartitionState state;
+    private final Journal journal;
+    private final Dispatcher dispatcher;
+    private final DeliveryPort port;
+    private final IncrementalTasks chores;
+    private final AdminTables tables;
+    private final Placement placement;
+    private final Outboxes outboxes;
+    private final DestinationVerbs destinations;
+
+    MessageVerbs(
+            int partition,
+            PartitionState state,
+            Journal journal,
+            Dispatcher dispatcher,
+            DeliveryPort port,
+            IncrementalTasks chores,
+            AdminTables tables,
+            Placement placement,
+            Outboxes outboxes,
+            DestinationVerbs destinations) {
+        this.partition = partition;
+        this.state = state;
+        this.journal = journal;
+        this.dispatcher = dispatcher;
+        this.port = port;
+        this.chores = chores;
+        this.tables = tables;
+        this.placement = placement;
+        this.outboxes = outboxes;
+        this.destinations = destinations;
+    }
+
+    /** One step of a retry: a count by origin, or the move to one queue. */
+    MessageRemoval retry(Asked asked) throws Refused {
+        if (state.replays().isFork(destinations.destination(asked, AdminArgument.NAME))) {
+            throw new Refused(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "a fork holds copies, so a retry would duplicate messages; use \"corduroy message move\"");
+        }
+        Optional<String> only = asked.request()
+                .text(AdminArgument.ONLY_TO)
+                .map(name -> Origin.textOf(new DestinationName(DestinationName.Kind.QUEUE, name)));
+        Predicate<Origin> wanted =
+                origin -> only.map(origin.destination()::equals).orElse(true);
+        if (asked.request().flag(AdminArgument.DRY_RUN)) {
+            OriginCounts counts = new OriginCounts();
+            return purge(asked, none -> asked.answer(counts.rows())).restrictTo(origin -> {
+                if (wanted.test(origin)) {
+                    counts.add(origin);
+                }
+                return false; // nothing is removed
+            });
+        }
+        if (only.isEmpty()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, "a retry on one partition requires dry-run or only-to");
+        }
+        return move(asked, AdminArgument.NAME, AdminArgument.ONLY_TO).restrictTo(wanted);
+    }
+
+    MessageRemoval purge(Asked asked, MessageRemoval.Outcome outcome) throws Refused {
+        return removal(
+                asked, destinations.destination(asked, AdminArgument.NAME), outcome, new MessageRemoval.Removal() {
+                    @Override
+                    public void remove(Subscription subscription, List<LaneRange> ranges) {
+                        journal.append(journal.write.acknowledged(subscription.id(), 0, ranges));
+                    }
+
+                    @Override
+                    public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
+                        ranges.forEach(range -> state.volatileChanges().acknowledge(subscription, range));
+                    }
+                });
+    }
+
+    MessageRemoval move(Asked asked, AdminArgument source, AdminArgument goal) throws Refused {
+        Destination from = destinations.destination(asked, source);
+        DestinationName target =
+                new DestinationName(DestinationName.Kind.QUEUE, asked.request().required(goal));
+        if (target.isOutbox()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, Outboxes.RESERVED);
+        }
+        DestinationName to = localQueue(asked, from, target, goal);
+        if (from.name().equals(to)) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, "messages of " + to + " are there already");
+        }
+        if (dispatcher.of(from.subscriptions().get(0)).isWithholding()) {
+            throw new Refused(
+                    ErrorCode.IN_USE,
+                    from.name()
+                            + " is waiting for its consumers to reconnect, which may be processing these messages; retry after delivery.grace-period");
+        }
+
+        return removal(
+                asked,
+                from,
+                count -> outboxes.whenForwarded(
+                        to,
+                        stuck -> stuck.ifPresentOrElse(
+                                why -> asked.link().failed(asked.requestId(), ErrorCode.RESOURCE_EXHAUSTED, why),
+                                () -> answerAffected(asked, count))),
+                new MessageRemoval.Removal() {
+                    @Override
+                    public void remove(Subscription subscription, List<LaneRange> ranges) {
+                        outboxes.move(MoveReason.COMMAND, subscription, ranges, List.of(), to);
+                    }
+
+                    @Override
+                    public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
+                        outboxes.move(MoveReason.COMMAND, subscription, List.of(), ranges, to);
+                    }
+                });
+    }
+
+    /** Only the administration service moves to other partitions: it has checked that the target exists. */
+    private DestinationName localQueue(Asked asked, Destination from, DestinationName target, AdminArgument goal)
+            throws Refused {
+        boolean missingOrTemporary = placement.isHere(target) && state.destination(target) == null;
+        // The records of a fork name its source, where a later retry would duplicate them.
+        boolean leavesFork = state.replays().isFork(from)
+                && outboxes.canForward()
+                && !from.name().equals(target);
+        if (asked.link().isInternal() && outboxes.canForward() && !missingOrTemporary) {
+            if (leavesFork) {
+                return outboxes.openFrom(from.name(), target);
+            }
+            return from.name().equals(target) ? outboxes.open(target) : outboxes.localQueueFor(from, target);
+        }
+        requireHere(target);
+        Destination local = destinations.destination(asked, goal);
+        if (local.hasLayout()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, "a move to " + target + " must be sent to partition 0");
+        }
+        if (leavesFork && local.name().kind().isTemporary()) {
+            throw new Refused(
+                    ErrorCode.INVALID_ARGUMENT, "the messages of a fork cannot be moved to a temporary queue");
+        }
+        return leavesFork ? outboxes.openFrom(from.name(), target) : local.name();
+    }
+
+    void answerAffected(Asked asked, long count) {
+        asked.answer(List.of(tables.affected(asked.verb(), count)));
+    }
+
+    private void requireHere(DestinationName target) throws Refused {
+        if (!placement.isHere(target) && state.destination(target) == null) { // else it has a share here
+            throw new Refused(
+                    ErrorCode.INVALID_ARGUMENT,
+                    target + " lives on partition " + placement.partitionOf(target)
+                            + ", the messages on partition " + partition
+                            + ": they are moved within a partition only, unless client and cluster are upgraded (cluster level 2)");
+        }
+    }
+
+    private MessageRemoval removal(
+            Asked asked, Destination from, MessageRemoval.Outcome applied, MessageRemoval.Removal removal)
+            throws Refused {
+        MessageRemoval.Outcome outcome = count -> journal.whenApplied(() -> applied.onRemoved(count));
+        return new MessageRemoval(
+                from.subscriptions().get(0),
+                asked.selector(),
+                asked.limit(),
+                port,
+                dispatcher,
+                chores,
+                removal,
+                outcome);
+    }
+}

@@ -1,0 +1,161 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.delivery.DeliveryPort;
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.destination.DurableSelectors;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.stream.StreamSelectors;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Finds, creates, deletes and lists the subscriptions of one partition. */
+final class SubscriptionVerbs {
+    private final PartitionState state;
+    private final Journal journal;
+    private final Dispatcher dispatcher;
+    private final DeliveryPort port;
+    private final AdminTables tables;
+    private final DestinationVerbs destinations;
+
+    SubscriptionVerbs(
+            PartitionState state,
+            Journal journal,
+            Dispatcher dispatcher,
+            DeliveryPort port,
+            AdminTables tables,
+            DestinationVerbs destinations) {
+        this.state = state;
+        this.journal = journal;
+        this.dispatcher = dispatcher;
+        this.port = port;
+        this.tables = tables;
+        this.destinations = destinations;
+    }
+
+    void listSubscriptions(Asked asked) {
+        Pattern pattern = asked.pattern();
+        String topic = asked.request().text(AdminArgument.TOPIC).orElse("");
+        List<Subscription> found = new ArrayList<>();
+        state.subscriptions().forEach(each -> {
+            boolean ofTopic = !each.destination().isQueue()
+                    && (topic.isEmpty()
+                            || topic.equals(each.destination().name().name()));
+            // An unnamed subscription cannot be recognized across shares, so share 0 stands for it.
+            boolean listed = asked.address().given()
+                    ? asked.address().matches(each.destination())
+                    : !each.spec().name().isEmpty() || each.destination().name().share() == 0;
+            if (ofTopic && listed && pattern.matcher(each.spec().name()).matches()) {
+                found.add(each);
+            }
+        });
+        Comparator<Subscription> byTopic =
+                Comparator.comparing(each -> each.destination().name().name());
+        List<Map<String, String>> rows = found.stream()
+                .sorted(byTopic.thenComparing(each -> each.spec().name()))
+                .takeWhile(asked.withinLimit(each -> each.spec().name().isEmpty() ? each : each.spec()))
+                .map(each -> asked.address().given() && asked.link().isInternal()
+                        ? tables.subscriptionToCopy(each, journal.nowMs())
+                        : tables.subscription(asked.verb(), each, OldestMessageSearch.NONE, journal.nowMs()))
+                .toList();
+        asked.answer(rows);
+    }
+
+    private static SubscriptionSpec spec(Asked asked) {
+        AdminRequest request = asked.request();
+        return new SubscriptionSpec(
+                request.flag(AdminArgument.SHARED)
+                        ? SubscriptionSpec.Kind.SHARED_DURABLE
+                        : SubscriptionSpec.Kind.UNSHARED_DURABLE,
+                request.text(AdminArgument.CLIENT_ID).orElse(""),
+                request.required(AdminArgument.SUBSCRIPTION),
+                request.flag(AdminArgument.NO_LOCAL));
+    }
+
+    void createSubscription(Asked asked) throws Refused {
+        Destination topic = destinations.destination(asked, AdminArgument.TOPIC);
+        SubscriptionSpec spec = spec(asked);
+        if (spec.name().isEmpty()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, "a durable subscription requires a name");
+        }
+        String text = asked.request().text(AdminArgument.SELECTOR).orElse("");
+        for (Subscription each : state.subscriptionsNamed(spec)) {
+            boolean same = each.spec().equals(spec)
+                    && each.selectorText().equals(text)
+                    && each.destination().name().name().equals(topic.name().name());
+            if (!same || !asked.address().given()) {
+                throw new Refused(
+                        ErrorCode.SUBSCRIPTION_CONFLICT, "subscription \"" + spec.name() + "\" exists already");
+            }
+            if (each.destination() == topic) {
+                asked.answer(
+                        List.of(Map.of(AdminColumn.SUBSCRIPTION.key(), spec.name()))); // other shares may still lack it
+                return;
+            }
+        }
+        if (topic.name().kind().isTemporary()) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, topic.name() + " is temporary");
+        }
+        if (StreamSelectors.usesPosition(asked.selector(), topic)) {
+            throw new Refused(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
+        }
+        if (!DurableSelectors.fitsLevel(asked.selector(), journal.level())) {
+            throw new Refused(ErrorCode.INVALID_SELECTOR, DurableSelectors.LEVEL_TOO_LOW);
+        }
+        journal.append(journal.write.subscriptionCreated(topic.id(), spec, text));
+        if (asked.link().isInternal() && !asked.address().owner().isEmpty()) {
+            journal.append(journal.write.subscriptionOwner(
+                    spec.clientId(), spec.name(), asked.address().owner()));
+        }
+        journal.doneWhenApplied(asked.link(), asked.requestId());
+    }
+
+    Subscription subscription(Asked asked) throws Refused {
+        Destination topic = destinations.destination(asked, AdminArgument.TOPIC);
+        SubscriptionSpec spec = spec(asked);
+        Subscription found = state.subscription(spec, topic.name().share());
+        if (found == null || found.destination() != topic || found.spec().kind() != spec.kind()) {
+            String hint = found == null || found.destination() != topic
+                    ? ""
+                    : spec.kind().isShared() ? "; it is unshared: omit --shared" : "; it is shared: add --shared";
+            throw new Refused(
+                    ErrorCode.SUBSCRIPTION_UNKNOWN,
+                    topic.name() + " has no " + (spec.kind().isShared() ? "shared" : "unshared")
+                            + " durable subscription \"" + spec.name() + "\" of client \"" + spec.clientId() + '"'
+                            + hint);
+        }
+        return found;
+    }
+
+    void deleteSubscription(Asked asked) throws Refused {
+        Subscription found = subscription(asked);
+        int consumers = dispatcher.of(found).consumers().openCount();
+        if (consumers > 0 && !asked.request().flag(AdminArgument.FORCE)) {
+            throw new Refused(
+                    ErrorCode.IN_USE, "subscription \"" + found.spec().name() + "\" has " + consumers + " consumers");
+        }
+        journal.append(journal.write.subscriptionDeleted(found.id()));
+        journal.doneWhenApplied(asked.link(), asked.requestId());
+    }
+
+    void statSubscription(Asked asked) throws Refused {
+        Subscription found = subscription(asked);
+        new OldestMessageSearch(
+                        List.of(found),
+                        port,
+                        dispatcher,
+                        oldest -> asked.answer(
+                                List.of(tables.subscription(asked.verb(), found, oldest, journal.nowMs()))))
+                .find();
+    }
+}
