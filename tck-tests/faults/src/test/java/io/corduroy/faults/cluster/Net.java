@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,6 +58,19 @@ final class Net implements AutoCloseable {
             List<String> silence = new ArrayList<>(enter(host));
             silence.addAll(List.of("sh", "-c", "echo 8 > /proc/sys/net/ipv4/conf/all/arp_ignore"));
             Tool.run(silence.toArray(String[]::new));
+        }
+        for (int host = 1; host <= hosts; host++) {
+            awaitCarrier(host);
+        }
+    }
+
+    /** The kernel reports a link as running up to a second later, and JGroups ignores it until then. */
+    private void awaitCarrier(int host) throws IOException {
+        for (int attempt = 0; !Tool.run("ip", "-n", name(host), "link", "show", "eth0").contains("state UP"); attempt++) {
+            if (attempt == 500) {
+                throw new IOException("eth0 in " + name(host) + " did not come up");
+            }
+            LockSupport.parkNanos(20_000_000);
         }
     }
 
