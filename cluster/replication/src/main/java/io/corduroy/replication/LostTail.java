@@ -6,18 +6,28 @@ import io.corduroy.replication.PeerMessage.VoteRequest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Batches that recovery truncated. They were torn, or damaged after this replica acknowledged them, so it votes as if it
- * still had them. That ends when it has them again, or when all other voters report that they have nothing more.
+ * still had them. That ends when it has them again, or when all other voters report that they have nothing more. The
+ * batches may have added voters, so the nodes that the partition is moving to are asked as well.
  */
 final class LostTail {
     private static final Logger LOG = LoggerFactory.getLogger(LostTail.class);
     /** A pre-vote for this epoch changes nothing, and every release responds with the end of its log. */
     private static final long PROBE_EPOCH = 0;
+
+    /** A probe claims one of these log ends. No log ends there, so no voter takes it for a rival in the first election. */
+    private static final long OF_VOTER = 1;
+
+    /** A replica that is not a voter by its own log responds as if empty: it was in no quorum, and cannot lead. */
+    private static final long IF_VOTER = 2;
 
     private static final Comparator<End> ORDER =
             Comparator.comparingLong(End::epoch).thenComparingLong(End::position);
@@ -34,6 +44,7 @@ final class LostTail {
     private End required;
 
     private long probeDueNs;
+    private OptionalInt promoted = OptionalInt.empty();
 
     private record End(long epoch, long position) {}
 
@@ -59,6 +70,15 @@ final class LostTail {
         return ORDER.compare(new End(lastEpoch, endPosition), required) >= 0;
     }
 
+    static boolean asksOnlyVoters(VoteRequest request) {
+        return request.epoch() == PROBE_EPOCH && request.endPosition() == IF_VOTER;
+    }
+
+    /** A node that became a voter in the truncated batches and may lead. Possibly no other replica knows of it. */
+    OptionalInt promoted() {
+        return promoted;
+    }
+
     void onVoteAnswer(int from, VoteAnswer answer) {
         if (answer.asked() == PROBE_EPOCH && answer.candidate() == nonce) {
             reported.put(from, new End(answer.lastEpoch(), answer.endPosition()));
@@ -67,13 +87,20 @@ final class LostTail {
 
     /** Polls the other voters; returns true, and deletes the marker, once this replica lacks nothing. */
     boolean tryResolve(long intervalNs, long nowNs) {
-        List<Integer> others = copy.history().membership().voters().stream()
+        List<Integer> voters = copy.history().membership().voters();
+        Optional<List<Integer>> assigned = outbox.assignedReplicas();
+        List<Integer> others = Stream.concat(voters.stream(), assigned.orElse(List.of()).stream())
+                .distinct()
                 .filter(node -> node != self)
                 .toList();
-        if (reported.keySet().containsAll(others)) {
+        if (assigned.isPresent() && reported.keySet().containsAll(others)) {
             End best = others.stream().map(reported::get).max(ORDER).orElse(new End(0, 0));
             required = ORDER.compare(best, required) < 0 ? best : required;
         }
+        promoted = reported.entrySet().stream()
+                .filter(each -> !voters.contains(each.getKey()) && ORDER.compare(each.getValue(), required) >= 0)
+                .mapToInt(Map.Entry::getKey)
+                .findFirst();
         long forced = Math.min(copy.forcedPosition(), copy.endPosition());
         if (forced >= copy.history().knownFrom() && isCoveredBy(copy.history().epochAt(forced), forced)) {
             LOG.info("truncation resolved, voting normally: partition={} node={}", outbox.partitionNumber(), self);
@@ -85,8 +112,9 @@ final class LostTail {
         }
         if (nowNs - probeDueNs >= 0) {
             probeDueNs = nowNs + intervalNs;
-            // No log ends at position 1, so no voter takes this for a rival in the first election.
-            others.forEach(node -> outbox.send(node, new VoteRequest(PROBE_EPOCH, true, 0, 1, 0, nonce)));
+            others.forEach(node -> outbox.send(
+                    node,
+                    new VoteRequest(PROBE_EPOCH, true, 0, voters.contains(node) ? OF_VOTER : IF_VOTER, 0, nonce)));
         }
         return false;
     }

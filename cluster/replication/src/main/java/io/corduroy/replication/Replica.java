@@ -536,6 +536,13 @@ public final class Replica {
     }
 
     private void onVoteRequest(int from, VoteRequest request, long nowNs) {
+        if (LostTail.asksOnlyVoters(request) && !copy.history().membership().isVoter(self)) {
+            outbox.send(
+                    from,
+                    new VoteAnswer(
+                            promise.epoch(), request.epoch(), true, false, 0, 0, promise.disk(), request.disk()));
+            return;
+        }
         if (!rules.mayFound(copy.history().membership(), from)) {
             answerVote(from, request.disk(), request.epoch(), request.preVote(), false);
             return;
@@ -602,6 +609,9 @@ public final class Replica {
     private void onVoteAnswer(int from, VoteAnswer answer, long nowNs) {
         if (lostTail != null) {
             lostTail.onVoteAnswer(from, answer);
+            if (candidacy != null) {
+                lostTail.promoted().ifPresent(outbox::onBetter);
+            }
         }
         Candidacy candidate = candidacy;
         boolean isAnswer = candidate != null

@@ -2,6 +2,8 @@ package io.corduroy.replication;
 
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.ReceivedCopy;
+import java.util.List;
+import java.util.Optional;
 
 /** What a replica wants done by the shell around it. Nothing here is answered at once, and nothing calls back before the replica has returned. */
 public interface ReplicaOutbox {
@@ -41,6 +43,11 @@ public interface ReplicaOutbox {
     /** Whether the leader has appended requests that it has not applied and responded to. */
     default boolean owesResponses() {
         return false;
+    }
+
+    /** The nodes that have or are to get a replica, as recorded outside this log; absent until that is known. */
+    default Optional<List<Integer>> assignedReplicas() {
+        return Optional.of(List.of());
     }
 
     /** The replica's partition, for log lines; -1 if it is unknown. */

@@ -543,6 +543,54 @@ class ReplicaTest {
     }
 
     @Test
+    void aDamagedTailThatPromotedALearnerWaitsForThatLearner() {
+        SimulatedNode leader = elect(0);
+        leader.replica().changeMembership(new Membership(List.of(0, 1), List.of(2)), leader.clockNs());
+        cluster.advance(30 * MS);
+        cluster.isolate(1, true);
+        long before = commit(0);
+        assertThat(leader.replica().changeMembership(Membership.of(0, 1, 2), leader.clockNs()))
+                .isTrue();
+        long promoted = leader.endPosition();
+        leader.append("confirmed", 100);
+        cluster.advance(30 * MS);
+        long confirmed = commit(0);
+        assertThat(confirmed).isGreaterThan(promoted);
+        cluster.isolate(2, true);
+        leader.assigned = List.of(0, 1, 2);
+        leader.stopWithDamagedBatches(promoted, confirmed);
+        cluster.advance(100 * MS);
+        cluster.isolate(1, false);
+        leader.start();
+        assertThat(leader.endPosition()).isEqualTo(before);
+
+        assertThat(elect(1).replica().isLeading()).isFalse();
+        cluster.isolate(2, false);
+        elect(2);
+        cluster.advance(100 * MS);
+
+        assertThat(commit(0)).isGreaterThan(confirmed);
+    }
+
+    @Test
+    void aTailThatOnlyALearnerHasDoesNotBlockElections() {
+        SimulatedNode leader = elect(0);
+        leader.assigned = List.of(0, 1, 2);
+        leader.replica().changeMembership(new Membership(List.of(0, 1), List.of(2)), leader.clockNs());
+        cluster.advance(30 * MS);
+        cluster.isolate(1, true);
+        leader.append("unconfirmed", 100);
+        cluster.advance(30 * MS);
+        leader.stopWithDamagedTail();
+        cluster.advance(100 * MS);
+        cluster.isolate(1, false);
+        leader.start();
+        cluster.advance(100 * MS);
+
+        assertThat(elect(1).replica().isLeading()).isTrue();
+    }
+
+    @Test
     void aRestoredTailNeedsOnlyAQuorumAgain() {
         elect(0).append("confirmed", 100);
         cluster.advance(30 * MS);

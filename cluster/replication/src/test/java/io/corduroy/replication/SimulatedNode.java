@@ -21,10 +21,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One node: a disk that loses what was not forced, a clock that runs a little wrong, and the owner of a replica's log. */
 final class SimulatedNode implements ReplicaOutbox {
+    /** The replicas according to the metadata. */
+    List<Integer> assigned = List.of();
+
     static final LogConfig LOG = LogConfig.durable()
             .withMaxBatchBytes(512, 1024)
             .withSegmentBytes(16_384, 8192)
@@ -109,11 +113,17 @@ final class SimulatedNode implements ReplicaOutbox {
 
     /** The process dies, and its last batch is damaged so that recovery takes it for a torn write. */
     void stopWithDamagedTail() {
-        long end = endPosition();
+        stopWithDamagedBatches(endPosition());
+    }
+
+    /** The process dies, and the batches that end at these positions of the last segment are damaged. */
+    void stopWithDamagedBatches(long... ends) {
         LogExtent last = log().extents().get(log().extents().size() - 1);
         stop(false);
-        for (int bit = 1; bit <= 8; bit++) {
-            disk.flipBit("/" + last.file(), (end - last.startPosition()) * 8 - bit);
+        for (long end : ends) {
+            for (int bit = 1; bit <= 8; bit++) {
+                disk.flipBit("/" + last.file(), (end - last.startPosition()) * 8 - bit);
+            }
         }
     }
 
@@ -392,6 +402,11 @@ final class SimulatedNode implements ReplicaOutbox {
     @Override
     public void onOutdated(long promisedEpoch) {
         cluster.onOutdated(promisedEpoch);
+    }
+
+    @Override
+    public Optional<List<Integer>> assignedReplicas() {
+        return Optional.of(assigned);
     }
 
     @Override

@@ -31,6 +31,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -556,6 +557,14 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     @Override
     public boolean owesResponses() {
         return leading && log != null && log.appliedPosition() < log.endPosition();
+    }
+
+    @Override
+    public Optional<List<Integer>> assignedReplicas() {
+        return isCertain
+                ? Optional.of(Stream.concat(known.replicas().stream(), known.copies().voters().stream())
+                        .toList())
+                : Optional.empty();
     }
 
     @Override

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -66,7 +66,9 @@ final class Net implements AutoCloseable {
 
     /** The kernel reports a link as running up to a second later, and JGroups ignores it until then. */
     private void awaitCarrier(int host) throws IOException {
-        for (int attempt = 0; !Tool.run("ip", "-n", name(host), "link", "show", "eth0").contains("state UP"); attempt++) {
+        for (int attempt = 0;
+                !Tool.run("ip", "-n", name(host), "link", "show", "eth0").contains("state UP");
+                attempt++) {
             if (attempt == 500) {
                 throw new IOException("eth0 in " + name(host) + " did not come up");
             }
