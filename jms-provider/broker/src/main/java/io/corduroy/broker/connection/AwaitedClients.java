@@ -46,6 +46,9 @@ public final class AwaitedClients {
 
         int cohorts;
 
+/** A client was dropped. Until that is committed, it could claim its messages from the next leader. */
+boolean hasDropped;
+
         Waiting(Subscription subscription) {
             this.subscription = subscription;
         }
@@ -135,6 +138,7 @@ public final class AwaitedClients {
             Waiting waiting = Objects.requireNonNull(bySubscription.get(id));
             if (!cohort.allResumed) {
                 waiting.exactMarks.clear();
+waiting.hasDropped = true;
             }
             waiting.cohorts--;
             finishIfComplete(waiting);
@@ -148,7 +152,7 @@ public final class AwaitedClients {
         int id = waiting.subscription.id();
         bySubscription.remove(id);
         SubscriptionDelivery delivery = dispatcher.of(waiting.subscription);
-        if (waiting.exactMarks.isEmpty()) {
+        if (waiting.exactMarks.isEmpty() && !waiting.hasDropped) {
             delivery.onWithheldFreed();
             return;
         }

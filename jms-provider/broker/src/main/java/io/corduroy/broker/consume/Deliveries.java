@@ -348,7 +348,8 @@ public final class Deliveries {
         RedeliveryPolicy policy = consumer.redelivery().withoutDelay();
         returnCounted(consumer, suspect.build(), policy);
         returnCounted(consumer, others.build(), policy.withoutLimit());
-        journal.whenApplied(delivery::onAbandonedReturned);
+        // The inner wait covers the record that drops the client, which is appended after this call.
+        journal.whenApplied(() -> journal.whenApplied(delivery::onAbandonedReturned));
     }
 
     /** Deliveries that nobody saw go back as if nothing had happened. */
