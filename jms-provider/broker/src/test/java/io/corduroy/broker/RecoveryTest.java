@@ -162,23 +162,23 @@ class RecoveryTest {
     }
 
     @Test
-void aDroppedClientsMessagesWaitUntilTheDropIsDurable() {
-client.send(producer, queue, "a");
-client.consume(1, queue, 10);
-partition.crash();
-TestClient other = stranger();
-other.consume(1, queue, 10);
+    void aDroppedClientsMessagesWaitUntilTheDropIsDurable() {
+        client.send(producer, queue, "a");
+        client.consume(1, queue, 10);
+        partition.crash();
+        TestClient other = stranger();
+        other.consume(1, queue, 10);
 
-partition.nowMs += config().graceMs();
-partition.engine.onTimer(partition.nowMs);
-partition.turn();
-assertThat(other.takeTexts()).isEmpty();
+        partition.nowMs += config().graceMs();
+        partition.engine.onTimer(partition.nowMs);
+        partition.turn();
+        assertThat(other.takeTexts()).isEmpty();
 
-partition.settle();
-assertThat(other.takeTexts()).containsExactly("a");
-}
+        partition.settle();
+        assertThat(other.takeTexts()).containsExactly("a");
+    }
 
-@Test
+    @Test
     void theGracePeriodAfterARestartBeginsWhenTheNodeServes() {
         client.send(producer, queue, "a");
         client.consume(1, queue, 10);

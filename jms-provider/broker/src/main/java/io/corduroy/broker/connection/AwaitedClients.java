@@ -46,8 +46,8 @@ public final class AwaitedClients {
 
         int cohorts;
 
-/** A client was dropped. Until that is committed, it could claim its messages from the next leader. */
-boolean hasDropped;
+        /** A client was dropped. Until that is committed, it could claim its messages from the next leader. */
+        boolean hasDropped;
 
         Waiting(Subscription subscription) {
             this.subscription = subscription;
@@ -138,7 +138,7 @@ boolean hasDropped;
             Waiting waiting = Objects.requireNonNull(bySubscription.get(id));
             if (!cohort.allResumed) {
                 waiting.exactMarks.clear();
-waiting.hasDropped = true;
+                waiting.hasDropped = true;
             }
             waiting.cohorts--;
             finishIfComplete(waiting);

@@ -30,6 +30,7 @@ record BitRot(Machine machine, int partition) {
         }
         long bit = chance.between(0, used * 8L - 1);
         machine.disk().flipBit(path, bit);
+        machine.flippedFiles.add(path);
         machine.cluster.totals().count("flipped bits");
         machine.world.note("flipped bit", "node " + machine.number + " " + path + " byte " + bit / 8, bit);
         if (path.endsWith("/promise") || chance.oneIn(2)) {

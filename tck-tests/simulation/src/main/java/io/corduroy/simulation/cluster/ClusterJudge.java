@@ -1,5 +1,6 @@
 package io.corduroy.simulation.cluster;
 
+import io.corduroy.log.CorruptLogException;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.ReadTask;
 import io.corduroy.log.RecordBatch;
@@ -11,6 +12,7 @@ import io.corduroy.simulation.cluster.WatchedPartition.Opening;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.world.World;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -276,7 +278,17 @@ final class ClusterJudge {
     /** Who has applied as much has the same state, whether it leads, follows, or began with a checkpoint. */
     void compareState(WatchedPartition partition, Opening opening) {
         long position = opening.log.appliedPosition();
-        long found = opening.engine.state().stateHash();
+        long found;
+        try {
+            found = opening.engine.state().stateHash();
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof CorruptLogException damage
+                    && partition.process.machine.flippedFiles.contains(
+                            "/partition-" + partition.number + "/" + damage.file())) {
+                return; // hashing met the injected damage before the node did; BitRot checks the repair
+            }
+            throw e;
+        }
         Long known = committed(partition.number).hashes.putIfAbsent(position, found);
         if (known != null) {
             totals.count("states compared");

@@ -11,6 +11,8 @@ import io.corduroy.simulation.node.DiskTrouble;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.io.IOException;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A machine with a disk, clocks that are a little wrong, and a node's process, which dies and starts again. */
@@ -22,6 +24,10 @@ final class Machine {
     private static final int SLOWNESS = 100;
 
     final int number;
+
+    /** The paths in which a bit was flipped on purpose. */
+    final Set<String> flippedFiles = new TreeSet<>();
+
     final NodeConfig config;
     final SimulatedCluster cluster;
     final World world;
