@@ -14,12 +14,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchCache {
     private static final int PASSED_PART = 8;
+    private static final int AWAITED_PART = 4;
 
     private final long tailLimitBytes;
     private final long readLimitBytes;
     private final TailRing tail = new TailRing();
     private final RecentlyUsed read = new RecentlyUsed();
     private final RecentlyUsed passed = new RecentlyUsed();
+
+    /** Requested and not yet used. Another reader's read-ahead must not evict them, or their readers could starve. */
+    private final RecentlyUsed awaited = new RecentlyUsed();
     /** Asked for last: records are looked at one after the other, so mostly the next question is for the same batch. */
     private @Nullable RecordBatch latest;
 
@@ -46,9 +50,23 @@ final class BatchCache {
     void wereRead(List<RecordBatch> batches) {
         for (int i = batches.size() - 1; i >= 0; i--) {
             passed.remove(batches.get(i).position());
-            read.add(batches.get(i));
+            if (i == 0) {
+                read.remove(batches.get(i).position());
+                awaited.add(batches.get(i));
+            } else if (!awaited.has(batches.get(i).position())) {
+                read.add(batches.get(i));
+            }
         }
-        read.trim(readLimitBytes - passed.footprintBytes());
+        awaited.trim(readLimitBytes / AWAITED_PART, 1, read::add);
+        read.trim(readLimitBytes - passed.footprintBytes() - awaited.footprintBytes(), 0, dropped -> {});
+    }
+
+    private @Nullable RecordBatch takeAwaited(long position) {
+        RecordBatch batch = awaited.remove(position);
+        if (batch != null) {
+            read.add(batch);
+        }
+        return batch;
     }
 
     @Nullable
@@ -60,6 +78,7 @@ final class BatchCache {
         RecordBatch found = tail.get(position);
         found = found != null ? found : read.get(position);
         found = found != null ? found : passed.get(position);
+        found = found != null ? found : takeAwaited(position);
         if (found != null) {
             latest = found;
             if (before != null && before.endPosition() == position) {
@@ -73,13 +92,13 @@ final class BatchCache {
         RecordBatch batch = read.remove(position);
         if (batch != null) {
             passed.add(batch);
-            passed.trim(readLimitBytes / PASSED_PART);
+            passed.trim(readLimitBytes / PASSED_PART, 1, dropped -> {});
         }
     }
 
     /** Whether a batch is in memory; asking is no use of it. */
     boolean has(long position) {
-        return tail.get(position) != null || read.has(position) || passed.has(position);
+        return tail.get(position) != null || read.has(position) || passed.has(position) || awaited.has(position);
     }
 
     /** Shows batches of the tail from a position on, for as long as they end at or below the other. */
@@ -97,6 +116,7 @@ final class BatchCache {
     void forget(long fromPosition, long endPosition) {
         latest = null;
         read.removeBetween(fromPosition, endPosition);
+        awaited.removeBetween(fromPosition, endPosition);
         passed.removeBetween(fromPosition, endPosition);
     }
 
@@ -131,12 +151,14 @@ final class BatchCache {
             return removed;
         }
 
-        /** Drops those that were not used for longest, but never the last one. */
-        void trim(long limitBytes) {
+        /** Drops those that were not used for longest, but keeps a minimum number. */
+        void trim(long limitBytes, int least, Consumer<RecordBatch> dropped) {
             var oldest = batches.values().iterator();
-            while (footprint > limitBytes && batches.size() > 1) {
-                footprint -= oldest.next().footprintBytes();
+            while (footprint > limitBytes && batches.size() > least) {
+                RecordBatch batch = oldest.next();
+                footprint -= batch.footprintBytes();
                 oldest.remove();
+                dropped.accept(batch);
             }
         }
 

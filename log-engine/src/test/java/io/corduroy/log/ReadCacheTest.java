@@ -40,6 +40,19 @@ class ReadCacheTest {
     }
 
     @Test
+    void anotherReadDoesNotEvictABatchBeforeItIsUsed() throws IOException {
+        PartitionLog log = logWithCache(16 << 10);
+        ReadTask.Result first = log.read(0, 4 << 10).run();
+        long further = first.batches().get(first.batches().size() - 1).endPosition();
+
+        log.onRead(first);
+        log.onRead(log.read(further, 32 << 10).run());
+
+        assertThat(log.cached(0)).isNotNull();
+        assertThat(log.cached(further)).isNotNull();
+    }
+
+    @Test
     void keepsLittleOfWhatWasGoneThroughInSequence() throws IOException {
         PartitionLog log = logWithCache(64 << 10);
         log.onRead(log.read(0, 32 << 10).run());
