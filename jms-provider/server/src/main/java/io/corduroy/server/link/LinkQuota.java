@@ -31,22 +31,6 @@ final class LinkQuota {
         pause(quota.isRateLimited() ? quota.charge(loop.nowNs(), count) : 0);
     }
 
-    void onAppend(ByteBuffer messages) {
-        if (!quota.isRateLimited()) {
-            return;
-        }
-        long nowNs = loop.nowNs();
-        long delayMs = 0;
-        MessageBatch batch = new MessageBatch(messages);
-        try {
-            while (batch.next()) {
-                delayMs = quota.charge(nowNs);
-            }
-        } catch (MalformedMessageException e) {
-            // The partition rejects the batch and gives the reason.
-        }
-        pause(delayMs);
-    }
 
     private void pause(long delayMs) {
         if (delayMs > 0) {

@@ -375,8 +375,6 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
         if (quota != null) {
             quota.onCommand(command);
-        } else if (quota != null && command instanceof ClientFrame.Append append) {
-            quota.onAppend(append.messages());
         }
         unawaited.onCommand(command);
         if (door.loop().inLoop()) {
