@@ -3,7 +3,6 @@ package io.corduroy.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.client.CorduroyConnectionFactory;
-import io.corduroy.faults.cluster.Leaders;
 import io.corduroy.faults.cluster.Servers;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
@@ -59,7 +58,8 @@ class ReplacedDiskTest {
 
                 int partition =
                         MetadataImage.partitionOf(new DestinationName(DestinationName.Kind.QUEUE, "kept"), PARTITIONS);
-                assertThat(Leaders.byPartition(servers.urls())).containsEntry(partition, 3);
+                // It may already have handed over to node 1, once that had caught up.
+                servers.awaitLogged("leading: partition=" + partition + " node=3 ", 1, TIMEOUT_MS);
                 receive(context, sent.size(), received);
             }
             servers.awaitLogged("full copy complete", 1, 1);

@@ -1,11 +1,9 @@
 package io.corduroy.server.link;
 
 import io.corduroy.protocol.frame.ClientFrame;
-import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.MessageBatch;
 import io.corduroy.server.access.UserQuota;
 import io.corduroy.transport.Loop;
-import java.nio.ByteBuffer;
 
 /** Slows a connection down to its user's rate limit by not reading from it. On the link's loop only. */
 final class LinkQuota {
@@ -30,7 +28,6 @@ final class LinkQuota {
     private void onSend(int count) {
         pause(quota.isRateLimited() ? quota.charge(loop.nowNs(), count) : 0);
     }
-
 
     private void pause(long delayMs) {
         if (delayMs > 0) {

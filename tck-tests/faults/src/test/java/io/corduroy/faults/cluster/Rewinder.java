@@ -58,7 +58,11 @@ final class Rewinder {
             String found = message == null ? "nothing" : message.getBody(String.class);
             String expected = number <= count ? "" + number : "nothing";
             if (!found.equals(expected)) {
-                violations.add("pass " + count + " over " + queue + " delivered " + found + " instead of " + expected);
+                violations.add("pass " + count + " over " + queue + " delivered " + found + " instead of " + expected
+                        + "; " + operator.run(AdminVerb.QUEUE_STAT, Map.of("name", queue))
+                        + operator.run(AdminVerb.CONSUMER_LIST, Map.of()).stream()
+                                .filter(row -> row.containsValue(queue))
+                                .toList());
                 return false;
             }
             if (message != null && number == count) {
