@@ -53,7 +53,7 @@
   needed: fewer packets for a message
 - scenarios: .*
   figure: RESIDENT
-  holds: what the virtual machine needs for itself, some 70 MiB, and a young generation of 48 MiB
+  holds: what the virtual machine needs for itself, some 70 MiB, and a young generation of 128 MiB
   tried: a tail cache of 4 instead of 32 MiB, 441 → 154 MiB with a window of 256
   needed: smaller pieces that outlive the young generation, such as what is read ahead
 - scenarios: rate-.*
