@@ -77,15 +77,37 @@ class ClusterRepairTest {
     void aLeaderThatReadsDamageRepairsItWithoutTheScrub() throws Exception {
         settings.add("cluster.scrub-rate=0");
         startAndSend();
-        stopAll();
-        startAll(); // with empty caches
-        int leader = leader();
 
-        flipBit(leader, sent.get(1));
+        // A leader reads nothing from disk if it has cached the batch since its start, or has just handed over.
+        boolean repaired = false;
+        for (int attempt = 0; attempt < 30 && !repaired; attempt++) {
+            stopAll();
+            startAll();
+            repaired = isRepairedByBrowsing(leader(), sent.get(1));
+        }
 
+        assertThat(repaired).as("repaired after a read").isTrue();
         assertAllAreDelivered();
-        await(() -> offsetOf(leader, sent.get(1)) >= 0);
         awaitHealthy();
+    }
+
+    /** Damages a message and browses the queue; undoes the damage if the node does not. */
+    private boolean isRepairedByBrowsing(int node, String body) throws Exception {
+        int offset = offsetOf(node, body);
+        flipBit(node, body);
+        assertThat(ask("message", "peek", "orders").out()).contains(sent);
+        for (int poll = 0; poll < 15; poll++) {
+            if (offsetOf(node, body) >= 0) {
+                return true;
+            }
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+        try (RandomAccessFile segment =
+                new RandomAccessFile(file(node, 1, ".log").toFile(), "rw")) {
+            segment.seek(offset);
+            segment.write(body.charAt(0));
+        }
+        return false;
     }
 
     @Test
