@@ -53,13 +53,21 @@ class ReplacedDiskTest {
                 servers.kill(1);
                 send(context, "without the first", sent);
                 servers.kill(2);
+                Path firstLog = directory.resolve("node-1.log");
+                int linesBefore = Files.readAllLines(firstLog).size();
                 servers.start(1); // which lacks the latest messages, so it cannot lead
                 send(context, "without the second", sent);
 
                 int partition =
                         MetadataImage.partitionOf(new DestinationName(DestinationName.Kind.QUEUE, "kept"), PARTITIONS);
-                // It may already have handed over to node 1, once that had caught up.
-                servers.awaitLogged("leading: partition=" + partition + " node=3 ", 1, TIMEOUT_MS);
+                // Node 3 leads first, and may hand over once node 1 has caught up.
+                assertThat(Files.readAllLines(firstLog).stream()
+                                .skip(linesBefore)
+                                .filter(line -> line.matches(".* (leading|following): partition=" + partition + " .*")))
+                        .first()
+                        .asString()
+                        .contains("following:")
+                        .endsWith("leader=3");
                 receive(context, sent.size(), received);
             }
             servers.awaitLogged("full copy complete", 1, 1);
