@@ -604,13 +604,10 @@ public final class PartitionEngine {
         }
     }
 
-    /** A read has ended. */
+    /** A read has ended. Every possible requester is told in every role: metrics read on followers too. */
     public void onRead(LogName name, ReadTask.Result result) {
         logs.of(name.kind()).onRead(result);
-        if (following) {
-            folding.onRead();
-            return;
-        }
+        folding.onRead(result.task().position());
         maintenance.onRead(name.kind(), result);
         dispatcher.onRead(name == LogName.TRANSIENT, result.task().position());
     }

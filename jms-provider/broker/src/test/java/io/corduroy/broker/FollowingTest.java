@@ -3,7 +3,9 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.broker.state.Destination;
 import io.corduroy.log.Durability;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -48,6 +50,28 @@ class FollowingTest {
         follower.advance(60_000); // the former clients do not come
 
         assertThat(other.takeTexts()).containsExactly("b", "c");
+    }
+
+    @Test
+    void deliversABacklogAsLeaderThatItsMetricsReadAsFollower() {
+        TestPartition uncached = TestPartition.following(TestPartition.SMALL.withCacheBytes(0, 0), 3);
+        client.send(producer, queue, "a");
+        int other = client.open(new DestinationName(DestinationName.Kind.QUEUE, "other"));
+        client.send(producer, other, "b");
+        uncached.copy(leader);
+        for (int sampled : List.of(queue, other)) { // the second read evicts the first
+            Destination destination =
+                    Objects.requireNonNull(uncached.engine.state().destination(sampled));
+            assertThat(uncached.engine.oldestMessageMs(destination)).isEmpty();
+            uncached.settle();
+        }
+
+        uncached.lead();
+        TestClient next = TestClient.attached(uncached);
+        next.consume(1, next.open(TestClient.ORDERS), 10);
+        uncached.advance(60_000);
+
+        assertThat(next.takeTexts()).containsExactly("a");
     }
 
     @Test

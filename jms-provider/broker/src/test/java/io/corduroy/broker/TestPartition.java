@@ -123,13 +123,17 @@ final class TestPartition implements PartitionShell {
 
     /** A replica that follows until it {@link #lead}s. */
     static TestPartition following(long seed) {
-        return new TestPartition(BrokerConfig.defaults(), seed);
+        return following(SMALL, seed);
     }
 
-    private TestPartition(BrokerConfig config, long seed) {
+    static TestPartition following(LogConfig logConfig, long seed) {
+        return new TestPartition(logConfig, seed);
+    }
+
+    private TestPartition(LogConfig logConfig, long seed) {
         number = 1;
-        this.config = config.toBuilder().maxMessageBytes((256 << 10) - 512).build();
-        logConfig = SMALL;
+        config = BrokerConfig.builder().maxMessageBytes((256 << 10) - 512).build();
+        this.logConfig = logConfig;
         disk = new SimulatedDisk(seed);
         follows = true;
         open();

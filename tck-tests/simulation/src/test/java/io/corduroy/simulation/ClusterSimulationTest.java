@@ -73,6 +73,7 @@ class ClusterSimulationTest {
                 "votes that came or went",
                 "commands done",
                 "redeliveries",
+                "metrics samples",
                 "states compared")) {
             assertThat(totals.of(what)).as(what + " in " + totals).isPositive();
         }

@@ -197,9 +197,9 @@ public final class Dispatcher {
         ReadKey key = new ReadKey(lane >= SubscriptionDelivery.FIRST_TRANSIENT, position);
         List<ReadWaiter> waiting = waitingForReads.get(key);
         if (waiting == null) {
+            port.requestRead(lane, position, onwards); // first: if it throws, no later reader may wait for it
             waiting = new ArrayList<>(1);
             waitingForReads.put(key, waiting);
-            port.requestRead(lane, position, onwards);
         }
         return waiting;
     }

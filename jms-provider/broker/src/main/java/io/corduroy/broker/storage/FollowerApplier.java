@@ -43,7 +43,8 @@ public final class FollowerApplier {
         }
     }
 
-    public void onRead() {
-        reading = false;
+    /** A read has ended; it may be another requester's. */
+    public void onRead(long position) {
+        reading &= position != log.appliedPosition();
     }
 }

@@ -47,6 +47,7 @@ final class MachineProcess implements Surroundings {
 
     private static final int MAX_FRAME_BYTES = 1 << 20;
     private static final int MOST_LINKS = 10_000;
+    private static final long SAMPLE_INTERVAL_US = 2_000_000;
 
     final Machine machine;
     final World world;
@@ -138,6 +139,12 @@ final class MachineProcess implements Surroundings {
         }
         cluster.applications.listen(cluster.addressOf(machine.number), side -> accept(side, opened));
         joining.advertise(cluster.addressOf(machine.number));
+        after(SAMPLE_INTERVAL_US, this::sampleMetrics);
+    }
+
+    private void sampleMetrics() {
+        partitions.forEach(WatchedPartition::sampleMetrics);
+        after(SAMPLE_INTERVAL_US, this::sampleMetrics);
     }
 
     private LinkEnd accept(SimulatedLink.Side side, FrontDoor opened) {

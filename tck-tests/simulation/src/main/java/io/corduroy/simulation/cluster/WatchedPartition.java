@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 /** A partition of a node, with somebody at its door who sees what clients say and hear, and knows its log and its replica. */
 final class WatchedPartition implements PartitionDoor {
 
+    private static final int SAMPLED_DESTINATIONS = 100;
+
     final MachineProcess process;
     final int number;
     private final SimulatedCluster cluster;
@@ -154,6 +156,12 @@ final class WatchedPartition implements PartitionDoor {
     /** Notes at once when a reign has begun. */
     void look() {
         watch();
+    }
+
+    /** Samples the metrics, as a server does for every replica. A sample can start disk reads. */
+    void sampleMetrics() {
+        var unused = runner.snapshot(SAMPLED_DESTINATIONS).thenRun(() -> cluster.totals()
+                .count("metrics samples"));
     }
 
     /** For when everything has come to rest, and this one leads. */
