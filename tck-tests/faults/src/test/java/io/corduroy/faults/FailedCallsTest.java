@@ -81,6 +81,28 @@ class FailedCallsTest {
     }
 
     @Test
+    void receiveNoWaitReportsALostBrokerInsteadOfAnEmptyQueue() throws JMSException {
+        send("a", "b", "c", "d");
+        try (Connection impatient =
+                new CorduroyConnectionFactory(url + "?reconnectTimeoutMs=1000").createConnection()) {
+            impatient.start();
+            MessageConsumer consumer = impatient.createSession().createConsumer(queue);
+            assertThat(consumer.receiveNoWait()).isNotNull();
+            connection.close();
+            node.close();
+
+            // The prefetched messages wait for an acknowledgment that cannot be written.
+            assertThatThrownBy(() -> {
+                        for (int left = 3; left >= 0; left--) {
+                            assertThat(consumer.receiveNoWait()).isNotNull();
+                        }
+                    })
+                    .isInstanceOf(JMSException.class);
+            consumer.close(); // does not throw the failure again
+        }
+    }
+
+    @Test
     void aRollbackOnAnInterruptedThreadReturnsTheMessage() throws JMSException {
         send("a");
         Session transacted = connection.createSession(Session.SESSION_TRANSACTED);

@@ -14,6 +14,7 @@ import jakarta.jms.TransactionRolledBackException;
 public final class JmsExceptions {
 
     private static final String CLOSED = "CLOSED";
+    private static final String CONNECTION_LOST = "CONNECTION_LOST";
     private static final String OUTCOME_UNKNOWN = "OUTCOME_UNKNOWN";
 
     private JmsExceptions() {}
@@ -23,10 +24,15 @@ public final class JmsExceptions {
         return CLOSED.equals(exception.getErrorCode());
     }
 
+    /** Whether the connection has failed for good. */
+    public static boolean isConnectionLost(JMSException exception) {
+        return CONNECTION_LOST.equals(exception.getErrorCode());
+    }
+
     public static JMSException of(Failure failure) {
         return switch (failure.kind()) {
             case CLOSED -> new IllegalStateException(failure.text(), CLOSED);
-            case CONNECTION_LOST -> new JMSException(failure.text(), "CONNECTION_LOST");
+            case CONNECTION_LOST -> new JMSException(failure.text(), CONNECTION_LOST);
             case OUTCOME_UNKNOWN -> new JMSException(failure.text(), OUTCOME_UNKNOWN);
             case REFUSED ->
                 failure.cause() == failure.code()

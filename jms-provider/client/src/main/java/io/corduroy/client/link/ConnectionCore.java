@@ -179,13 +179,14 @@ public final class ConnectionCore implements EngineOutbox {
 
     /**
      * Asks for a close and waits for a bounded time. What another thread has closed meanwhile, or with its connection, is
-     * closed: that is no failure of this one (Jakarta Messaging 3.1, 6.1.8).
+     * closed: that is no failure of this one (Jakarta Messaging 3.1, 6.1.8). The same holds for a failed connection,
+     * which the ExceptionListener is told about.
      */
     public void askToClose(long timeoutMs, BiConsumer<ClientEngine, Completion<Nothing>> question) throws JMSException {
         try {
             askQuietly(timeoutMs, question);
-        } catch (jakarta.jms.IllegalStateException e) {
-            if (!JmsExceptions.isClosed(e)) {
+        } catch (JMSException e) {
+            if (!JmsExceptions.isClosed(e) && !JmsExceptions.isConnectionLost(e)) {
                 throw e;
             }
         }

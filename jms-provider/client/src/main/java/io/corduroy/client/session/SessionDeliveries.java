@@ -171,9 +171,11 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                 gate.yieldToWrite();
             }
             taken = await(consumer, timeoutMs);
-            if (taken.isEmpty() && timeoutMs != 0 && canLook(consumer)) {
-                look(consumer);
-                taken = await(consumer, -1);
+            if (taken.isEmpty() && timeoutMs != 0) {
+                if (canLook(consumer)) {
+                    look(consumer);
+                }
+                taken = await(consumer, -1); // also reports a failure that has just closed the consumer
             }
             return taken;
         } finally {
@@ -190,7 +192,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                     core.request((engine, completion) -> engine.drain(consumer.id(), completion));
             // An unavailable partition must not hold back what the others have delivered.
             for (long waitedMs = 0; waitedMs < DRAIN_TIMEOUT_MS; waitedMs += DRAIN_CHECK_MS) {
-                if (drained.awaitQuietly(DRAIN_CHECK_MS).isPresent() || hasMessage(consumer)) {
+                if (drained.awaitQuietly(DRAIN_CHECK_MS).isPresent() || canTake(consumer)) {
                     return;
                 }
             }
@@ -203,9 +205,9 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    private boolean hasMessage(CorduroyConsumer consumer) {
+    private boolean canTake(CorduroyConsumer consumer) {
         synchronized (lock) {
-            return !consumer.queue.isEmpty();
+            return gate.isOpen() && !consumer.queue.isEmpty();
         }
     }
 
