@@ -20,7 +20,8 @@ class SimulationTest {
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
     void keepsItsPromisesWhateverBefalls() {
-        Seeds runs = Seeds.run(1, Long.getLong("seeds", 20), Integer.getInteger("partitions", 1));
+        long first = Long.getLong("first", 1);
+        Seeds runs = Seeds.run(first, first + Long.getLong("seeds", 20) - 1, Integer.getInteger("partitions", 1));
 
         System.out.println("simulation: " + runs.totals());
         assertThat(runs.failures()).isEmpty();

@@ -160,8 +160,8 @@ final class WatchedPartition implements PartitionDoor {
 
     /** Samples the metrics, as a server does for every replica. A sample can start disk reads. */
     void sampleMetrics() {
-        var unused = runner.snapshot(SAMPLED_DESTINATIONS).thenRun(() -> cluster.totals()
-                .count("metrics samples"));
+        var unused = runner.snapshot(SAMPLED_DESTINATIONS)
+                .thenRun(() -> cluster.totals().count("metrics samples"));
     }
 
     /** For when everything has come to rest, and this one leads. */
