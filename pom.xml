@@ -87,7 +87,8 @@
         <errorprone.check>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</errorprone.check>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
-        <test.jvm.args/>
+        <!-- Small tests end before the optimizing compiler or a concurrent collector pays off. -Pfull uses the JVM's defaults. -->
+        <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.args>
         <!-- Tests with this tag run with -Pfull only. -->
         <excludedGroups>full</excludedGroups>
         <!-- True for tests and benchmarks: no source and Javadoc jars, and test libraries are allowed. -->
@@ -610,6 +611,7 @@
             <id>full</id>
             <properties>
                 <excludedGroups/>
+                <test.jvm.args/>
             </properties>
         </profile>
         <profile>

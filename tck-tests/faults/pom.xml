@@ -13,6 +13,7 @@
     <properties>
         <!-- For this VM and those that it starts, most of which do not live long enough for the optimising compiler. -->
         <java.options>-XX:TieredStopAtLevel=1</java.options>
+        <test.jvm.args/>
         <kills>3</kills>
         <leaderKills>1</leaderKills>
         <size>64m</size>

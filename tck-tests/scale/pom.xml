@@ -13,6 +13,7 @@
     <properties>
         <!-- For this VM and those that it starts, most of which do not live long enough for the optimising compiler. -->
         <java.options>-XX:TieredStopAtLevel=1</java.options>
+        <test.jvm.args/>
         <!-- Small sizes, some seconds each; -Pfull-size takes those of the promise. -->
         <queues>300</queues>
         <forgotten>60</forgotten>

@@ -31,6 +31,7 @@ final class NodeProcess implements AutoCloseable {
     NodeProcess(int node, Neighbourhood nodes, List<String> others, List<String> javaOptions) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-XX:TieredStopAtLevel=1");
         command.addAll(javaOptions);
         command.addAll(
                 List.of("-cp", System.getProperty("java.class.path"), NodeProcess.class.getName(), nodes.name()));

@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -38,6 +39,7 @@ record Build(Path root) {
             Command.run(checkout, List.of("git", "archive", "-o", archive, commit))
                     .succeeded();
             Command.run(root, List.of("tar", "xf", archive)).succeeded();
+            Files.writeString(root.resolve(".mvn/jvm.config"), " -XX:TieredStopAtLevel=1", StandardOpenOption.APPEND);
             Command.run(
                             root,
                             List.of(
