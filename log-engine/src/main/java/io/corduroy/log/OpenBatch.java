@@ -36,7 +36,7 @@ final class OpenBatch {
 
     int add(ByteBuffer head, ByteBuffer body, Durability durability) {
         int recordBytes = head.remaining() + body.remaining();
-        draft.ensureBytes(lengthBytes + BatchFormat.varintBytes(recordBytes) + recordBytes);
+        draft.ensureBytes(lengthBytes + BatchFormat.varintBytes(recordBytes) + recordBytes, limitBytes);
         draft.ensureOffsets(recordCount + 1);
         draft.offsets[recordCount] = lengthBytes;
         byte[] bytes = draft.bytes;
@@ -75,7 +75,7 @@ final class OpenBatch {
     /** Completes the header; the batch must not be added to any more. */
     RecordBatch seal(long forcedPosition, int alignmentBytes) {
         int aligned = (lengthBytes + alignmentBytes - 1) / alignmentBytes * alignmentBytes;
-        byte[] bytes = draft.copy(lengthBytes, aligned);
+        byte[] bytes = draft.take(lengthBytes, aligned);
         byte flags = forced ? BatchFormat.FLAG_FORCED : 0;
         BatchFormat.writeHeader(bytes, aligned, flags, recordCount, epoch, position, forcedPosition, baseTimestampMs);
         return new RecordBatch(bytes, aligned, Arrays.copyOf(draft.offsets, recordCount));
