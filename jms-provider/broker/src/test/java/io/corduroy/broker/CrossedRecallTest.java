@@ -84,8 +84,6 @@ class CrossedRecallTest {
         client.release(1, false, prefetched);
 
         partition.advance(5_000);
-        client.take(ServerFrame.Recall.class);
-        client.release(1, false, List.of());
         client.credit(1, 1);
 
         assertThat(competitor.takeTexts()).containsExactly("urgent", "b");

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
-import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** First deliveries keep send order across restarts. The sender never reconnects, and is never waited for. */
 class OrderAcrossEpochsTest {
@@ -38,6 +41,67 @@ class OrderAcrossEpochsTest {
         partition.settle();
         partition.assertRebuilt();
         partition.crash();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatAStoppedConnectionReturnedStaysInOrderAcrossARestart(boolean clean) {
+        sender.send(producer, queue, numbers(0, 4));
+        TestClient stopped = consuming(2);
+        TestClient competitor = consuming(10);
+        List<Deliver> later = competitor.takeDeliveries();
+        competitor.acknowledge(1, later);
+        stopped.tell(new ClientFrame.Suspend(1, 1));
+        stopped.release(1, false, stopped.takeDeliveries());
+
+        if (clean) {
+            restartCleanly();
+        } else {
+            partition.crash();
+        }
+        reopen(stopped, List.of());
+        stopped.resumed();
+        reopen(competitor, List.of());
+        competitor.release(1, true, later);
+        competitor.resumed();
+        competitor.credit(1, 10);
+        partition.advance(60_000);
+
+        assertThat(competitor.takeTexts()).isEmpty();
+        stopped.credit(1, 10);
+        assertThat(stopped.deliveries()).allMatch(each -> !clean || each.deliveryCount() == 1);
+        assertThat(stopped.takeTexts()).containsExactly("0", "1");
+    }
+
+    @Test
+    void aConsumerThatNeverHadCreditDelaysNothingAfterACrash() {
+        sender.send(producer, queue, numbers(0, 4));
+        TestClient standby = consuming(0);
+        consuming(2);
+        TestClient survivor = consuming(10);
+        List<Deliver> held = survivor.takeDeliveries();
+
+        partition.crash();
+        standby.attach();
+        standby.done(new OpenConsumer(
+                1,
+                standby.nextRequest(),
+                1,
+                1,
+                queue,
+                SubscriptionSpec.OF_QUEUE,
+                "",
+                0,
+                OpenConsumer.Mode.SHARED,
+                List.of(),
+                Map.of(OpenConsumer.NO_CREDIT_YET_OPTION, "true")));
+        standby.resumed();
+        reopen(survivor, held);
+        survivor.resumed();
+        survivor.credit(1, 10);
+        partition.advance(partition.config.graceMs());
+
+        assertThat(survivor.takeTexts()).containsExactly("0", "1");
     }
 
     @Test
@@ -145,7 +209,7 @@ class OrderAcrossEpochsTest {
     }
 
     @Test
-    void aReservationEndsIfItsConsumerTakesNothing() {
+    void aReservationEndsOnlyWhenItsConsumerCloses() {
         sender.send(producer, queue, numbers(0, 2));
         TestClient behind = consuming(1);
         TestClient ahead = consuming(10);
@@ -154,10 +218,9 @@ class OrderAcrossEpochsTest {
         partition.disconnect(behind, false);
         reopen(behind, List.of());
         behind.resumed();
+        partition.advance(60_000);
         assertThat(ahead.deliveries()).isEmpty();
-        partition.advance(5_000);
-        assertThat(behind.all(ServerFrame.Recall.class)).hasSize(1);
-        behind.release(1, false, List.of());
+        behind.closeConsumer(1, List.of());
 
         assertThat(ahead.takeTexts()).containsExactly("0");
     }

@@ -133,14 +133,59 @@ class RecallTest {
     }
 
     @Test
-    void aStalledConsumerLosesItsPrefetchToAnyIdleOne() {
+    void thePrefetchOfAStalledConsumerGoesOnlyToAConsumerThatSeesItInOrder() {
         share(2, idle);
-
         partition.advance(STALL_MS);
         assertThat(recalls()).isEqualTo(1);
-        release(pushedAhead.subList(1, 4));
 
-        assertThat(idle.takeTexts()).containsExactly("b", "c", "d");
+        release(pushedAhead.subList(1, 4));
+        partition.advance(100 * STALL_MS);
+
+        assertThat(idle.takeTexts()).as("time ends no reservation").isEmpty();
+        assertThat(recalls()).isEqualTo(1);
+        TestClient fresh = TestClient.attached(partition);
+        fresh.consume(1, queue, 10);
+        assertThat(fresh.takeTexts()).containsExactly("b", "c", "d");
+    }
+
+    @Test
+    void aStoppedConnectionReturnsItsPrefetchAtOnceAndGetsNothingMore() {
+        slow.tell(new ClientFrame.Suspend(1, 1));
+        assertThat(recalls()).isEqualTo(1);
+
+        release(pushedAhead);
+        idle.send(idle.producer(2), queue, "e", "f");
+
+        assertThat(idle.takeTexts()).containsExactly("a", "b", "c", "d", "e", "f");
+        assertThat(slow.takeTexts()).isEmpty();
+    }
+
+    @Test
+    void aStoppedConnectionLosesTheCreditThatCrossedARecall() {
+        partition.advance(PATIENCE_MS);
+        slow.credit(1, 10);
+
+        slow.tell(new ClientFrame.Suspend(1, 1));
+        release(pushedAhead);
+
+        assertThat(recalls()).isEqualTo(1);
+        assertThat(idle.takeTexts()).containsExactly("a", "b", "c", "d");
+    }
+
+    @Test
+    void aMessageThatCameTooLateForAReceiveStaysInOrder() {
+        TestClient pulling = TestClient.attached(partition);
+        slow.closeConsumer(1, TestClient.EVERYTHING);
+        pulling.consume(1, queue, 1);
+        idle.send(idle.producer(2), queue, "1", "2", "3");
+        List<ServerFrame.Deliver> late = pulling.takeDeliveries();
+        assertThat(idle.takeTexts()).endsWith("3");
+
+        pulling.done(new ClientFrame.Release(1, pulling.nextRequest(), 1, 1, false, TestClient.rangesOf(late), true));
+
+        assertThat(idle.takeTexts()).isEmpty();
+        pulling.credit(1, 1);
+        assertThat(pulling.takeTexts()).containsExactly(TestClient.textOf(late.get(0)));
     }
 
     @Test
@@ -155,22 +200,7 @@ class RecallTest {
     }
 
     @Test
-    void aConsumerThatWaitsForTheBrokerKeepsItsMessagesUntilItStalls() {
-        share(2, idle);
-        partition.advance(STALL_MS);
-        slow.credit(1, 0);
-        release(pushedAhead.subList(1, 4));
-        partition.advance(10 * STALL_MS);
-        assertThat(idle.takeTexts()).as("time alone ends no reservation").isEmpty();
-        assertThat(recalls()).isEqualTo(2);
-
-        release(List.of());
-
-        assertThat(idle.takeTexts()).containsExactly("b", "c", "d");
-    }
-
-    @Test
-    void anAcknowledgmentThatAnOutageDelayedDisprovesTheStall() {
+    void aStalledConsumerThatContinuesGetsItsMessagesBack() {
         share(2, idle);
         partition.advance(STALL_MS);
         slow.acknowledge(1, pushedAhead.subList(0, 1));
@@ -188,7 +218,6 @@ class RecallTest {
         List<ServerFrame.Deliver> failed = idle.takeDeliveries().subList(0, 1);
         partition.advance(STALL_MS);
         idle.release(1, false, List.of());
-        slow.credit(1, 0);
         release(Stream.concat(pushedAhead.stream().skip(1), slow.takeDeliveries().stream())
                 .toList());
 

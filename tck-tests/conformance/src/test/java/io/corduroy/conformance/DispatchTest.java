@@ -72,13 +72,31 @@ class DispatchTest {
             try (MessageConsumer working = broker.connect().createSession().createConsumer(queue)) {
                 fill(broker.connect(), 20);
                 for (int i = 0; i < 20; i++) {
-                    assertThat(working.receive(WAIT_MS).getJMSRedelivered()).isFalse();
+                    Message message = working.receive(WAIT_MS);
+                    assertThat(Broker.text(message)).isEqualTo(String.valueOf(i));
+                    assertThat(message.getJMSRedelivered()).isFalse();
                 }
             }
             fill(broker.connect(), 1);
             stopped.start();
 
             assertThat(Broker.text(heard.get(WAIT_MS, TimeUnit.MILLISECONDS))).isEqualTo("0");
+        }
+    }
+
+    @Test
+    void receiveNoWaitFindsEveryMessageJustAfterAStopAndAStart() throws Exception {
+        try (Broker broker = new Broker()) {
+            Connection connection = broker.connect();
+            fill(connection, 200);
+            Session session = connection.createSession();
+            MessageConsumer consumer = session.createConsumer(session.createQueue("jobs"));
+
+            for (int i = 0; i < 200; i++) {
+                connection.stop();
+                connection.start();
+                assertThat(Broker.text(consumer.receiveNoWait())).isEqualTo(String.valueOf(i));
+            }
         }
     }
 

@@ -40,6 +40,7 @@ class SimulationTest {
                 "crashes during recovery",
                 "applications killed",
                 "reconnections",
+                "connections stopped",
                 "revocations",
                 "rewinds",
                 "forks",
@@ -99,7 +100,7 @@ class SimulationTest {
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
     void keepsThemOverThreePartitionsToo() {
-        Seeds runs = Seeds.run(1, 100, 3);
+        Seeds runs = Seeds.run(1, 120, 3);
 
         System.out.println("simulation of three partitions: " + runs.totals());
         assertThat(runs.failures()).isEmpty();

@@ -149,7 +149,7 @@ final class DestinationVerbs {
             if ("false".equals(changes.get(DestinationSetting.PAUSED.key()))) {
                 journal.whenApplied(() -> destination
                         .subscriptions()
-                        .forEach(each -> dispatcher.of(each).onResumed()));
+                        .forEach(each -> dispatcher.of(each).signal()));
             }
             journal.doneWhenApplied(asked.link(), asked.requestId());
         } else if (asked.address().given() && destination.settings().stream() && placement.isHome(destination.name())) {

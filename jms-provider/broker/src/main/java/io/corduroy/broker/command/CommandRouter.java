@@ -258,6 +258,14 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     }
 
     @Override
+    public void onSuspend(ClientFrame.Suspend command) {
+        Consumer consumer = client().consumers.get(command.consumerId());
+        if (consumer != null && !consumer.isClosed()) {
+            consumer.suspend(command.partition());
+        }
+    }
+
+    @Override
     public void onProcessing(ClientFrame.Processing command) {
         Consumer consumer = client().consumers.get(command.consumerId());
         if (consumer != null) {

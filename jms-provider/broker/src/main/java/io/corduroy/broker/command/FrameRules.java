@@ -59,6 +59,7 @@ public final class FrameRules {
         allow(ClientFrame.OpenProducer.class);
         allow(ClientFrame.Credit.class);
         allow(ClientFrame.Processing.class);
+        allow(ClientFrame.Suspend.class);
         allow(ClientFrame.Drain.class);
         allow(ClientFrame.CloseConsumer.class);
         allow(ClientFrame.CloseSession.class);

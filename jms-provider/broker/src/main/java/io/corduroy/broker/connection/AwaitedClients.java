@@ -102,16 +102,16 @@ public final class AwaitedClients {
         }
     }
 
-    /** For each lane whose dispatch mark is too high: the end of what is in flight, or in doubt since an earlier crash. */
+    /** For each lane whose dispatch mark is too high: the end of what is in flight, reserved, or in doubt since an earlier crash. */
     private List<Mark> exactMarks(Subscription subscription) {
         List<Mark> marks = new ArrayList<>(0);
         for (int lane = 0; lane < LaneRange.FIRST_VOLATILE && subscription.isDurable(); lane++) {
             LaneProgress progress = subscription.lane(lane);
             if (progress != null && progress.pendingCount() > 0) {
-                long inFlightEnd = subscription.watcher() instanceof SubscriptionDelivery delivery
-                        ? delivery.inFlightEnd(lane)
+                long assignedEnd = subscription.watcher() instanceof SubscriptionDelivery delivery
+                        ? delivery.assignedEnd(lane)
                         : 0;
-                long end = Math.max(progress.redeliveredBelow(), inFlightEnd);
+                long end = Math.max(progress.redeliveredBelow(), assignedEnd);
                 if (end < progress.dispatchMark()) {
                     marks.add(new Mark(lane, end));
                 }

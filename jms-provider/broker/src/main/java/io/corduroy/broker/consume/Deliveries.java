@@ -25,6 +25,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
 import io.corduroy.protocol.frame.ClientFrame.FetchPiece;
+import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Release;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -272,9 +273,10 @@ public final class Deliveries {
             List<LaneRange> held = heldOf(consumer, command.ranges());
             SubscriptionDelivery delivery = consumer.delivery();
             boolean endsRecall = !command.unsolicited() && !isRepeatedByVersion1(client);
-            if (endsRecall && consumer.isRecalled() && delivery != null) {
-                endsRecall = !delivery.repeatRecallIfAmbiguous(consumer, held);
-                delivery.onGivenBack(consumer, held);
+            if (delivery != null) {
+                boolean responds = endsRecall && consumer.isRecalled();
+                endsRecall &= !(responds && delivery.repeatRecallIfAmbiguous(consumer, held));
+                delivery.onGivenBack(consumer, held, responds);
             }
             returnUnseen(consumer, held);
             if (endsRecall) {
@@ -420,13 +422,14 @@ public final class Deliveries {
     // Claiming
 
     /** A consumer that was opened again says what its session still holds of the link before. */
-    void claim(AttachedClient client, Consumer consumer, List<LaneRange> claimed) {
+    void claim(AttachedClient client, Consumer consumer, OpenConsumer command) {
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery == null) {
             return;
         }
-        delivery.onClaiming(consumer, claimed, clients.isAwaited(client));
-        for (LaneRange range : claimed) {
+        boolean hadCredit = !command.redelivery().containsKey(OpenConsumer.NO_CREDIT_YET_OPTION);
+        delivery.onClaiming(consumer, command.held(), hadCredit && clients.isAwaited(client));
+        for (LaneRange range : command.held()) {
             LaneProgress progress = delivery.subscription().lane(range.lane());
             if (progress == null) {
                 continue;

@@ -106,6 +106,7 @@ public final class Subscriptions {
         }
         Map<String, String> options = new LinkedHashMap<>(SubscriptionStart.without(command.redelivery()));
         boolean extending = options.remove(TopicPattern.EXTENDS_OPTION) != null;
+        options.remove(OpenConsumer.NO_CREDIT_YET_OPTION);
         RedeliveryPolicy redelivery = parse(options);
         OptionalLong start = startOf(command, destination);
         Consumer before = client.consumers.remove(command.consumerId());
@@ -248,7 +249,7 @@ public final class Subscriptions {
         SubscriptionDelivery delivery = deliveries.of(subscription);
         delivery.add(consumer, client.stale.get(consumer.id()));
         register(client, consumer, subscription);
-        deliveries.claim(client, consumer, command.held());
+        deliveries.claim(client, consumer, command);
         Consumer before = client.resuming ? null : client.stale.remove(consumer.id());
         if (before != null) {
             discard(before);

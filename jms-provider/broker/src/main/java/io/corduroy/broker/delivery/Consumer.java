@@ -41,7 +41,6 @@ public final class Consumer implements Holder {
     private int credit;
     private boolean closed;
     private boolean recalled;
-    private boolean recalledAsStalled;
     private boolean registered = true;
     /** The key of the redelivered message that its application got last; -1 if none. */
     private long processing = -1;
@@ -271,14 +270,22 @@ public final class Consumer implements Holder {
     }
 
     /** Asks it to give back what nobody has seen; until it has answered it takes nothing. */
-    void recall(int partition, long nowMs, boolean stalled) {
+    void recall(int partition, long nowMs) {
         recalled = true;
         recalledSinceDelivery = true;
-        recalledAsStalled = stalled;
         lowestUnseenPriority = NOTHING_UNSEEN;
         progressMs = nowMs; // patience begins anew, whatever the answer
         credit = 0;
         link.send(new ServerFrame.Recall(partition, id));
+    }
+
+    /** Its connection is stopped: it loses its credit, also what crossed an earlier recall, and returns its prefetch. */
+    public void suspend(int partition) {
+        credit = 0;
+        if (delivery != null && !recalled) {
+            recall(partition, delivery.nowMs());
+        }
+        signal();
     }
 
     /** What it has would be of no use to others now: it is not looked at again so soon. */
@@ -298,17 +305,11 @@ public final class Consumer implements Holder {
         signal();
     }
 
-    /** Credit or an acknowledgment shows that it is not stalled, also if that crosses a recall. */
+    /** Credit or an acknowledgment shows that it is not stalled. */
     private void onActive() {
-        recalledAsStalled = false;
         if (delivery != null) {
             activeMs = delivery.nowMs();
         }
-    }
-
-    /** Whether any consumer may have what it returns for the current recall. */
-    boolean isRecalledAsStalled() {
-        return recalledAsStalled;
     }
 
     /** Whether it holds a delivery. */
@@ -418,7 +419,7 @@ public final class Consumer implements Holder {
         }
         lowestUnseenPriority = Math.min(lowestUnseenPriority, lane % SubscriptionDelivery.PRIORITIES);
         dispatchedMs = nowMs;
-        order.onDispatched(lane, sequence, nowMs);
+        order.onDispatched(lane, sequence);
     }
 
     /** Its client says that the application has seen messages, whether or not it still holds them. */
@@ -460,8 +461,8 @@ public final class Consumer implements Holder {
     }
 
     /** It takes the place of the same consumer on the link before. */
-    void follow(Consumer before, long nowMs) {
-        order.follow(before.order, nowMs);
+    void follow(Consumer before) {
+        order.follow(before.order);
         owner = before.owner;
         owner.consumer = this;
     }

@@ -7,8 +7,7 @@ import java.util.List;
  * How far one consumer has got in each lane, so that it sees a lane in send order (Jakarta Messaging 3.1, 6.2.9).
  *
  * <p>Messages that were dispatched to it and came back unseen are reserved for it: a competitor that has received later
- * messages does not get them. The reservation ends when the consumer closes, or takes nothing for {@link Recalls#STALL_MS}
- * and its client confirms the stall.
+ * messages does not get them. The reservation ends only when the consumer closes or its client is dropped.
  */
 final class ConsumerOrder {
     private final LaneEnds dispatched = new LaneEnds();
@@ -17,12 +16,8 @@ final class ConsumerOrder {
     /** Below this, the application may see messages in another order than that of the lane. */
     private final LaneEnds irregular = new LaneEnds();
 
-    private long reservedUntilMs;
-    private boolean returnedPrefetch;
-
-    void onDispatched(int lane, long sequence, long nowMs) {
+    void onDispatched(int lane, long sequence) {
         dispatched.raise(lane, sequence + 1);
-        renew(nowMs);
     }
 
     /** @param grouped a connection consumer lets other messages pass one whose group is busy */
@@ -45,14 +40,14 @@ final class ConsumerOrder {
         dispatched.cover(held);
     }
 
-    /** The client returns everything that its application has not seen. */
-    void onGaveBack(List<LaneRange> unseen) {
-        returnedPrefetch |= !unseen.isEmpty();
-        unseen.forEach(range -> dispatched.lower(range.lane(), range.firstSequence()));
-    }
-
-    boolean hasReturnedPrefetch() {
-        return returnedPrefetch;
+    /** @param all whether the client returns everything that its application has not seen */
+    void onGaveBack(List<LaneRange> unseen, boolean all) {
+        for (LaneRange range : unseen) {
+            reserve(range.lane(), range.lastSequence() + 1);
+            if (all || dispatched.of(range.lane()) == range.lastSequence() + 1) {
+                dispatched.lower(range.lane(), range.firstSequence());
+            }
+        }
     }
 
     boolean hasHadAfter(int lane, long sequence) {
@@ -60,30 +55,24 @@ final class ConsumerOrder {
     }
 
     /** Continues from the same consumer on the previous link; deliveries that were lost with that link are reserved. */
-    void follow(ConsumerOrder before, long nowMs) {
-        returnedPrefetch = before.returnedPrefetch;
+    void follow(ConsumerOrder before) {
         seen.cover(before.seen);
         irregular.cover(before.irregular);
         reserved.cover(before.reserved);
         reserved.cover(before.dispatched);
-        renew(nowMs);
     }
 
-    void reserve(int lane, long endSequence, long nowMs) {
+    void reserve(int lane, long endSequence) {
         reserved.raise(lane, endSequence);
-        renew(nowMs);
     }
 
-    void renew(long nowMs) {
-        reservedUntilMs = nowMs + Recalls.STALL_MS;
+    /** Nothing from this sequence on is reserved. */
+    long reservedEnd(int lane) {
+        return reserved.of(lane);
     }
 
-    void endReservation() {
-        reserved.clear();
-    }
-
-    /** Until when an available message is reserved for this consumer; 0 if it is not. */
-    long reservedUntilMs(int lane, long sequence) {
-        return sequence < reserved.of(lane) && !hasHadAfter(lane, sequence) ? reservedUntilMs : 0;
+    /** Whether an available message is reserved for this consumer. */
+    boolean reserves(int lane, long sequence) {
+        return sequence < reserved.of(lane) && !hasHadAfter(lane, sequence);
     }
 }

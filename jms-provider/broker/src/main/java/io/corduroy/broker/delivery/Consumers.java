@@ -47,19 +47,23 @@ public final class Consumers {
         return found;
     }
 
-    /** The consumer with the latest reservation for a message; null if none has one. */
-    @Nullable
-    Consumer reserving(int lane, long sequence, Predicate<Consumer> selects) {
-        Consumer found = null;
-        long untilMs = 0;
+    /** Whether a message is reserved for an open consumer that selects it. */
+    boolean isReserved(int lane, long sequence, Predicate<Consumer> selects) {
         for (Consumer each : all) {
-            long ownMs = each.isClosed() ? 0 : each.order.reservedUntilMs(lane, sequence);
-            if (ownMs > untilMs && selects.test(each)) {
-                untilMs = ownMs;
-                found = each;
+            if (!each.isClosed() && each.order.reserves(lane, sequence) && selects.test(each)) {
+                return true;
             }
         }
-        return found;
+        return false;
+    }
+
+    /** Nothing from this sequence on is reserved for an open consumer. */
+    long reservedEnd(int lane) {
+        long end = 0;
+        for (Consumer each : all) {
+            end = Math.max(end, each.isClosed() ? 0 : each.order.reservedEnd(lane));
+        }
+        return end;
     }
 
     void addIfForgotten(Consumer consumer) {

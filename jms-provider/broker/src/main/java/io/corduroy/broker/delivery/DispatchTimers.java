@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The timed waits of one subscription, on one alarm: reservations, suspects, the memory limit and recalls. */
+/** The waits of one subscription: for reservations and, on one alarm, for suspects, the memory limit and recalls. */
 final class DispatchTimers {
     private static final Logger LOG = LoggerFactory.getLogger(DispatchTimers.class);
 
@@ -41,21 +41,9 @@ final class DispatchTimers {
         if (subscription.releasedCount(lane, sequence) > 0) {
             return false; // a redelivery must not wait for another consumer's long job
         }
-        Consumer owner = consumers.reserving(lane, sequence, selects);
-        if (owner == null) {
-            return false;
-        }
-        long nowMs = dispatcher.port.nowMs();
-        long untilMs = owner.order.reservedUntilMs(lane, sequence);
-        if (untilMs <= nowMs) { // only its client can tell a stall from an outage
-            if (!owner.isRecalled() && owner.link().isWritable()) {
-                owner.recall(dispatcher.port.partition(), nowMs, true);
-            }
-            untilMs = nowMs + Recalls.STALL_MS;
-        }
-        skippedReserved = true;
-        alarmAt(untilMs);
-        return true;
+        boolean reserved = consumers.isReserved(lane, sequence, selects);
+        skippedReserved |= reserved;
+        return reserved;
     }
 
     boolean mustSettleFirst(Consumer consumer, int lane, long sequence) {
@@ -109,7 +97,6 @@ final class DispatchTimers {
     void onAlarm(long dueMs) {
         if (dueMs == alarmMs) {
             alarmMs = Recalls.NEVER;
-            reviewReserved();
             delivery.signal();
         }
     }

@@ -40,8 +40,4 @@ final class LaneEnds {
             ends[lane] = endSequence;
         }
     }
-
-    void clear() {
-        ends = NONE;
-    }
 }

@@ -13,15 +13,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>The consumer is slow, and an idle one that has received nothing later can take them in order.
- *   <li>The consumer is stalled (stopped, abandoned, or in a long job), and any other one is idle.
+ *   <li>The consumer is stalled (abandoned, or in a long job), and any other one is idle.
  *   <li>They fill the consumer's window while a message of higher priority waits in the broker.
  * </ul>
+ *
+ * <p>{@link ConsumerOrder} decides who may have the messages afterwards.
  */
 final class Recalls {
     static final long FIRST_PATIENCE_MS = 250;
     static final long MAX_PATIENCE_MS = 8_000;
     /** A consumer that settles nothing for this long is stalled. */
-    static final long STALL_MS = 5_000;
+    private static final long STALL_MS = 5_000;
     /** No consumer is slow, and none can become so. */
     static final long NEVER = Long.MAX_VALUE;
 
@@ -48,7 +50,7 @@ final class Recalls {
             if (dueMs > nowMs) {
                 nextMs = Math.min(nextMs, dueMs);
             } else if (isForSomebody(slow, consumers, subscription)) {
-                slow.recall(partition, nowMs, false);
+                slow.recall(partition, nowMs);
             } else {
                 slow.excuse(nowMs);
                 nextMs = Math.min(nextMs, nowMs + slow.patienceMs);
@@ -74,7 +76,7 @@ final class Recalls {
                 nextMs = Math.min(nextMs, dueMs);
             } else {
                 each.activeMs = nowMs;
-                each.recall(partition, nowMs, true);
+                each.recall(partition, nowMs);
             }
         }
         return nextMs;
@@ -92,7 +94,7 @@ final class Recalls {
             if (dueMs > nowMs) {
                 nextMs = Math.min(nextMs, dueMs);
             } else {
-                each.recall(partition, nowMs, false);
+                each.recall(partition, nowMs);
             }
         }
         return nextMs;

@@ -102,7 +102,7 @@ public final class SubscriptionDelivery
         index.onConsumerOpened(consumer.selector());
 
         if (before != null) {
-            consumer.follow(before, dispatcher.port.nowMs());
+            consumer.follow(before);
         }
         consumers.add(consumer, before);
         if (consumer.mode() == Mode.EXCLUSIVE) {
@@ -150,13 +150,13 @@ public final class SubscriptionDelivery
         consumer.order.onClaimed(claimed);
         for (int lane = 0; lane < FIRST_TRANSIENT && ofPreviousEpoch; lane++) {
             LaneProgress progress = subscription.lane(lane);
-            consumer.order.reserve(lane, progress == null ? 0 : progress.redeliveredBelow(), dispatcher.port.nowMs());
+            consumer.order.reserve(lane, progress == null ? 0 : progress.redeliveredBelow());
         }
     }
 
-    /** The sequence after the last message of a lane that is in flight; 0 if none is. */
-    public long inFlightEnd(int lane) {
-        return holdings.inFlightEnd(lane);
+    /** The sequence after the last message of a lane that is in flight or reserved for a consumer; 0 if none is. */
+    public long assignedEnd(int lane) {
+        return Math.max(holdings.inFlightEnd(lane), consumers.reservedEnd(lane));
     }
 
     // Who has what
@@ -236,7 +236,7 @@ public final class SubscriptionDelivery
 
     private void recall(Consumer consumer) {
         if (!consumer.isClosed() && !consumer.isRecalled() && consumer.link().isWritable()) {
-            consumer.recall(dispatcher.port.partition(), dispatcher.port.nowMs(), false);
+            consumer.recall(dispatcher.port.partition(), dispatcher.port.nowMs());
         }
     }
 
@@ -258,23 +258,18 @@ public final class SubscriptionDelivery
         if (range.count() > 1 || progress == null || progress.lane().expirationOf(range.firstSequence()) == 0) {
             return false;
         }
-        consumer.recall(dispatcher.port.partition(), dispatcher.port.nowMs(), consumer.isRecalledAsStalled());
+        consumer.recall(dispatcher.port.partition(), dispatcher.port.nowMs());
         return true;
     }
 
-    /** A consumer answers a recall with everything that nobody has seen. */
-    public void onGivenBack(Consumer consumer, List<LaneRange> unseen) {
-        consumer.order.onGaveBack(unseen);
-        // Protocol version 1 cannot tell a stopped connection from a long job, so its prefetch stays reserved.
-        if (consumer.isRecalledAsStalled() && !(consumer.isVersion1() && consumer.order.hasReturnedPrefetch())) {
-            consumer.order.endReservation();
-            timers.reviewReserved();
-            return;
-        }
-        consumer.order.renew(dispatcher.port.nowMs());
+    /**
+     * A consumer returns messages that its application has not seen; they stay reserved for it.
+     *
+     * @param all whether it answers a recall, and so keeps none
+     */
+    public void onGivenBack(Consumer consumer, List<LaneRange> unseen, boolean all) {
+        consumer.order.onGaveBack(unseen, all);
         timers.reviewReserved();
-        unseen.forEach(
-                range -> consumer.order.reserve(range.lane(), range.lastSequence() + 1, dispatcher.port.nowMs()));
     }
 
     /** A message that came back rests. */
@@ -386,12 +381,6 @@ public final class SubscriptionDelivery
         dispatcher.groupOwners.onDeleted(this);
     }
 
-    /** Dispatch is no longer paused. The pause does not count against the consumers' reservations. */
-    public void onResumed() {
-        consumers.all().forEach(each -> each.order.renew(dispatcher.port.nowMs()));
-        signal();
-    }
-
     /** There may be something to do. */
     public void signal() {
         if (!queued && !reading && !consumers.all().isEmpty()) {
@@ -403,7 +392,6 @@ public final class SubscriptionDelivery
     /** What was withheld for clients of the epoch before is free now. */
     public void onWithheldFreed() {
         awaitsClients = false;
-        consumers.all().forEach(each -> each.order.renew(dispatcher.port.nowMs()));
         availableLanes = -1;
         consumers.all().forEach(Consumer::lookAtEverythingAgain);
         signal();

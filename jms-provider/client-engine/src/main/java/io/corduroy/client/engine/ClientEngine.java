@@ -37,7 +37,6 @@ public final class ClientEngine {
     private final Uplink uplink;
     private final Wire wire;
     private final Registry registry = new Registry();
-    private final BrokerWaits waits = new BrokerWaits();
     private final ConnectionLife life;
     private final FrameReader reader;
     private final Openings openings;
@@ -61,7 +60,7 @@ public final class ClientEngine {
         links = new Links(config, outbox);
         uplink = new Uplink(config, links, random);
         wire = new Wire(uplink);
-        credits = new Credits(wire, registry, waits);
+        credits = new Credits(wire, registry);
         ConsumerEnds ends = new ConsumerEnds(outbox, wire, registry);
         Resumption resumption = new Resumption(wire, registry, credits, ends, outbox);
         life = new ConnectionLife(outbox, uplink, wire, registry, resumption);
@@ -106,13 +105,13 @@ public final class ClientEngine {
     public void start() {
         registry.startFlowing();
         streams.start();
-        credits.setStopped(false);
+        credits.onStarted();
         registry.consumers().forEach(consumer -> credits.grant(consumer, true));
     }
 
-    /** The application has stopped the connection: until {@link #start}, any competitor may have what the broker recalls. */
+    /** The application has stopped the connection: until {@link #start}, consumers that may have competitors prefetch nothing. */
     public void stop() {
-        credits.setStopped(true);
+        credits.onStopped();
     }
 
     /** Says good-bye after everything that was asked before; what was not answered fails. */
@@ -144,7 +143,6 @@ public final class ClientEngine {
 
     /** A frame has come. Its payload need not stay valid after this call. */
     public void onFrame(int link, ServerFrame frame, long nowMs) {
-        waits.onFrame(nowMs);
         if (links.isOrdinary(link, frame)) {
             reader.read(frame, nowMs);
         } else {
@@ -178,12 +176,6 @@ public final class ClientEngine {
 
     // Sessions and destinations. A session may be closed by one thread while another one asks something of it.
 
-    private int sessionOf(int consumerId) {
-        return registry.anyShare(consumerId)
-                .map(share -> share.spec.sessionId())
-                .orElse(BrokerWaits.CONNECTION);
-    }
-
     private boolean failsWithout(int sessionId, Completion<?> completion) {
         if (life.failsAtOnce(completion)) {
             return true;
@@ -198,7 +190,6 @@ public final class ClientEngine {
     /** Opens a session; nobody is asked. */
     public void openSession(int sessionId) {
         sessions.open(sessionId);
-        waits.onSessionOpened(sessionId);
     }
 
     /**
@@ -207,7 +198,6 @@ public final class ClientEngine {
      */
     public void closeSession(int sessionId, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
-            waits.onSessionClosed(sessionId);
             streams.onSessionClosed(sessionId);
             sessions.close(sessionId, completion);
         }
@@ -252,14 +242,14 @@ public final class ClientEngine {
      */
     public void route(int sessionId, DestinationName name, boolean create, Completion<Route> completion) {
         if (!failsWithout(sessionId, completion)) {
-            sends.route(name, create, waits.track(sessionId, completion));
+            sends.route(name, create, completion);
         }
     }
 
     /** Makes a session known as a producer on a partition; its number names its messages. */
     public void openProducer(int sessionId, int partition, Completion<ProducerIdentity> completion) {
         if (!failsWithout(sessionId, completion)) {
-            sends.openProducer(sessionId, partition, waits.track(sessionId, completion));
+            sends.openProducer(sessionId, partition, completion);
         }
     }
 
@@ -274,7 +264,7 @@ public final class ClientEngine {
         } else if (!registry.isOpen(request.sessionId())) {
             completion.onFailed(Failure.sessionClosed());
         } else {
-            sends.send(request, waits.trackSend(request.sessionId(), completion));
+            sends.send(request, completion);
         }
     }
 
@@ -292,8 +282,7 @@ public final class ClientEngine {
             ByteBuffer bytes,
             Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
-            sends.sendPiece(
-                    sessionId, partition, sequence, piece, persistent, bytes, waits.track(sessionId, completion));
+            sends.sendPiece(sessionId, partition, sequence, piece, persistent, bytes, completion);
         }
     }
 
@@ -353,7 +342,7 @@ public final class ClientEngine {
     public void acknowledge(
             int consumerId, boolean transacted, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.acknowledges(consumerId, completion)) {
-            acknowledgments.acknowledge(consumerId, transacted, ranges, waits.track(sessionOf(consumerId), completion));
+            acknowledgments.acknowledge(consumerId, transacted, ranges, completion);
         }
     }
 
@@ -365,8 +354,7 @@ public final class ClientEngine {
     public void acknowledgeThrough(
             int sessionId, int consumerId, boolean transacted, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion) && !streams.acknowledges(consumerId, completion)) {
-            acknowledgments.acknowledgeThrough(
-                    sessionId, consumerId, transacted, ranges, waits.track(sessionId, completion));
+            acknowledgments.acknowledgeThrough(sessionId, consumerId, transacted, ranges, completion);
         }
     }
 
@@ -380,7 +368,7 @@ public final class ClientEngine {
      */
     public void release(int consumerId, boolean seen, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.releases(consumerId, seen, ranges, completion)) {
-            releases.release(consumerId, seen, ranges, waits.track(sessionOf(consumerId), completion));
+            releases.release(consumerId, seen, ranges, completion);
         }
     }
 
@@ -399,7 +387,7 @@ public final class ClientEngine {
     /** Asks for one piece of a large message that a consumer holds. */
     public void fetchPiece(int consumerId, int lane, long sequence, int piece, Completion<ByteBuffer> completion) {
         if (!life.failsAtOnce(completion)) {
-            consumers.fetchPiece(consumerId, lane, sequence, piece, waits.track(sessionOf(consumerId), completion));
+            consumers.fetchPiece(consumerId, lane, sequence, piece, completion);
         }
     }
 
@@ -408,14 +396,14 @@ public final class ClientEngine {
     /** Commits what the session has sent and acknowledged as transacted; done when durable and visible. */
     public void commit(int sessionId, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
-            commits.commit(sessionId, waits.track(sessionId, completion));
+            commits.commit(sessionId, completion);
         }
     }
 
     /** Rolls back; what was acknowledged stays held by the session, to be {@linkplain #release released}. */
     public void rollback(int sessionId, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
-            commits.rollback(sessionId, waits.track(sessionId, completion));
+            commits.rollback(sessionId, completion);
         }
     }
 
@@ -456,14 +444,14 @@ public final class ClientEngine {
     public void prepareBranch(
             int sessionId, int work, BranchId branch, int keeper, boolean onePhase, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
-            branches.prepare(sessionId, work, branch, keeper, onePhase, waits.track(sessionId, completion));
+            branches.prepare(sessionId, work, branch, keeper, onePhase, completion);
         }
     }
 
     /** A branch was committed where it is kept: done when the session's work in it is visible on the other partitions. */
     public void finishCommitted(int sessionId, int work, int keeper, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
-            branches.finishCommitted(sessionId, work, keeper, waits.track(sessionId, completion));
+            branches.finishCommitted(sessionId, work, keeper, completion);
         }
     }
 
@@ -480,14 +468,14 @@ public final class ClientEngine {
             Map<Integer, List<LaneRange>> seen,
             Completion<Map<Integer, List<LaneRange>>> completion) {
         if (!life.failsAtOnce(completion)) {
-            branches.finishRolledBack(sessionId, work, seen, waits.track(sessionId, completion));
+            branches.finishRolledBack(sessionId, work, seen, completion);
         }
     }
 
     /** Decides about a branch that is prepared on a partition; told what it has come to, UNKNOWN if it is not there. */
     public void decideBranch(int partition, BranchId branch, boolean commit, Completion<BranchState> completion) {
         if (!life.failsAtOnce(completion)) {
-            branches.decide(partition, branch, commit, waits.track(BrokerWaits.CONNECTION, completion));
+            branches.decide(partition, branch, commit, completion);
         }
     }
 

@@ -2,6 +2,7 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec.Kind;
+import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -62,7 +63,7 @@ final class ConsumerState {
 
     private int wireId;
     private long granted;
-    private boolean returnedPrefetch;
+    private boolean hasGranted;
     private boolean browsed;
     private boolean forgotten;
 
@@ -107,6 +108,11 @@ final class ConsumerState {
 
     boolean isBrowser() {
         return spec.mode().isBrowser();
+    }
+
+    /** Whether other consumers may be served from its subscription at the same time. */
+    boolean competes() {
+        return spec.mode() == Mode.SHARED && spec.subscription().kind().isShared();
     }
 
     /** Whether what comes from a lane is in the broker's memory only. */
@@ -175,6 +181,7 @@ final class ConsumerState {
     long creditDue(boolean flowing, boolean atOnce) {
         long due = flowing || isBrowser() ? window.dueTo(granted, atOnce) : 0;
         granted += due;
+        hasGranted |= due > 0;
         return due;
     }
 
@@ -211,11 +218,11 @@ final class ConsumerState {
         granted = 0;
         window.onReturned(unseenCount);
         window.onRecalled();
-        returnedPrefetch |= unseenCount > 0;
     }
 
-    boolean hasReturnedPrefetch() {
-        return returnedPrefetch;
+    /** Whether it has ever granted credit, on any link. */
+    boolean hasGranted() {
+        return hasGranted;
     }
 
     /** Whether somebody waits for what arrives. */

@@ -9,11 +9,9 @@ final class Credits {
 
     private final Wire wire;
     private final Registry registry;
-    private final BrokerWaits waits;
     private boolean stopped;
 
-    Credits(Wire wire, Registry registry, BrokerWaits waits) {
-        this.waits = waits;
+    Credits(Wire wire, Registry registry) {
         this.wire = wire;
         this.registry = registry;
     }
@@ -25,7 +23,7 @@ final class Credits {
      */
     void grant(ConsumerState consumer, boolean atOnce) {
         if (consumer.state == ConsumerState.State.OPEN && wire.isLive(consumer.partition())) {
-            sendCredit(consumer, consumer.creditDue(registry.isFlowing(), atOnce));
+            sendCredit(consumer, consumer.creditDue(isFlowing(consumer), atOnce));
         }
     }
 
@@ -36,7 +34,7 @@ final class Credits {
 
     /** Grants more than is due, to make room for what comes again. */
     void grantExtra(ConsumerState consumer, long count) {
-        if (consumer.takesDeliveries() && registry.isFlowing() && consumer.spec.prefetch() > 0) {
+        if (consumer.takesDeliveries() && isFlowing(consumer) && consumer.spec.prefetch() > 0) {
             consumer.onExtraCredit(count);
             sendCredit(consumer, count);
         }
@@ -56,19 +54,30 @@ final class Credits {
         return true;
     }
 
-    void setStopped(boolean value) {
-        stopped = value;
+    void onStarted() {
+        stopped = false;
     }
 
-    /** Credit ahead of the answer to a recall, even none, tells the broker to keep the messages in order for this consumer. */
-    void reportIfBlocked(ConsumerState consumer) {
-        boolean blocked = waits.delays(consumer.spec.sessionId())
-                || wire.attachments().stream().anyMatch(Attachment::hasWaiting);
-        // An application in a long job will continue, and a competitor must not see its messages late (4.1.2).
-        boolean busy = !stopped && consumer.hasReturnedPrefetch();
-        if ((blocked || busy) && wire.isLive(consumer.partition())) {
-            wire.uplink.send(new ClientFrame.Credit(consumer.partition(), consumer.wireId(), 0));
+    /** Has the broker take back the credit and the prefetch that competitors can use. */
+    void onStopped() {
+        if (stopped || !registry.isFlowing()) {
+            return;
         }
+        stopped = true;
+        for (ConsumerState consumer : registry.consumers()) {
+            if (isSuspended(consumer) && consumer.takesDeliveries() && wire.isLive(consumer.partition())) {
+                wire.uplink.send(new ClientFrame.Suspend(consumer.partition(), consumer.wireId()));
+            }
+        }
+    }
+
+    /** Whether a consumer may grant credit. */
+    boolean isFlowing(ConsumerState consumer) {
+        return registry.isFlowing() && !isSuspended(consumer);
+    }
+
+    private boolean isSuspended(ConsumerState consumer) {
+        return stopped && consumer.competes() && wire.uplink.version(consumer.partition()) >= ProtocolVersion.V2;
     }
 
     private void sendCredit(ConsumerState consumer, long count) {

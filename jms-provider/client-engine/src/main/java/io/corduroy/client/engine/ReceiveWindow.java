@@ -113,6 +113,7 @@ final class ReceiveWindow {
     /** What waited from one share goes back: all there is, if it is the only one. */
     void onReturned(long count) {
         buffered = isOfSeveral() ? Math.max(0, buffered - count) : 0;
+        pulling |= prefetch == 0 && count > 0; // the receiver that asked for it still waits
     }
 
     void onRecalled() {

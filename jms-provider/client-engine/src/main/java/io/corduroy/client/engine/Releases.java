@@ -64,11 +64,10 @@ final class Releases {
         }
     }
 
-    /** The broker wants back what waits unseen from a partition, since others are idle. */
+    /** The broker wants back what waits unseen from a partition. */
     void onRecall(ConsumerState consumer) {
         List<LaneRange> unseen = ShareSequence.inLanes(outbox.recall(consumer.id(), consumer::isFromHere));
         consumer.onRecalled(unseen.stream().mapToLong(LaneRange::count).sum());
-        credits.reportIfBlocked(consumer);
         submit(consumer, Reason.RECALLED, unseen, Completion.ignored()); // an empty one, too: it is waited for
     }
 

@@ -3,6 +3,7 @@ package io.corduroy.client.engine;
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;
 import io.corduroy.protocol.frame.ServerFrame.DestinationOpened;
@@ -303,21 +304,27 @@ final class Resumption {
                 consumer.destination.id,
                 spec.subscription(),
                 spec.selector(),
-                consumer.creditToOpenWith(consumer.state == ConsumerState.State.OPENING && registry.isFlowing()),
+                consumer.creditToOpenWith(consumer.state == ConsumerState.State.OPENING && credits.isFlowing(consumer)),
                 spec.mode(),
                 consumer.isBrowser() ? List.of() : consumer.claims(),
                 optionsOf(consumer));
     }
 
-    private static Map<String, String> optionsOf(ConsumerState consumer) {
-        if (!consumer.window.extended
-                || consumer.state != ConsumerState.State.OPENING
-                || !consumer.destination.isWildcard()
-                || consumer.spec.subscription().kind().isDurable()) {
-            return consumer.spec.redelivery();
-        }
+    private Map<String, String> optionsOf(ConsumerState consumer) {
         Map<String, String> options = new TreeMap<>(consumer.spec.redelivery());
-        options.put(TopicPattern.EXTENDS_OPTION, "true");
+        boolean opening = consumer.state == ConsumerState.State.OPENING;
+        if (opening
+                && consumer.window.extended
+                && consumer.destination.isWildcard()
+                && !consumer.spec.subscription().kind().isDurable()) {
+            options.put(TopicPattern.EXTENDS_OPTION, "true");
+        }
+        if (!opening
+                && consumer.competes()
+                && !consumer.hasGranted()
+                && wire.uplink.version(consumer.partition()) >= ProtocolVersion.V2) {
+            options.put(ClientFrame.OpenConsumer.NO_CREDIT_YET_OPTION, "true");
+        }
         return options;
     }
 

@@ -553,6 +553,12 @@ public final class BrokerTwin implements EngineOutbox, ClientFrame.Handler, Clie
     }
 
     @Override
+    public void onSuspend(ClientFrame.Suspend command) {
+        Objects.requireNonNull(consumers.get(command.consumerId())).credit = 0;
+        answer(new ServerFrame.Recall(command.partition(), command.consumerId()));
+    }
+
+    @Override
     public void onDrain(ClientFrame.Drain command) {
         dispatch();
         answer(new ServerFrame.Drained(command.partition(), command.requestId(), command.consumerId()));

@@ -24,6 +24,7 @@ public final class ConsumerQueue implements DeliveryTarget {
     private boolean closed;
     private boolean browsed;
     private boolean recalled;
+    private int recallCount;
     /** What was revoked since something was taken last. */
     private Predicate<Delivery> revoked = ConsumerQueue::isNothing;
 
@@ -75,6 +76,7 @@ public final class ConsumerQueue implements DeliveryTarget {
     public List<LaneRange> recall(Predicate<Delivery> which) {
         synchronized (lock) {
             recalled = true;
+            recallCount++;
             signal(); // who waits here says again that it wants something
             return rangesOf(pollAll(Integer.MAX_VALUE, which));
         }
@@ -153,6 +155,11 @@ public final class ConsumerQueue implements DeliveryTarget {
     /** Whether the broker has still to be told that messages are wanted again. */
     public boolean isRecalled() {
         return recalled;
+    }
+
+    /** Changes with every recall. */
+    public int recallCount() {
+        return recallCount;
     }
 
     public boolean isEmpty() {

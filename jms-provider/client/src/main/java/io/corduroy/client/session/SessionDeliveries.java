@@ -158,9 +158,11 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     Optional<Delivery> take(CorduroyConsumer consumer, long timeoutMs) throws JMSException {
         boolean pulls = consumer.prefetch() == 0;
         boolean prefetched;
+        int recalls;
         synchronized (lock) {
             fence.onWork();
             prefetched = !consumer.queue.isEmpty();
+            recalls = consumer.queue.recallCount();
             if (pulls && !prefetched) {
                 core.post(engine -> engine.pull(consumer.id()));
             }
@@ -171,11 +173,16 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                 gate.yieldToWrite();
             }
             taken = await(consumer, timeoutMs);
-            if (taken.isEmpty() && timeoutMs != 0) {
+            boolean mustLook = timeoutMs != 0;
+            while (taken.isEmpty() && mustLook) {
                 if (canLook(consumer)) {
                     look(consumer);
                 }
+                int recallsAfterLook = recallCount(consumer);
                 taken = await(consumer, -1); // also reports a failure that has just closed the consumer
+                // A recall takes the credit and the prefetch, so finding nothing proves nothing.
+                mustLook = recallCount(consumer) != recalls;
+                recalls = recallsAfterLook;
             }
             return taken;
         } finally {
@@ -202,6 +209,12 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                     throw e;
                 }
             }
+        }
+    }
+
+    private int recallCount(CorduroyConsumer consumer) {
+        synchronized (lock) {
+            return consumer.queue.recallCount();
         }
     }
 

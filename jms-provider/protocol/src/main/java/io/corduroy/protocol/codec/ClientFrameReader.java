@@ -125,6 +125,10 @@ final class ClientFrameReader {
         return new ClientFrame.Credit(in.number("partition"), in.number("consumerId"), in.number("add"));
     }
 
+    static ClientFrame.Suspend suspend(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.Suspend(in.number("partition"), in.number("consumerId"));
+    }
+
     static ClientFrame.Processing processing(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.Processing(in.number("partition"), in.number("consumerId"), in.ranges());
     }

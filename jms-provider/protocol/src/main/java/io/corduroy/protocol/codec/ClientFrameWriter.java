@@ -112,6 +112,11 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     }
 
     @Override
+    public void onSuspend(ClientFrame.Suspend command) {
+        out.number("consumerId", command.consumerId());
+    }
+
+    @Override
     public void onProcessing(ClientFrame.Processing command) {
         out.number("consumerId", command.consumerId()).ranges(command.ranges());
     }

@@ -37,6 +37,7 @@ enum FrameType {
     FORGET_BRANCH(32, Sender.CLIENT, ClientFrameReader::forgetBranch),
 
     PROCESSING(36, Sender.CLIENT, ClientFrameReader::processing),
+    SUSPEND(37, Sender.CLIENT, ClientFrameReader::suspend),
     APPEND(44, Sender.CLIENT, ClientFrameReader::append),
     GROUP_CALL(45, Sender.CLIENT, ClientFrameReader::groupCall),
     READ(46, Sender.CLIENT, ClientFrameReader::read),

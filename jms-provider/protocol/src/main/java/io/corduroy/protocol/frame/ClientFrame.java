@@ -138,6 +138,9 @@ public sealed interface ClientFrame extends Frame {
         /** Needs no response, so a handler may ignore it. */
         default void onProcessing(Processing command) {}
 
+        /** Needs no response, so a handler may ignore it. */
+        default void onSuspend(Suspend command) {}
+
         void onDrain(Drain command);
 
         /** Only a handler that speaks protocol version 2 receives it. */
@@ -419,6 +422,11 @@ public sealed interface ClientFrame extends Frame {
             List<LaneRange> held,
             Map<String, String> redelivery)
             implements Command {
+        /**
+         * A key of {@code redelivery} since protocol version 2: the consumer has never granted credit, so a new leader
+         * reserves no messages for it.
+         */
+        public static final String NO_CREDIT_YET_OPTION = "consumer.no-credit-yet";
 
         /** Leaves to the destination what becomes of deliveries that come back. */
         public OpenConsumer(
@@ -508,6 +516,22 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onProcessing(this);
+        }
+    }
+
+    /**
+     * The consumer's connection is stopped. The broker cancels the consumer's credit and sends {@link ServerFrame.Recall},
+     * unless one is outstanding. New credit resumes delivery. Since protocol version 2.
+     */
+    record Suspend(int partition, int consumerId) implements Command {
+        @Override
+        public int typeNumber() {
+            return 37;
+        }
+
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onSuspend(this);
         }
     }
 

@@ -82,6 +82,7 @@ final class SampleFrames {
                         List.of(),
                         Map.of("max-deliveries", "3")),
                 new ClientFrame.Credit(1, 30, 128),
+                new ClientFrame.Suspend(1, 30),
                 new ClientFrame.Processing(1, 30, List.of(new LaneRange(4, 300, 300))),
                 new ClientFrame.Drain(1, 205, 30),
                 new ClientFrame.CloseConsumer(1, 206, 30, RANGES),

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedClient {
 
     private static final long TURN_US = 50;
+    private static final long LONGEST_RUN_US = 4_000_000;
+    private static final long LONGEST_STOP_US = 7_000_000;
 
     final World world;
     final Ledger ledger;
@@ -48,6 +50,7 @@ public final class SimulatedClient {
     private boolean turnScheduled;
     private boolean open;
     private boolean gone;
+    private boolean calm;
     private int lastConsumer;
     /** The consumer number in the latest delivery frame. */
     private int lastWireId;
@@ -86,9 +89,29 @@ public final class SimulatedClient {
                         done -> {
                             open = true;
                             world.after(0, () -> call(engine::start));
+                            Chance stops = world.chance(name + " stops");
+                            if (stops.oneIn(4)) {
+                                stopLater(stops);
+                            }
                             sessions.forEach(SimulatedSession::begin);
                         },
                         this::onEnd)));
+    }
+
+    /** Stops the connection now and then. Its sessions may still take what has arrived, as a listener that is running does. */
+    private void stopLater(Chance stops) {
+        world.after(stops.between(1L, LONGEST_RUN_US), () -> {
+            if (gone || calm) {
+                return;
+            }
+            ledger.totals().count("connections stopped");
+            call(engine::stop);
+            long durationUs = stops.between(0L, stops.oneIn(3) ? LONGEST_STOP_US : 20 * TURN_US);
+            world.after(durationUs, () -> {
+                call(engine::start);
+                stopLater(stops);
+            });
+        });
     }
 
     /** A session more; call before {@link #start}. */
@@ -138,6 +161,10 @@ public final class SimulatedClient {
 
     /** From now on sessions finish what they have begun, send nothing more, and only consume. */
     public void calmDown() {
+        calm = true;
+        if (open) {
+            call(engine::start);
+        }
         sessions.forEach(SimulatedSession::calmDown);
     }
 

@@ -398,8 +398,8 @@ public final class Ledger {
         }
         if (!message.facts.group().isEmpty()) {
             judgeRising(message, groupKey(message, subscription, sight.life), sight);
-        } else if (!reassignments.cameFromCompetitor(sight.consumer, message.number)) {
-            // What a competitor had prefetched can only follow what this consumer received meanwhile (4.1.2).
+        } else if (!reassignments.cameFromEndedCompetitor(sight.consumer, message.number)) {
+            // What an ended competitor had prefetched can only follow what this consumer received meanwhile (4.1.2).
             judgeRising(message, OrderKey.of(message, sight.consumer), sight);
             totals.count("deliveries judged for order");
         }

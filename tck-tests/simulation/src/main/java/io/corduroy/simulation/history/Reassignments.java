@@ -3,18 +3,28 @@ package io.corduroy.simulation.history;
 import io.corduroy.protocol.ClientInstanceId;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/** Which messages the broker dispatched to more than one of the competing consumers of a subscription. */
+/** Which messages the broker dispatched to a consumer after a competitor that had them closed or was dropped. */
 public final class Reassignments {
     private record Receiver(ClientInstanceId client, int consumerId) {}
 
     private record Message(String subscription, long number) {}
 
+    /** The time for which the broker knows a consumer; a dropped client opens it again under the same number. */
+    private static final class Tenure {
+        boolean ended;
+    }
+
     private final Map<String, Receiver> competing = new HashMap<>();
     private final Map<Receiver, Set<Long>> reassigned = new HashMap<>();
-    private final Map<Message, Set<Receiver>> receivers = new HashMap<>();
+    /** For each consumer that has had a message, whether it has ended since. */
+    private final Map<Message, Map<Receiver, Tenure>> receivers = new HashMap<>();
+
+    private final Map<Receiver, Tenure> tenures = new HashMap<>();
 
     private final Map<Receiver, Set<Receiver>> onTheWire = new HashMap<>();
 
@@ -32,18 +42,45 @@ public final class Reassignments {
         competing.put(name, new Receiver(client, consumerId));
     }
 
-    /** The broker dispatched a message, whether or not it arrived. */
-    public void onDispatched(String subscription, long number, ClientInstanceId client, int consumerId) {
-        Receiver receiver = new Receiver(client, consumerId);
-        Set<Receiver> all = receivers.computeIfAbsent(new Message(subscription, number), any -> new HashSet<>());
-        all.add(receiver);
-        if (all.size() > 1) {
-            reassigned.computeIfAbsent(receiver, any -> new HashSet<>()).add(number);
+    /** A consumer is closed. */
+    public void onClosed(ClientInstanceId client, int consumerId) {
+        Tenure tenure = tenures.remove(new Receiver(client, consumerId));
+        if (tenure != null) {
+            tenure.ended = true;
         }
     }
 
-    /** Whether a competitor had the message before this consumer got it. */
-    boolean cameFromCompetitor(String consumer, long number) {
+    /** Clients have closed or were dropped, with all their consumers. */
+    public void onClientsEnded(Predicate<ClientInstanceId> which) {
+        List.copyOf(tenures.keySet()).stream()
+                .filter(each -> which.test(each.client))
+                .forEach(each -> onClosed(each.client, each.consumerId));
+    }
+
+    /**
+     * The broker dispatched a message, whether or not it arrived.
+     *
+     * @param dropped whether the broker may have dropped a client that has not heard of it yet
+     */
+    public void onDispatched(
+            String subscription,
+            long number,
+            ClientInstanceId client,
+            int consumerId,
+            Predicate<ClientInstanceId> dropped) {
+        Receiver receiver = new Receiver(client, consumerId);
+        Map<Receiver, Tenure> all =
+                receivers.computeIfAbsent(new Message(subscription, number), any -> new HashMap<>());
+        all.forEach((earlier, tenure) -> {
+            if (!earlier.equals(receiver) && (tenure.ended || dropped.test(earlier.client))) {
+                reassigned.computeIfAbsent(receiver, any -> new HashSet<>()).add(number);
+            }
+        });
+        all.put(receiver, tenures.computeIfAbsent(receiver, any -> new Tenure()));
+    }
+
+    /** Whether a competitor had the message and ended before this consumer got it. */
+    boolean cameFromEndedCompetitor(String consumer, long number) {
         Receiver receiver = competing.get(consumer);
         return receiver != null
                 && onTheWire.getOrDefault(receiver, Set.of(receiver)).stream()

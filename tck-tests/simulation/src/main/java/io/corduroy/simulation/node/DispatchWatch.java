@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Looks at what passes between clients and one partition, and knows nothing else: a message is in flight to at most one
@@ -127,13 +128,26 @@ public final class DispatchWatch {
         whenFailed.keySet().removeIf(key -> key.client.equals(client));
         claims.put(client, new HashSet<>());
         if (node.hasGivenUp(client)) { // or nearly: what it keeps it will claim
-            inFlight.values().removeIf(holder -> holder.client.equals(client));
+            endClients(client::equals);
         }
+    }
+
+    private void endClients(Predicate<ClientInstanceId> which) {
+        inFlight.values().removeIf(holder -> which.test(holder.client));
+        ledger.reassignments().onClientsEnded(which);
+    }
+
+    /** Consumers end with everything that they hold. */
+    private void endConsumers(Predicate<ConsumerKey> which) {
+        inFlight.values().removeIf(which);
+        consumers.keySet().stream()
+                .filter(which)
+                .forEach(each -> ledger.reassignments().onClosed(each.client, each.consumerId));
     }
 
     public void onDisconnected(ClientInstanceId client, boolean orderly) {
         if (withoutGracePeriod.remove(client) || orderly) {
-            inFlight.values().removeIf(holder -> holder.client.equals(client));
+            endClients(client::equals);
         }
     }
 
@@ -156,11 +170,11 @@ public final class DispatchWatch {
                     () -> free(client, fetch.consumerId(), List.of(message)));
         } else if (command instanceof ClientFrame.CloseConsumer close) {
             known(client, close.consumerId()).closed = true;
+            ledger.reassignments().onClosed(client, close.consumerId());
             freeBut(client, close.consumerId(), close.kept());
         } else if (command instanceof ClientFrame.CloseSession close) {
-            inFlight.values()
-                    .removeIf(holder -> holder.client.equals(client)
-                            && known(client, holder.consumerId).sessionId == close.sessionId());
+            endConsumers(holder ->
+                    holder.client.equals(client) && known(client, holder.consumerId).sessionId == close.sessionId());
         } else if (command instanceof ClientFrame.Commit commit) {
             TransactionKey unit = new TransactionKey(client, commit.sessionId(), commit.transaction());
             onDecided(unit);
@@ -178,7 +192,7 @@ public final class DispatchWatch {
                 && admin.arguments().containsKey("branch")) {
             onDecided(admin.arguments().get("branch"));
         } else if (command instanceof ClientFrame.Attach) {
-            inFlight.values().removeIf(holder -> ledger.replaces(client, holder.client));
+            endClients(other -> ledger.replaces(client, other));
             freeUnclaimed(client);
         } else if (command instanceof ClientFrame.Resumed) {
             freeUnclaimed(client);
@@ -390,7 +404,7 @@ public final class DispatchWatch {
             strangers.remove(client);
         } else if (frame instanceof ServerFrame.Attached) {
             strangers.add(client);
-            inFlight.values().removeIf(holder -> holder.client.equals(client)); // it was given up before it came
+            endClients(client::equals); // it was given up before it came
         } else if (frame instanceof ServerFrame.Deliver deliver) {
             onDeliver(client, deliver);
         }
@@ -419,7 +433,12 @@ public final class DispatchWatch {
                 deliver.origin().isElsewhere() && !deliver.origin().reason().equals(Origin.WILDCARD);
         ledger.dispatched(known.subscription, Letter.numberOf(deliver.message()), moved);
         ledger.reassignments()
-                .onDispatched(known.subscription, Letter.numberOf(deliver.message()), client, deliver.consumerId());
+                .onDispatched(
+                        known.subscription,
+                        Letter.numberOf(deliver.message()),
+                        client,
+                        deliver.consumerId(),
+                        earlier -> node.hasGivenUp(earlier, partition));
         Owed message = new Owed(known.subscription, deliver.lane(), deliver.sequence());
         if (moved && !client.isInternal()) {
             ledger.dispatchedAsDeadLetter(Letter.numberOf(deliver.message()), partition + " " + message);
