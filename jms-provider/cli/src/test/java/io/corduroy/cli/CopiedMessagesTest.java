@@ -135,7 +135,7 @@ class CopiedMessagesTest {
             publish();
             relay.acceptNext();
 
-            assertThat(told.get()).hasMessageContainingAll("may have missed messages", TOPIC);
+            assertThat(told.get()).hasMessageContainingAll("may have missed messages", "VirtualTopic.*");
             assertThatThrownBy(() -> next(polling)).hasMessageContaining("may have missed messages");
         }
     }

@@ -114,8 +114,8 @@ public final class Subscriptions {
             client.stale.put(before.id(), before);
         }
         Subscription existing = find(client, destination, command);
-        if (extending && existing == null) {
-            requireNothingMissed(destination, command.partition());
+        if (extending) {
+            requireNothingMissed(destination, existing, command.partition());
         }
         Consumer consumer = new Consumer(
                 client.link,
@@ -169,16 +169,18 @@ public final class Subscriptions {
         });
     }
 
-    /** Topics wait for the known wildcard subscribers, so one that is here already has started without this subscriber. */
-    private void requireNothingMissed(Destination wildcard, int partition) throws Refused {
-        for (long id : state.destinations().sortedKeys()) {
-            Destination topic = state.destination(id);
-            if (topic != null && state.routes().wildcardsOf(topic).contains(wildcard)) {
-                throw new Refused(
-                        ErrorCode.SUBSCRIPTION_CONFLICT,
-                        "the wildcard subscriber reached the added partition " + partition
-                                + " late and may have missed messages of " + topic.name() + "; subscribe again");
-            }
+    /** Topics wait for the known wildcard subscriptions, so one that was here before a subscription has started without it. */
+    private void requireNothingMissed(Destination wildcard, @Nullable Subscription existing, int partition)
+            throws Refused {
+        Optional<TopicPattern> pattern = TopicPattern.of(wildcard.name());
+        boolean late = existing == null
+                ? pattern.filter(state.topicHistory()::mayInclude).isPresent()
+                : existing.startedLate();
+        if (late) {
+            throw new Refused(
+                    ErrorCode.SUBSCRIPTION_CONFLICT,
+                    "the subscriber of " + pattern.orElseThrow() + " reached the added partition " + partition
+                            + " late and may have missed messages; subscribe again");
         }
     }
 

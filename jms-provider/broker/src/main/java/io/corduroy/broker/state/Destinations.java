@@ -8,6 +8,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ final class Destinations {
     private final Attachments attachments;
     private final Duplicates duplicates;
     final Traffic traffic = new Traffic();
+    final TopicHistory topicHistory = new TopicHistory(this);
     long nextDestination = 1;
     long nextSubscription = 1;
     private int nextVolatileSubscription = -1;
@@ -144,6 +146,7 @@ final class Destinations {
         }
         byName.remove(destination.name());
         destination.markDeleted();
+        topicHistory.onDeleted(destination.name());
         retention.onDeleted(destination);
         lanes.routes.onDeleted(destination);
         schedules.removeAll(destination);
@@ -190,6 +193,10 @@ final class Destinations {
             Destination destination, SubscriptionSpec spec, String selector, ClientInstanceId subscriber) {
         Subscription subscription = new Subscription(
                 nextVolatileSubscription--, destination, spec, selector, Lanes.parsed(selector), subscriber);
+        subscription.startedLate = spec.kind().isShared()
+                && TopicPattern.of(destination.name())
+                        .filter(topicHistory::mayInclude)
+                        .isPresent();
         add(subscription);
         return subscription;
     }

@@ -273,6 +273,10 @@ public final class PartitionState {
         return lanes.routes;
     }
 
+    public TopicHistory topicHistory() {
+        return destinations.topicHistory;
+    }
+
     /** Batches appended to streams, and their producers. */
     public AppendedBatches batches() {
         return batches;

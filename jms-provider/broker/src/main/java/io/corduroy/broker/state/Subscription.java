@@ -37,6 +37,8 @@ public final class Subscription {
 
     boolean ending;
 
+    boolean startedLate;
+
     /** Who delivers for a subscription and wants to know when there may be something to do. */
     public interface Watcher {
         /** A message of a lane may have become available, or its dispatch mark was raised. */
@@ -287,6 +289,11 @@ public final class Subscription {
             lag += progress == null ? 0 : progress.replayBacklog();
         }
         return lag;
+    }
+
+    /** Whether it is a shared non-durable wildcard subscription that may have begun here after a matching topic. */
+    public boolean startedLate() {
+        return startedLate;
     }
 
     /** The user who owns it; empty if none is recorded. */

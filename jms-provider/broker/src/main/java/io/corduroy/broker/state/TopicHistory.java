@@ -1,0 +1,53 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.routing.TopicPattern;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Which topics a partition has, or has had. Deletions are not checkpointed and only so many names are kept; one that is not
+ * accounted for may have been of any topic.
+ */
+public final class TopicHistory {
+    private static final int MAX_NAMES = 256;
+
+    private final Destinations destinations;
+    private final Set<String> deletedNames = new HashSet<>();
+    private long knownDeletions;
+
+    TopicHistory(Destinations destinations) {
+        this.destinations = destinations;
+    }
+
+    void onDeleted(DestinationName name) {
+        if (!isMatchable(name) || deletedNames.contains(name.name())) {
+            knownDeletions++;
+        } else if (deletedNames.size() < MAX_NAMES) {
+            deletedNames.add(name.name());
+            knownDeletions++;
+        }
+    }
+
+    /** Whether a topic that matches a pattern may ever have been here. */
+    public boolean mayInclude(TopicPattern pattern) {
+        long created = destinations.nextDestination - 1;
+        if (created > destinations.all.size() + knownDeletions
+                || deletedNames.stream().anyMatch(pattern::matches)) {
+            return true;
+        }
+        for (long id : destinations.all.sortedKeys()) {
+            Destination each = destinations.get(id);
+            if (each != null
+                    && isMatchable(each.name())
+                    && pattern.matches(each.name().name())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isMatchable(DestinationName name) {
+        return name.kind() == DestinationName.Kind.TOPIC && !TopicPattern.isWildcardTopic(name);
+    }
+}
