@@ -14,6 +14,8 @@ import org.slf4j.LoggerFactory;
  * {@code cut-POSITION}, made durable before the truncation so that another crash does not erase the evidence.
  */
 public final class CutMarker {
+    static final long UNKNOWN = 999_999_999_999_999_999L;
+
     private static final Logger LOG = LoggerFactory.getLogger(CutMarker.class);
     private static final String PREFIX = "cut-";
 
@@ -32,10 +34,10 @@ public final class CutMarker {
         return names.isEmpty() ? Optional.empty() : Optional.of(new CutMarker(storage, names));
     }
 
-    static CutMarker create(Storage storage, long lastBatchPosition) throws IOException {
+    static CutMarker create(Storage storage, long lastPosition) throws IOException {
         List<String> names = new ArrayList<>();
         find(storage).ifPresent(earlier -> names.addAll(earlier.names));
-        String name = PREFIX + lastBatchPosition;
+        String name = PREFIX + lastPosition;
         if (!names.contains(name)) {
             names.add(name);
             try {
@@ -48,8 +50,8 @@ public final class CutMarker {
         return new CutMarker(storage, names);
     }
 
-    /** Where the last truncated batch began. */
-    public long lastBatchPosition() {
+    /** A position in the last truncated batch; beyond every log if the damage hides how far the batches reached. */
+    public long lastPosition() {
         return names.stream()
                 .mapToLong(name -> Long.parseLong(name.substring(PREFIX.length())))
                 .max()

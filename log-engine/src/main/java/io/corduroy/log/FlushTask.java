@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  * {@link PartitionLog#onFlushed} or {@link PartitionLog#onFlushFailed} on the owner's thread.
  */
 public final class FlushTask {
-    private static final ByteBuffer ZEROS =
-            ByteBuffer.allocate(BatchFormat.HEADER_BYTES).asReadOnlyBuffer();
-
     private final @Nullable Truncation truncation;
     private final List<Part> parts;
     private final List<SegmentFile> forces;
@@ -25,7 +22,7 @@ public final class FlushTask {
     /** Neighbouring batches of one segment, written with one gathering write. */
     record Part(SegmentFile file, String placeFrom, long offset, long limitOffset, List<RecordBatch> batches) {
 
-        /** The batches, then a header of zeros: in a recycled segment the end of the log must not look like damage. The next flush overwrites it. */
+        /** The batches, then an {@link EndMark}. */
         List<ByteBuffer> sources() {
             List<ByteBuffer> sources = new ArrayList<>(batches.size() + 1);
             long end = offset;
@@ -33,7 +30,7 @@ public final class FlushTask {
                 sources.add(batch.bytes());
                 end += batch.lengthBytes();
             }
-            sources.add(ZEROS.slice(0, (int) Math.min(BatchFormat.HEADER_BYTES, limitOffset - end)));
+            sources.add(EndMark.at(batches.get(batches.size() - 1).endPosition(), limitOffset - end));
             return sources;
         }
     }

@@ -125,6 +125,7 @@ public final class ReceivedCopy {
                 rest.zero(segment, at, Math.min(at + STEP_BYTES, base + size));
                 segment.file.open().force();
             }
+            rest.endAt(segment, position, position);
             segment.file.open().force();
         } catch (BadBatch e) {
             throw damaged(copied, position, e.found, e.expected);

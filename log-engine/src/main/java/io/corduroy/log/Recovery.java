@@ -262,7 +262,7 @@ final class Recovery {
         String file = last == null ? FileNames.segment(position, config.segmentBytes()) : last.file.name();
         BadBatch reason = end == null ? new BadBatch("no such segment", "one that begins here") : end;
         List<Segment> later = List.copyOf(files.tailMap(position, false).values());
-        Remains remains = new Remains();
+        Remains remains = new Remains(position);
         if (checkpoint != null) {
             remains.testify(checkpoint);
         }
@@ -287,13 +287,16 @@ final class Recovery {
                     reason.expected,
                     "a single bit differs, so this is corruption and not a torn write: " + RESTORE);
         }
-        boolean clean = !remains.found() && (end == null || isCleanEnd(end));
+        boolean expectsMark = ofReplica && EndMark.isInUse(storage);
+        boolean lacksMark = expectsMark && reason.found.equals(BatchFormat.FOUND_ZEROS) && !remains.isEndMarked();
+        boolean clean = !remains.found() && !lacksMark && (end == null || isCleanEnd(end));
         if (ofReplica) {
-            marker = clean
-                    ? CutMarker.find(storage)
-                    : Optional.of(CutMarker.create(storage, Math.max(position, remains.lastBatchPosition())));
+            marker = clean ? CutMarker.find(storage) : Optional.of(CutMarker.create(storage, remains.lastPosition()));
         }
         repair(last, remainsEnd, later);
+        if (ofReplica && !expectsMark) {
+            EndMark.recordUse(storage);
+        }
         if (clean) {
             return Optional.empty();
         }
@@ -308,7 +311,7 @@ final class Recovery {
         return Optional.of(new OpenedLog.Cut(file, position, reason.found, reason.expected, remains.completeBatches()));
     }
 
-    /** Every flush ends in zeros, see {@link FlushTask}, unless the segment is full. */
+    /** Every flush ends in an {@link EndMark}, which begins with zeros, unless the segment is full. */
     private static boolean isCleanEnd(BadBatch end) {
         return end.found.equals(BatchFormat.FOUND_ZEROS) || end.found.equals(BatchFormat.FOUND_END_OF_FILE);
     }
@@ -318,7 +321,7 @@ final class Recovery {
         repair.delete(later);
         later.forEach(segment -> files.remove(segment.base));
         if (last != null) {
-            repair.zero(last, position, remainsEnd);
+            repair.endAt(last, position, remainsEnd);
             repair.makeDurable(chain, witnessedForced);
         }
     }

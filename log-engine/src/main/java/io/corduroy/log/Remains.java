@@ -4,22 +4,39 @@ import java.io.IOException;
 
 /** What lies behind the end of a log: pieces of what was being written, or evidence that more was once forced. */
 final class Remains {
+    private final long endPosition;
     private boolean found;
-    private long lastBatchPosition;
+    private boolean endIsMarked;
+    private long lastPosition;
+    /** Whether the last thing that was found is a mark, behind which nothing was written. */
+    private boolean bounded;
+
     private int completeBatches;
     private long forcedPosition;
     private String witness = "";
 
+    /** @param endPosition behind the last readable batch */
+    Remains(long endPosition) {
+        this.endPosition = endPosition;
+        lastPosition = endPosition;
+    }
+
     /**
      * Searches one segment from a position to the end of its file. Looks at every byte, since behind a torn batch nothing says where the next one begins.
      *
-     * @return the end of the last thing that calls itself a batch of the very place it stands at; the start if there is none
+     * @return the end of the last thing that calls itself a batch or a mark of the very place it stands at; the start if there is none
      */
     long search(SegmentScanner scanner, Segment segment, long fromPosition) throws IOException {
         long lastEnd = fromPosition;
+        bounded = false;
         for (long at = scanner.nextClaim(fromPosition); at >= 0; at = scanner.nextClaim(at + 1)) {
+            bounded = scanner.isEndMark(at);
+            if (bounded && at == endPosition) {
+                endIsMarked = true;
+                continue;
+            }
             found = true;
-            lastBatchPosition = Math.max(lastBatchPosition, at);
+            lastPosition = Math.max(lastPosition, bounded ? at - 1 : at);
             lastEnd = Math.max(lastEnd, at + Math.max(BatchFormat.HEADER_BYTES, scanner.claimedLength(at)));
             examine(scanner, segment, at);
         }
@@ -49,7 +66,7 @@ final class Remains {
         }
     }
 
-    /** Whether there is anything that calls itself a batch. */
+    /** Whether there is a trace of a write behind the end. */
     boolean found() {
         return found;
     }
@@ -68,8 +85,13 @@ final class Remains {
         return witness;
     }
 
-    /** Where the last recognizable batch header is; 0 if there is none. */
-    long lastBatchPosition() {
-        return lastBatchPosition;
+    /** Whether the mark of the last readable write is intact, so that no later write was completed. */
+    boolean isEndMarked() {
+        return endIsMarked;
+    }
+
+    /** A position in the last batch that may have been fsynced, or {@link CutMarker#UNKNOWN}. */
+    long lastPosition() {
+        return bounded || endIsMarked ? lastPosition : CutMarker.UNKNOWN;
     }
 }

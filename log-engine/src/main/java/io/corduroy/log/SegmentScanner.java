@@ -61,19 +61,25 @@ final class SegmentScanner {
         return new RecordBatch(Arrays.copyOfRange(window, at, at + length), length, offsets);
     }
 
-    /** The next position, from one on, at which a header claims to be of that very position; -1 if there is none. Looks at every byte. */
+    /** The next position, from one on, at which a header or an {@link EndMark} claims to be of that very position; -1 if there is none. Looks at every byte. */
     long nextClaim(long fromPosition) throws IOException {
         long offset = fromPosition - base;
         for (int at = load(offset, BatchFormat.HEADER_BYTES); at >= 0; at = load(offset, BatchFormat.HEADER_BYTES)) {
             long windowPosition = base + windowStart;
             for (; at <= windowLength - BatchFormat.HEADER_BYTES; at++) {
-                if (BatchFormat.position(window, at) == windowPosition + at) {
-                    return windowPosition + at;
+                long position = windowPosition + at;
+                if (BatchFormat.position(window, at) == position || EndMark.isAt(window, at, position)) {
+                    return position;
                 }
             }
             offset = windowStart + at;
         }
         return -1;
+    }
+
+    boolean isEndMark(long position) throws IOException {
+        int at = load(position - base, EndMark.BYTES);
+        return at >= 0 && EndMark.isAt(window, at, position);
     }
 
     /** The length that a header at the position claims, or 0 if it makes no sense. */

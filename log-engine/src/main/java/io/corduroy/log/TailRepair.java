@@ -30,10 +30,19 @@ final class TailRepair {
         }
     }
 
-    /** Overwrites a range of the last segment with zeros, at least one header, so that nothing there can ever be taken for a batch again. */
+    /** Marks the end of the log, and overwrites what follows up to a position, so that nothing there can ever be taken for a batch again. */
+    void endAt(Segment last, long endPosition, long toPosition) throws IOException {
+        long offset = endPosition - last.base;
+        if (offset < last.sizeBytes) {
+            last.file.open().write(offset, List.of(EndMark.at(endPosition, last.sizeBytes - offset)));
+            zero(last, endPosition + EndMark.BYTES, toPosition);
+        }
+    }
+
+    /** Overwrites a range of a segment with zeros. */
     void zero(Segment last, long fromPosition, long toPosition) throws IOException {
         long from = fromPosition - last.base;
-        long to = Math.min(Math.max(toPosition - last.base, from + BatchFormat.HEADER_BYTES), last.sizeBytes);
+        long to = Math.min(toPosition - last.base, last.sizeBytes);
         ByteBuffer window = window(from, to);
         for (long at = from; at < to; at += window.limit()) {
             window.clear().limit((int) Math.min(WINDOW_BYTES, to - at));

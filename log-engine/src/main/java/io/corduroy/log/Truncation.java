@@ -41,7 +41,7 @@ final class Truncation {
     private void finish(String note) throws IOException {
         TailRepair repair = new TailRepair(storage);
         repair.delete(behind);
-        repair.zero(last, position, writtenEnd);
+        repair.endAt(last, position, writtenEnd + EndMark.BYTES);
         last.file.open().force();
         storage.delete(note);
         storage.forceDirectory();

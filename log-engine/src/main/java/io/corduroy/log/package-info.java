@@ -24,13 +24,27 @@
  * Checksum, length, format version and position stand where they do in every version to come, so that an older program knows a newer batch when it sees one: it
  * refuses the directory, instead of taking the batch for a torn one and cutting it off.
  *
+ * <h2>The end mark</h2>
+ *
+ * Every write ends in 40 bytes that the next one overwrites. They belong to no batch, and are zeros if the segment has no room for all of them.
+ *
+ * <pre>
+ *      0      8  zeros, where a batch has its checksum and length
+ *      8      8  "ENDOFLOG"
+ *     16      8  zeros
+ *     24      8  the position of the mark, with all bits inverted
+ *     32      8  zeros
+ * </pre>
+ *
  * <h2>Files</h2>
  *
  * <pre>
- * 00000000000000000000-0000000008388608.log   segment: base position, size in bytes; batches without gaps, then zeros or stale bytes
+ * 00000000000000000000-0000000008388608.log   segment: base position, size in bytes; batches without gaps, an end mark, then zeros or stale bytes
  * spare-000007                                prepared segment without a base yet, renamed when its turn comes
  * checkpoint-0000000003                       state of the owner at a position, see CheckpointFile
  * truncate-00000000000000004711              what stands behind this position is being taken away
+ * cut-4711                                    a replica has truncated batches that it may have acknowledged, see CutMarker
+ * end-marks                                   this replica's log ends in a mark, so a missing one is damage
  * *.copy, replacing, replaced                 see ReceivedCopy
  * *.tmp                                       was being prepared when the process died; deleted at the next open
  * </pre>

@@ -168,7 +168,8 @@ class RecoveryTest {
         List<String> found = new ArrayList<>();
         Driver.open(large.storage(), config, found);
 
-        assertThat(Arrays.copyOfRange(repaired, torn, repaired.length)).isEqualTo(new byte[repaired.length - torn]);
+        ByteBuffer onlyAMark = ByteBuffer.allocate(repaired.length - torn).put(EndMark.at(torn, EndMark.BYTES));
+        assertThat(Arrays.copyOfRange(repaired, torn, repaired.length)).isEqualTo(onlyAMark.array());
         assertThat(found).hasSize(7);
     }
 

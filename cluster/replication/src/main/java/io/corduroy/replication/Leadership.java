@@ -365,7 +365,9 @@ final class Leadership {
     void commit() {
         copy.onForcedEverywhere(forcedEverywhere(), offers.firstEndPosition());
         long position = majority(this::matchPosition, 0);
-        if (position > commitPosition && rules.mayCommit(position, reignStart)) {
+        // A new voter counts only once its own log says that it votes: until then it reports nothing to a LostTail.
+        long mustPass = Math.max(reignStart, copy.history().membershipPosition() - 1);
+        if (position > commitPosition && rules.mayCommit(position, mustPass)) {
             commitPosition = position;
         }
     }

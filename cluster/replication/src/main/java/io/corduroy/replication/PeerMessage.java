@@ -47,6 +47,22 @@ public sealed interface PeerMessage {
             implements PeerMessage {}
 
     /**
+     * Answers the probe of a replica that has truncated its tail. Older releases send a {@link VoteAnswer} instead.
+     *
+     * @param probe the {@code disk} field of the probe
+     * @param lastEpoch epoch at the end of the sender's log, and {@code endPosition} that end
+     * @param complete whether the sender has led {@code lastEpoch} since its start, so that no log has more of that epoch
+     * @param voters according to the sender's log
+     */
+    record TailReport(long epoch, long probe, long lastEpoch, long endPosition, boolean complete, List<Integer> voters)
+            implements PeerMessage {
+        /** Copies the list. */
+        public TailReport {
+            voters = List.copyOf(voters);
+        }
+    }
+
+    /**
      * Brings what comes behind a position (Raft's <em>AppendEntries</em>); without batches it says that the leader is there.
      *
      * @param position where the batches begin in the leader's log

@@ -8,6 +8,7 @@ import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.replication.PeerMessage.CopyOffer;
 import io.corduroy.replication.PeerMessage.CopyPiece;
 import io.corduroy.replication.PeerMessage.CopyRequest;
+import io.corduroy.replication.PeerMessage.TailReport;
 import io.corduroy.replication.PeerMessage.TakeOver;
 import io.corduroy.replication.PeerMessage.VoteAnswer;
 import io.corduroy.replication.PeerMessage.VoteRequest;
@@ -49,6 +50,9 @@ public final class Replica {
 
     /** The epoch that this node was nominated for last. */
     private long nominatedEpoch;
+
+    /** The last epoch that this replica has led since it was opened; -1 if none. */
+    private long ledEpoch = -1;
 
     /** A leader of this epoch has stopped so that this replica can lead. */
     private long releasedEpoch;
@@ -369,6 +373,8 @@ public final class Replica {
             onVoteRequest(from, request, nowNs);
         } else if (message instanceof VoteAnswer answer) {
             onVoteAnswer(from, answer, nowNs);
+        } else if (message instanceof TailReport report) {
+            onTailReport(from, report);
         } else if (message instanceof TakeOver released) {
             onTakeOver(released, nowNs);
         } else if (message instanceof CopyOffer offer) {
@@ -536,11 +542,8 @@ public final class Replica {
     }
 
     private void onVoteRequest(int from, VoteRequest request, long nowNs) {
-        if (LostTail.asksOnlyVoters(request) && !copy.history().membership().isVoter(self)) {
-            outbox.send(
-                    from,
-                    new VoteAnswer(
-                            promise.epoch(), request.epoch(), true, false, 0, 0, promise.disk(), request.disk()));
+        if (LostTail.isProbe(request)) {
+            outbox.send(from, LostTail.report(self, request, promise.epoch(), ledEpoch, copy));
             return;
         }
         if (!rules.mayFound(copy.history().membership(), from)) {
@@ -606,13 +609,17 @@ public final class Replica {
                         itsDisk));
     }
 
-    private void onVoteAnswer(int from, VoteAnswer answer, long nowNs) {
+    private void onTailReport(int from, TailReport report) {
         if (lostTail != null) {
-            lostTail.onVoteAnswer(from, answer);
+            lostTail.onReport(from, report);
             if (candidacy != null) {
                 lostTail.promoted().ifPresent(outbox::onBetter);
             }
         }
+    }
+
+    private void onVoteAnswer(int from, VoteAnswer answer, long nowNs) {
+        LostTail.asReport(answer).ifPresent(report -> onTailReport(from, report));
         Candidacy candidate = candidacy;
         boolean isAnswer = candidate != null
                 && answer.asked() == candidate.epoch()
@@ -657,6 +664,7 @@ public final class Replica {
         }
         become(Role.LEADER, "elected");
         releasedEpoch = 0;
+        ledEpoch = candidate.epoch();
         leadership = new Leadership(candidate, copy, rules, config, outbox, commitPosition, nowNs);
         LOG.info("leading: partition={} node={} {}", outbox.partitionNumber(), self, leadership);
     }

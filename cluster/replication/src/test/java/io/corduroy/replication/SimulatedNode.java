@@ -116,6 +116,18 @@ final class SimulatedNode implements ReplicaOutbox {
         stopWithDamagedBatches(endPosition());
     }
 
+    /** The process dies, and everything from a position of the last segment on reads as zeros. */
+    void stopWithErasedTail(long position) {
+        LogExtent last = log().extents().get(log().extents().size() - 1);
+        stop(false);
+        byte[] bytes = disk.bytes("/" + last.file());
+        for (long bit = (position - last.startPosition()) * 8; bit < bytes.length * 8L; bit++) {
+            if ((bytes[(int) (bit / 8)] & 1 << (bit % 8)) != 0) {
+                disk.flipBit("/" + last.file(), bit);
+            }
+        }
+    }
+
     /** The process dies, and the batches that end at these positions of the last segment are damaged. */
     void stopWithDamagedBatches(long... ends) {
         LogExtent last = log().extents().get(log().extents().size() - 1);

@@ -14,6 +14,7 @@ import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.replication.PeerMessage.CopyOffer;
 import io.corduroy.replication.PeerMessage.CopyPiece;
 import io.corduroy.replication.PeerMessage.CopyRequest;
+import io.corduroy.replication.PeerMessage.TailReport;
 import io.corduroy.replication.PeerMessage.TakeOver;
 import io.corduroy.replication.PeerMessage.VoteAnswer;
 import io.corduroy.replication.PeerMessage.VoteRequest;
@@ -43,15 +44,18 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
     private static final int COPY_REQUEST = 9;
     private static final int COPY_PIECE = 10;
     private static final int REFUSED = 11;
+    private static final int TAIL_REPORT = 12;
 
     private static final int PRE_VOTE = 1;
     private static final int GRANTED = 2;
     private static final int MATCHES = 1;
+    private static final int COMPLETE = 1;
 
     private static final int MAX_NAME_BYTES = 255;
     private static final int MAX_TEXT_BYTES = 2000;
     private static final int MAX_BATCHES = 1 << 16;
     private static final int MAX_FILES = 1 << 20;
+    private static final int MAX_VOTERS = 1 << 12;
     private static final int HEAD_BYTES = 64;
 
     private final int maxFrameBytes;
@@ -76,6 +80,8 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
             return (int) (HEAD_BYTES + request.endPosition() - request.position());
         } else if (message instanceof CopyPiece piece) {
             return HEAD_BYTES + piece.bytes().remaining();
+        } else if (message instanceof TailReport report) {
+            return HEAD_BYTES + Long.BYTES * report.voters().size();
         }
         return message instanceof CopyOffer offer
                 ? HEAD_BYTES * (1 + offer.files().size())
@@ -143,6 +149,13 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
             writeAll(out, answer.matchPosition(), answer.forcedPosition(), answer.tryEpoch(), answer.tryPosition());
             out.writeZigzag(answer.sentNs());
             out.writeLong(answer.disk());
+        } else if (message instanceof TailReport report) {
+            begin(TAIL_REPORT, partition, message, out);
+            out.writeLong(report.probe());
+            writeAll(out, report.lastEpoch(), report.endPosition());
+            out.writeByte(report.complete() ? COMPLETE : 0);
+            out.writeVarint(report.voters().size());
+            report.voters().forEach(node -> out.writeVarint(node));
         } else if (message instanceof TakeOver) {
             begin(TAKE_OVER, partition, message, out);
         } else if (message instanceof CopyOffer offer) {
@@ -262,6 +275,9 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
                         readPosition(in),
                         readZigzag(in),
                         in.getLong());
+            case TAIL_REPORT ->
+                new TailReport(
+                        epoch, in.getLong(), readPosition(in), readPosition(in), in.get() == COMPLETE, readVoters(in));
             case TAKE_OVER -> new TakeOver(epoch);
             case COPY_OFFER -> readOffer(epoch, in);
             case COPY_REQUEST ->
@@ -299,6 +315,14 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
             batches.add(batch);
         }
         return new AppendRequest(epoch, position, previousEpoch, batches, commitPosition, forcedPosition, sentNs);
+    }
+
+    private static List<Integer> readVoters(ByteBuffer in) throws MalformedFrameException {
+        List<Integer> voters = new ArrayList<>();
+        for (int left = readVarint(in, MAX_VOTERS); left > 0; left--) {
+            voters.add(readVarint(in, Integer.MAX_VALUE));
+        }
+        return voters;
     }
 
     private static CopyOffer readOffer(long epoch, ByteBuffer in) throws MalformedFrameException {

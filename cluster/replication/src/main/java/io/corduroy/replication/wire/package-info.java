@@ -20,6 +20,8 @@
  *  9 COPY_REQUEST    partition:v  epoch:v  copy:v  file:v  offset:v  length:v
  * 10 COPY_PIECE      partition:v  epoch:v  copy:v  file:v  offset:v  length:v  bytes of the file
  * 11 REFUSED         why:s
+ * 12 TAIL_REPORT     partition:v  epoch:v  probe:8  lastEpoch:v  endPosition:v  flags:1 (1 complete)  count:v { voter:v }
+ *                    only in response to a VOTE_REQUEST for epoch 0, which a node sends only if it reads this frame
  * </pre>
  *
  * <p><b>HELLO and REFUSED are for ever.</b> Whoever sends a HELLO does not know yet what the other one understands. So these fields stay as they are in all versions to come; what is added

@@ -14,6 +14,7 @@ import io.corduroy.replication.PeerMessage.AppendRequest;
 import io.corduroy.replication.PeerMessage.CopyOffer;
 import io.corduroy.replication.PeerMessage.CopyPiece;
 import io.corduroy.replication.PeerMessage.CopyRequest;
+import io.corduroy.replication.PeerMessage.TailReport;
 import io.corduroy.replication.PeerMessage.TakeOver;
 import io.corduroy.replication.PeerMessage.VoteAnswer;
 import io.corduroy.replication.PeerMessage.VoteRequest;
@@ -68,7 +69,8 @@ class PeerCodecPropertyTest {
         long b = random.nextLong() >>> (1 + random.nextInt(62));
         long c = random.nextLong() >>> (1 + random.nextInt(62));
         boolean flag = random.nextBoolean();
-        return switch (random.nextInt(11)) {
+        return switch (random.nextInt(12)) {
+            case 10 -> new Said(0, new TailReport(a, random.nextLong(), b, c, flag, List.of(1, random.nextInt(999))));
             case 0 -> hello(random, "cluster " + a, "host:" + c, b);
             case 9 -> new Refused("node " + a + " is at work already");
             case 1 -> new Said(3, new VoteRequest(a, flag, b, c, a, random.nextLong()));
