@@ -448,4 +448,11 @@ public record ClusterImage(
         Node known = nodes.get(node);
         return known != null && known.present();
     }
+
+    /** Whether a partition is led by a node whose release does not know a cluster level. */
+    public boolean hasLeaderBelowLevel(int partition, int level) {
+        Partition known = partitions.get(partition);
+        Release release = known == null ? null : releases.byNode().get(known.leader());
+        return release != null && release.levels().newest() < level;
+    }
 }

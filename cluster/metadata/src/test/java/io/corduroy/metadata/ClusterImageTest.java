@@ -186,4 +186,14 @@ class ClusterImageTest {
                 .as("4 has no vote yet")
                 .containsExactly(3, 1, 2);
     }
+
+    @Test
+    void knowsWhichPartitionsAnOlderReleaseLeads() {
+        ClusterImage image = EMPTY.with(HISTORY.subList(0, 10), 1)
+                .with(List.of(new Runs(1, ClusterTwin.release(1)), new Runs(2, ClusterTwin.release(2))), 2);
+
+        assertThat(image.hasLeaderBelowLevel(1, 2)).isTrue();
+        assertThat(image.hasLeaderBelowLevel(2, 2)).isFalse();
+        assertThat(image.hasLeaderBelowLevel(3, 2)).isFalse();
+    }
 }

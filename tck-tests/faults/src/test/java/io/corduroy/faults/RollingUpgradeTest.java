@@ -21,7 +21,10 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authenticator;
 import jakarta.jms.Connection;
+import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -115,6 +118,7 @@ class RollingUpgradeTest {
             for (int node : NODES) {
                 replace(node, NEW);
                 work(history);
+                useAPartitionedQueue("partitioned-" + node);
                 assertThat(status(node, AdminColumn.LEVEL)).isEqualTo("1");
                 if (node < NODES.size()) {
                     assertThatThrownBy(() -> corduroy(AdminVerb.CLUSTER_UPGRADE))
@@ -156,6 +160,25 @@ class RollingUpgradeTest {
     private boolean isRelieved(int node) {
         Map<Integer, Integer> leaders = Leaders.byPartition(List.of(url()));
         return leaders.size() == PARTITIONS && !leaders.containsValue(node);
+    }
+
+    /** Each share asks the home before it is created, unless an old node leads that. */
+    private void useAPartitionedQueue(String name) throws JMSException {
+        corduroy(AdminVerb.QUEUE_CREATE, "name", name, "partitions", Integer.toString(PARTITIONS));
+        try (Connection connection = new CorduroyConnectionFactory(url()).createConnection()) {
+            connection.start();
+            Session session = connection.createSession();
+            Destination queue = session.createQueue(name);
+            for (int group = 0; group < 12; group++) {
+                Message message = session.createMessage();
+                message.setStringProperty("JMSXGroupID", "group " + group);
+                session.createProducer(queue).send(message);
+            }
+            MessageConsumer consumer = session.createConsumer(queue);
+            for (int i = 0; i < 12; i++) {
+                assertThat(consumer.receive(30_000)).isNotNull();
+            }
+        }
     }
 
     /** The queues q1 and q0 are on partitions 2 and 3. */

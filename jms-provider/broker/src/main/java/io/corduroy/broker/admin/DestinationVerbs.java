@@ -20,6 +20,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
@@ -206,6 +207,14 @@ final class DestinationVerbs {
             Optional<String> needed = state.replays().obstacleToDeleting(destination);
             if (needed.isPresent()) {
                 throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + needed.get());
+            }
+            // A version 1 client deletes the other shares only before the home, and level 1 looks for no stray ones.
+            if (journal.level() < ClusterLevel.L2
+                    && asked.link().protocolVersion() < ProtocolVersion.V2
+                    && fence.isDeletionCancelled(asked.link().instance(), destination)) {
+                throw new Refused(
+                        ErrorCode.IN_USE,
+                        destination.name() + " has been used during the deletion; stop its producers and try again");
             }
             journal.append(journal.write.destinationDeleted(destination.id()));
             journal.whenApplied(announcement(destination));

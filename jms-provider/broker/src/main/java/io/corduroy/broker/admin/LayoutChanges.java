@@ -96,7 +96,7 @@ final class LayoutChanges {
         return settings;
     }
 
-    /** At level 1 a share cannot ask its home, so a client that knew a deleted queue could create a share that nobody reads. */
+    /** At level 1 an older release may lead a share and not ask its home, so a client that knew a deleted queue could create a share that nobody reads. */
     boolean couldStrandSends(Destination queue, ClientInstanceId deleter) {
         return journal.level() < ClusterLevel.L2
                 && placement.isHome(queue.name())

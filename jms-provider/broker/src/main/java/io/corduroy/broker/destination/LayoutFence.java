@@ -13,6 +13,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * home has confirmed the client's count. A confirmation before the announcement leaves a share that the change finds; one
  * after it cancels the change; one after the replacement fails. A deletion is announced by reading
  * the home, as every release does first. Nothing here is durable: a new leader refuses the change.
+ *
+ * <p>Below cluster level 2, a home that an older release leads cannot be asked, and the client's count is trusted.
  */
 public final class LayoutFence {
     /** Sends to an unknown ID are rejected, which makes clients of every protocol version resolve the queue again. */
@@ -94,8 +97,9 @@ public final class LayoutFence {
             Consumer<Map<String, String>> open) {
         if (!needsConfirmation(command)) {
             Destination opened = state.destination(command.destination());
-            if (opened != null && !canConfirm()) {
-                cancelDeletions(opened);
+            if (opened != null
+                    && (journal.level() < ClusterLevel.L2 || shell.forwarder().isEmpty())) {
+                cancelDeletions(opened); // the client may create a share without a confirmation
             }
             open.accept(command.settings());
         } else if (openings.size() >= MAX_OPENING) {
@@ -118,11 +122,15 @@ public final class LayoutFence {
             return false;
         }
         Destination share = state.destination(command.destination());
-        return canConfirm() && (share == null || !isSameLayout(share.settings().toMap(), command.settings()));
+        return (share == null || !isSameLayout(share.settings().toMap(), command.settings()))
+                && canConfirm(command.destination());
     }
 
-    private boolean canConfirm() {
-        return journal.level() >= ClusterLevel.L2 && shell.forwarder().isPresent();
+    private boolean canConfirm(DestinationName share) {
+        return shell.forwarder()
+                .filter(forwarder -> journal.level() >= ClusterLevel.L2
+                        || forwarder.canConfirmOn(placement.partitionOf(share.withShare(0))))
+                .isPresent();
     }
 
     /** An explicit layout keeps its ID when it is widened. */
@@ -156,6 +164,11 @@ public final class LayoutFence {
             openings.remove(opening);
             return;
         }
+        if (!canConfirm(command.destination())) { // an older release has taken the home over
+            openings.remove(opening);
+            opening.open.accept(command.settings());
+            return;
+        }
         if (opening.ofHome.isEmpty() || opening.overtaken || share != opening.shareWhenAsked) {
             opening.shareWhenAsked = share;
             opening.overtaken = false;
@@ -177,7 +190,11 @@ public final class LayoutFence {
         }
         if (share != null && leftover) {
             // It may hold messages that were confirmed after its queue was deleted; the successor takes them over.
-            journal.append(journal.write.destinationAltered(share.id(), settings));
+            Map<String, String> recorded = new LinkedHashMap<>(settings);
+            if (journal.level() < ClusterLevel.L2) {
+                ClusterLevel.removeNewerDefaults(recorded);
+            }
+            journal.append(journal.write.destinationAltered(share.id(), recorded));
         }
         opening.open.accept(settings);
         journal.whenApplied(() -> openings.remove(opening));
@@ -257,13 +274,18 @@ public final class LayoutFence {
         }
     }
 
+    /** Whether a share may have been created again since a client began to delete the destination. */
+    public boolean isDeletionCancelled(ClientInstanceId client, Destination destination) {
+        return isHomeOfShares(destination) && !readers.remove(new Reader(client, destination.id()));
+    }
+
     /** What the destination has that keeps a client from deleting or replacing it. */
     Optional<String> obstacle(ClientInstanceId client, Destination destination, boolean replacing) {
         boolean isAnnounced = announced.remove(new Reader(client, destination.id()));
         boolean disturbed = replacing
                 ? !isAnnounced
                         && (destination.hasLayout() || destination.settings().partitions() > 1)
-                : isHomeOfShares(destination) && !readers.remove(new Reader(client, destination.id()));
+                : isDeletionCancelled(client, destination);
         if (disturbed) {
             return Optional.of("been used during the change; try again");
         }

@@ -22,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
@@ -37,6 +38,7 @@ public final class InternalClients implements Forwarder {
     private final Optional<Tunnels> tunnels;
     private final IntSupplier level;
     private BooleanSupplier caughtUp = () -> true;
+    private IntPredicate hasOlderLeader = partition -> false;
     private final Map<Purpose, Shared> shared = new EnumMap<>(Purpose.class);
 
     /**
@@ -78,6 +80,7 @@ public final class InternalClients implements Forwarder {
     public InternalClients(int node, Loop loop, FrontDoor door, LongSupplier ids, Cluster cluster) {
         this(node, loop, door, ids, Optional.of(tunnels(loop, door, cluster)), cluster::level);
         caughtUp = cluster::hasCaughtUp;
+        hasOlderLeader = partition -> cluster.hasLeaderBelowLevel(partition, ClusterLevel.L2);
     }
 
     InternalClients(
@@ -148,6 +151,11 @@ public final class InternalClients implements Forwarder {
                                 failure.code() == ErrorCode.DESTINATION_UNKNOWN
                                         ? Optional.of(Map.of())
                                         : Optional.empty())));
+    }
+
+    @Override
+    public boolean canConfirmOn(int partition) {
+        return !hasOlderLeader.test(partition);
     }
 
     @Override

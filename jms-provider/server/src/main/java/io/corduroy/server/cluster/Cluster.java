@@ -371,6 +371,11 @@ public final class Cluster implements AutoCloseable {
         return image.releases().level();
     }
 
+    /** Whether a partition is led by a node whose release does not know a cluster level. */
+    public boolean hasLeaderBelowLevel(int partition, int level) {
+        return image.hasLeaderBelowLevel(partition, level);
+    }
+
     /** Sends a part of an internal client's connection to another node; it may be dropped. */
     public void sendTunnelNote(int to, ByteBuffer note) {
         peers.note(to, TUNNEL, note);

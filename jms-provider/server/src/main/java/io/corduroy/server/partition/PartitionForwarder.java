@@ -29,6 +29,12 @@ record PartitionForwarder(CompletionStage<Forwarder> node, Consumer<Runnable> on
     }
 
     @Override
+    public boolean canConfirmOn(int partition) {
+        Forwarder started = node.toCompletableFuture().getNow(null);
+        return started == null || started.canConfirmOn(partition);
+    }
+
+    @Override
     public void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded) {
         node.thenAccept(
                 started -> started.readFullestShare(queue, row -> onPartition.accept(() -> whenEnded.accept(row))));
