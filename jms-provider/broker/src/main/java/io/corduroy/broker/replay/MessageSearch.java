@@ -8,7 +8,6 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.RecordType;
 import io.corduroy.broker.record.RelocatedRecord;
 import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.TraceIndex;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.MessageIdentity;
@@ -50,14 +49,34 @@ final class MessageSearch {
 
     /** @param beyondIndex whether to scan the unindexed part of the log if the index finds nothing */
     void find(List<Destination> among, boolean beyondIndex, Runnable then) {
-        TraceIndex index = work.state.traceIndex();
-        Runnable searchLanes = () -> {
-            destinations.addAll(copies.isEmpty() ? List.of() : among);
-            findEntries(then);
-        };
+        long endPosition = work.log.appliedPosition();
         scan(
-                index.ofMessage(id),
-                () -> scan(beyondIndex && copies.isEmpty() ? List.of(unindexedFrom(0)) : List.of(), searchLanes));
+                work.state.traceIndex().ofMessage(id),
+                () -> scan(
+                        beyondIndex && copies.isEmpty() ? List.of(unindexedFrom(0)) : List.of(),
+                        () -> searchLanes(among, endPosition, then)));
+    }
+
+    private void searchLanes(List<Destination> among, long scannedPosition, Runnable then) {
+        destinations.addAll(copies.isEmpty() ? List.of() : among);
+        findEntries(() -> followRelocations(among, scannedPosition, then));
+    }
+
+    /** The search takes many turns. If the message was relocated meanwhile, the lanes refer to its new record. */
+    private void followRelocations(List<Destination> among, long scannedPosition, Runnable then) {
+        long endPosition = work.log.appliedPosition();
+        int known = copies.size();
+        List<Span> since = work.state.traceIndex().ofMessage(id).stream()
+                .filter(span -> span.lastPosition() >= scannedPosition)
+                .map(span -> new Span(Math.max(span.firstPosition(), scannedPosition), span.lastPosition()))
+                .toList();
+        scan(since, () -> {
+            if (copies.size() > known) {
+                searchLanes(among, endPosition, then);
+            } else {
+                then.run();
+            }
+        });
     }
 
     /** The part of the log from a batch on that the index does not cover. */
