@@ -709,4 +709,12 @@ public final class PartitionEngine {
     public int preparedPartitionCount() {
         return Math.min(policies.preparedPartitionCount(), wildcardCopies.preparedPartitionCount());
     }
+
+    /** Takes over the memory limits of another configuration, after the heap was divided among more partitions. */
+    public void resizeMemory(BrokerConfig fitted) {
+        limits.memory.resize(fitted.memoryBytes());
+        dispatcher.resize(fitted.memoryBytes());
+        maintenance.resize(fitted.memoryBytes());
+        state.laneMemory().setAllowedBytes(fitted.laneMemoryBytes());
+    }
 }

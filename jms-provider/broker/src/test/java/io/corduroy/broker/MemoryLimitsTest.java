@@ -43,6 +43,18 @@ class MemoryLimitsTest {
     }
 
     @Test
+    void aSmallerShareOfTheHeapLowersTheLimitsAtOnce() {
+        client.sendIn(1, producer, queue, "measured with the former limit");
+        partition.engine.resizeMemory(BrokerConfig.builder()
+                .memoryBytes(1 << 19)
+                .laneMemoryBytes(64 << 10)
+                .build());
+
+        assertThat(fill("open transactions", i -> send(1, true))).isBetween(400, 550);
+        assertThat(partition.engine.state().laneMemory().allowedBytes()).isEqualTo(64 << 10);
+    }
+
+    @Test
     void countsWhatIsAppendedAndNotAppliedYet() {
         for (int i = 0; i < 3_000; i++) {
             client.tell(send(1, true));

@@ -4,7 +4,6 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.server.cluster.PartitionHost;
 import io.corduroy.server.config.NodeConfig;
-import io.corduroy.server.config.Settings;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.Neighbours;
 import io.corduroy.server.partition.PartitionRunner;
@@ -16,12 +15,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The runners of a node's partitions, and their count in the {@code node} file. Any thread. */
 final class NodePartitions implements PartitionHost {
-    private static final Logger LOG = LoggerFactory.getLogger(NodePartitions.class);
 
     private final NodeConfig given;
     private final Storage storage;
@@ -88,18 +84,14 @@ final class NodePartitions implements PartitionHost {
         }
     }
 
-    /** Divides the heap anew for the partitions that open from now on. */
+    /** Divides the heap anew, also for the partitions that are open. */
     synchronized void fitHeapTo(int count) {
         if (count <= fittedCount) {
             return;
         }
         fittedCount = count;
         config = HeapShares.fit(given, count, Runtime.getRuntime().maxMemory());
-        if (given.get(Settings.NODE_PARTITION_MEMORY) == 0) {
-            LOG.warn(
-                    "open partitions keep their larger memory limits until this node restarts, so the limits of all {} partitions together can exceed the heap",
-                    count);
-        }
+        runners.forEach(runner -> runner.resizeMemory(NodeLogs.broker(config)));
     }
 
     /** The configuration, with limits that fit the heap. */

@@ -3,8 +3,14 @@ package io.corduroy.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.log.storage.MemoryStorage;
+import io.corduroy.log.storage.Storage;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.partition.DiskThreads;
+import io.corduroy.server.partition.PartitionRunner;
+import io.corduroy.transport.Loops;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class HeapSharesTest {
@@ -46,5 +52,32 @@ class HeapSharesTest {
                 .isEqualTo(asked);
         assertThat(HeapShares.fit(generated, 2, 128 * MIB).toYaml())
                 .isEqualTo(HeapShares.fit(NodeConfig.defaults(), 2, 128 * MIB).toYaml());
+    }
+
+    @Test
+    void growthLowersTheLimitsOfAPartitionThatIsOpen() throws Exception {
+        NodeConfig given = NodeConfig.defaults().withAssignment("log.segment-size=8MiB");
+        Storage storage = MemoryStorage.create("test", 256 * MIB);
+        NodeIdentity.establish(storage, given);
+        try (DiskThreads disks = DiskThreads.start("test");
+                Loops loops = Loops.start("test", 1)) {
+            NodePartitions host =
+                    new NodePartitions(given, NodeIdentity.read(storage), storage, loops, disks, () -> 1_000);
+            PartitionRunner runner = host.runners().get(0);
+            PartitionStart.recover(host.config(), storage, 1, runner, () -> 1_000)
+                    .get();
+            long before = host.config().get(Settings.BACKLOG_MEMORY);
+
+            host.fitHeapTo(256);
+
+            CompletableFuture<Long> allowed = new CompletableFuture<>();
+            runner.loop()
+                    .execute(() -> runner.let(engine ->
+                            allowed.complete(engine.state().laneMemory().allowedBytes())));
+            assertThat(allowed.get())
+                    .isEqualTo(host.config().get(Settings.BACKLOG_MEMORY))
+                    .isLessThan(before);
+            runner.stop().get();
+        }
     }
 }

@@ -15,19 +15,24 @@ final class DeliveryBudget {
     /** A consumer may use this multiple of what is free, so that it never takes more than four fifths. */
     private static final int SHARE_OF_FREE = 4;
 
-    private long freeBytes;
+    private long limitBytes;
+    private long usedBytes;
 
     /** @param memoryBytes the partition's share of the heap */
     DeliveryBudget(long memoryBytes) {
-        freeBytes = memoryBytes / 8;
+        resize(memoryBytes);
+    }
+
+    void resize(long memoryBytes) {
+        limitBytes = memoryBytes / 8;
     }
 
     void use(long bytes) {
-        freeBytes -= bytes;
+        usedBytes += bytes;
     }
 
     /** Whether a consumer that accounts for this many unsettled messages may get another. */
     boolean allowsMoreThan(long messages) {
-        return messages < GUARANTEED_MESSAGES || messages * MESSAGE_BYTES < SHARE_OF_FREE * freeBytes;
+        return messages < GUARANTEED_MESSAGES || messages * MESSAGE_BYTES < SHARE_OF_FREE * (limitBytes - usedBytes);
     }
 }

@@ -64,6 +64,13 @@ public final class Dispatcher {
         indexBudget = new SelectorIndex.Budget(memoryBytes);
     }
 
+    /** Derives the limits from another share of the heap. */
+    public void resize(long memoryBytes) {
+        budget.resize(memoryBytes);
+        groupOwners.resize(memoryBytes);
+        indexBudget.resize(memoryBytes);
+    }
+
     /** Nothing is dispatched from now on. */
     public void stop() {
         stopped = true;

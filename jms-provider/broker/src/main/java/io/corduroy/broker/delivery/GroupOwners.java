@@ -18,7 +18,7 @@ final class GroupOwners {
         Consumer consumer;
     }
 
-    private final long generationSize;
+    private long generationSize;
     private NumberMap<Owner> current = new NumberMap<>();
     private NumberMap<Owner> previous = new NumberMap<>();
     /** The subscriptions whose consumers skipped a message because of an entry. */
@@ -26,6 +26,10 @@ final class GroupOwners {
 
     /** @param memoryBytes the partition's share of the heap */
     GroupOwners(long memoryBytes) {
+        resize(memoryBytes);
+    }
+
+    void resize(long memoryBytes) {
         generationSize = Math.max(16, memoryBytes / 2_048);
     }
 

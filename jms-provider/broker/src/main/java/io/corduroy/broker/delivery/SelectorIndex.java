@@ -23,10 +23,18 @@ final class SelectorIndex {
     /** How many more entries all indexes of a partition may have. */
     static final class Budget {
         private static final int ENTRY_BYTES = 64;
+        private long limit;
+        /** Negative after the limit was lowered. */
         private long free;
 
         Budget(long memoryBytes) {
-            free = memoryBytes / 32 / ENTRY_BYTES;
+            resize(memoryBytes);
+        }
+
+        void resize(long memoryBytes) {
+            long used = limit - free;
+            limit = memoryBytes / 32 / ENTRY_BYTES;
+            free = limit - used;
         }
     }
 
@@ -65,7 +73,7 @@ final class SelectorIndex {
 
     /** A consumer has read an available message and left it. */
     void onPassed(int lane, LaneProgress progress, long sequence, MessageView message) {
-        if (identifier.isEmpty() || budget.free == 0 || sequence > SEQUENCE_MASK) {
+        if (identifier.isEmpty() || budget.free <= 0 || sequence > SEQUENCE_MASK) {
             return;
         }
         LaneIndex index = find(lane);

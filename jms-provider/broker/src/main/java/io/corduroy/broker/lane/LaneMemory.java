@@ -17,11 +17,11 @@ public final class LaneMemory {
     /** Looked at in a {@link #trim} at most. */
     private static final int LOOKS = 1_024;
 
-    private final long allowedBytes;
     private final int chunkShift;
     private final Reader reader;
     private final LaneMemory withoutBound;
     private final ArrayDeque<Candidate> candidates = new ArrayDeque<>();
+    private long allowedBytes;
     private long reads;
     private long usedBytes;
     /** After the last checkpoint. */
@@ -79,6 +79,11 @@ public final class LaneMemory {
     /** What full chunks may take before they are paged out. */
     public long allowedBytes() {
         return allowedBytes;
+    }
+
+    /** Changes the bound of lanes that have one; the excess is paged out in time. */
+    public void setAllowedBytes(long value) {
+        allowedBytes = value;
     }
 
     int chunkShift() {

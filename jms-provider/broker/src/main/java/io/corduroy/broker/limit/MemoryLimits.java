@@ -70,6 +70,13 @@ public final class MemoryLimits {
         all = List.copyOf(pools.values());
     }
 
+    /** Derives the limits from another share of the heap. */
+    public void resize(long memoryBytes) {
+        for (Limit limit : Limit.values()) {
+            pool(limit).setLimitBytes(limit.bytesOf(memoryBytes));
+        }
+    }
+
     /** A destination or subscription; temporary ones and those that an operator creates may use the reserve. */
     public @Nullable String admitDestination(long bytes, boolean mayUseReserve) {
         return admit(Limit.DESTINATIONS, bytes, mayUseReserve);

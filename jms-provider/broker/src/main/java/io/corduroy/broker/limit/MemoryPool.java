@@ -25,8 +25,8 @@ final class MemoryPool {
         NONE
     }
 
-    private final long limitBytes;
     private final Supplier<Usage> measurement;
+    private long limitBytes;
     private Admits admits = Admits.ALL;
     private long usedBytes;
     private long untilMeasurementBytes;
@@ -40,6 +40,12 @@ final class MemoryPool {
     MemoryPool(long limitBytes, Supplier<Usage> measurement) {
         this.limitBytes = limitBytes;
         this.measurement = measurement;
+    }
+
+    /** What exceeds the new limit stays, and nothing is admitted until it has gone. */
+    void setLimitBytes(long value) {
+        limitBytes = value;
+        untilMeasurementBytes = 0;
     }
 
     Admits admits(long nowMs) {

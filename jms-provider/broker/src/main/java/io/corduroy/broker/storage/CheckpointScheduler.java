@@ -38,7 +38,7 @@ final class CheckpointScheduler {
     private final Effects shell;
     private final ReplicaView replication;
     private final Footprint footprint;
-    private final long pagingStepBytes;
+    private long pagingStepBytes;
     private @Nullable StateSnapshot underWay;
     private long lastStateBytes;
     private long excessBytesAtBegin;
@@ -53,7 +53,11 @@ final class CheckpointScheduler {
         this.shell = shell;
         this.replication = replication;
         this.footprint = new Footprint(state);
-        this.pagingStepBytes = config.memoryBytes() / PAGING_PART;
+        resize(config.memoryBytes());
+    }
+
+    void resize(long memoryBytes) {
+        pagingStepBytes = memoryBytes / PAGING_PART;
     }
 
     /** Begins a checkpoint if one is worth it. */
@@ -80,7 +84,8 @@ final class CheckpointScheduler {
     /** Heap that waits for a checkpoint to be freed. */
     private long excessBytes() {
         return footprint.pageableDelayedBytes()
-                + Math.max(0, state.laneMemory().usedBytes() - config.laneMemoryBytes());
+                + Math.max(
+                        0, state.laneMemory().usedBytes() - state.laneMemory().allowedBytes());
     }
 
     private boolean isWorthwhile() {

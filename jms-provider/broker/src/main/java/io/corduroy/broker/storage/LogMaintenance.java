@@ -105,4 +105,9 @@ public final class LogMaintenance {
     public void onCheckpointed(CheckpointTask.Result result) {
         checkpointing.onEnded(result, journal.nowMs());
     }
+
+    /** Paces the paging by another share of the heap. */
+    public void resize(long memoryBytes) {
+        checkpointing.resize(memoryBytes);
+    }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.server.partition;
 
+import io.corduroy.broker.BrokerConfig;
 import io.corduroy.broker.ClientInfo;
 import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
@@ -65,6 +66,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     private final TrafficCounters counters = new TrafficCounters();
     private final SendTimer sends = new SendTimer();
     private @Nullable PartitionEngine engine;
+    private @Nullable BrokerConfig fitted;
     private @Nullable ReplicaSide replica;
     private @Nullable PartitionLog log;
     private @Nullable Cancellable timer;
@@ -110,6 +112,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         loop.execute(() -> {
             whenFailed = ready::completeExceptionally;
             engine = recovered;
+            applyMemoryLimits();
             log = recoveredLog;
             alone = true;
             guarded(running -> {
@@ -150,6 +153,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     public void follow(PartitionEngine following, PartitionLog openedLog, ReplicaSide side) {
         neighbours.enter(this);
         engine = following;
+        applyMemoryLimits();
         log = openedLog;
         replica = side;
         askForEndOfTurn();
@@ -580,6 +584,20 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         timer = null;
         timerAtMs = NEVER;
         guarded(running -> running.onTimer(clockMs.getAsLong()));
+    }
+
+    /** Sets the memory limits of the engine, also of one that is being opened with former ones. Any thread. */
+    public void resizeMemory(BrokerConfig config) {
+        later(() -> {
+            fitted = config;
+            applyMemoryLimits();
+        });
+    }
+
+    private void applyMemoryLimits() {
+        if (engine != null && fitted != null) {
+            engine.resizeMemory(fitted);
+        }
     }
 
     /** From another thread, or another partition, to the loop. */
