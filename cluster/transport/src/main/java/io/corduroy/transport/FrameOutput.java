@@ -23,7 +23,7 @@ public interface FrameOutput {
 
     /**
      * Writes what remains in a buffer, whose position is left alone. A large payload is not copied but referred to until it
-     * has been written to the socket: its bytes must never change from now on.
+     * has been written to the socket: its bytes must not change before {@link Link#whenWritten} allows it.
      */
     void writePayload(ByteBuffer payload);
 

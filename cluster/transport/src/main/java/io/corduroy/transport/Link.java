@@ -52,8 +52,9 @@ public interface Link<F> {
     }
 
     /**
-     * Runs an action once the frames sent so far have been written to the socket, or the link has closed. A link without a
-     * socket runs it immediately. The action runs on the calling thread or on the link's loop.
+     * Runs an action once the frames sent so far have been written to the socket, or the link has closed and dropped
+     * them. Their payloads may then be reused. A link without a socket runs it immediately, and its payloads may not. The
+     * action runs on the calling thread or on the link's loop.
      */
     default void whenWritten(Runnable action) {
         action.run();

@@ -158,7 +158,8 @@ final class TcpSender<F> {
     }
 
     private void runWaiters() {
-        while (!waiters.isEmpty() && (stopped || waiters.element().endBytes <= writtenBytes)) {
+        boolean abandoned = stopped && batchesUnderWay == 0; // until then the socket may still read a payload
+        while (!waiters.isEmpty() && (abandoned || waiters.element().endBytes <= writtenBytes)) {
             waiters.remove().action.run();
         }
     }
@@ -250,6 +251,7 @@ final class TcpSender<F> {
         batchesUnderWay--;
         boolean writableAgain = queue.release(queuedBytes);
         if (stopped) {
+            runWaiters();
             return;
         }
         if (!done.isSuccess()) {

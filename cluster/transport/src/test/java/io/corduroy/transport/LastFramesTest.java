@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -74,6 +75,32 @@ class LastFramesTest {
 
             handler.closed.get();
             assertThat(handler.numbers).containsExactly(7L, 8L);
+        }
+    }
+
+    @Test
+    void aPayloadMayBeReusedOnceAClosedLinkHasDroppedIt() throws Exception {
+        ByteBuffer payload = ByteBuffer.allocateDirect(16 << 20);
+        CompletableFuture<Boolean> reused = new CompletableFuture<>();
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Link<Note> link = transport.connect(
+                    loops.next(), (InetSocketAddress) listener.getLocalSocketAddress(), new Handler());
+            link.send(new Note(1, payload));
+            link.whenWritten(() -> {
+                for (int at = 0; at < payload.capacity(); at += 1_024) {
+                    payload.put(at, (byte) -1);
+                }
+                reused.complete(true);
+            });
+            try (Socket peer = listener.accept()) {
+                peer.getInputStream().skipNBytes(100);
+
+                link.close("test");
+
+                assertThat(reused.get()).isTrue();
+                byte[] rest = peer.getInputStream().readAllBytes();
+                assertThat(Arrays.mismatch(rest, new byte[rest.length])).isNegative();
+            }
         }
     }
 
