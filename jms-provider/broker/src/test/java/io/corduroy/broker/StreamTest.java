@@ -9,6 +9,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.FrameVersions;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.Fetched;
+import io.corduroy.protocol.frame.StoredMessages;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.stream.StreamCursor;
 import io.corduroy.protocol.stream.Streams;
@@ -55,6 +56,12 @@ class StreamTest {
 
     private static List<String> texts(Fetched fetched) {
         List<String> texts = new ArrayList<>();
+        fetched.stored()
+                .ifPresent(stored -> stored.forEach(
+                        (timestampMs, bytes, at, length) -> texts.add((fetched.offset() + texts.size()) + " "
+                                + EncodedMessage.of(ByteBuffer.wrap(bytes, at, length))
+                                        .text()
+                                        .orElseThrow())));
         for (StreamCursor cursor = new StreamCursor(fetched.messages(), fetched.offset()); cursor.next(); ) {
             texts.add(cursor.offset() + " "
                     + EncodedMessage.of(cursor.message()).text().orElseThrow());
@@ -105,6 +112,52 @@ class StreamTest {
         partition.advance(600);
 
         assertThat(readAll()).containsExactly("0 plain", "1 committed", "2 delayed");
+    }
+
+    @Test
+    void aReadInPlaceHasTheSameMessagesAsAPackedOne() {
+        int other = client.open(TestClient.ORDERS);
+        String padding = "x".repeat(300);
+        for (int i = 0; i < 200; i++) {
+            int destination = i % 7 == 0 ? other : stream;
+            client.tell(client.draft(producer, destination, i + padding)
+                    .deliveryDelayMs(i % 11 == 0 ? 500 : 0)
+                    .frame());
+        }
+        partition.advance(600);
+        restart();
+
+        List<String> all = new ArrayList<>();
+        int inPlace = 0;
+        for (Fetched each = readInPlace(0, 50_000); each.count() > 0; each = readInPlace(all.size(), 50_000)) {
+            assertThat(texts(each)).hasSize(each.count());
+            assertThat(each.stored().map(StoredMessages::sizeBytes).orElse(0)).isLessThanOrEqualTo(50_000);
+            inPlace += each.stored().isPresent() ? each.count() : 0;
+            all.addAll(texts(each));
+        }
+
+        assertThat(all).isEqualTo(readAll());
+        assertThat(inPlace).isGreaterThan(100);
+    }
+
+    @Test
+    void aReadInPlaceCopiesMessagesThatAreASmallPartOfTheirBatch() {
+        client.tell(client.draft(producer, stream, "short").frame());
+        client.tell(client.draft(producer, stream, "x".repeat(10_000)).frame());
+        partition.settle();
+
+        Fetched small = readInPlace(0, 1);
+        Fetched large = readInPlace(1, 1);
+
+        assertThat(small.stored()).isEmpty();
+        assertThat(texts(small)).containsExactly("0 short");
+        assertThat(large.stored()).isPresent();
+        assertThat(large.count()).isOne();
+    }
+
+    private Fetched readInPlace(long offset, int maxBytes) {
+        return client.ask(
+                new ClientFrame.Read(1, client.nextRequest(), stream, 0, offset, maxBytes, 0, "", true), Fetched.class);
     }
 
     @Test

@@ -64,7 +64,12 @@ final class KafkaParsers {
         while (stored.next()) {
             ByteBuffer message = stored.message();
             EncodedMessage.of(message).validate();
-            fetched.add(stored.timestampMs(), message, message.position(), message.remaining(), Integer.MAX_VALUE);
+            fetched.add(
+                    stored.timestampMs(),
+                    message.array(),
+                    message.arrayOffset() + message.position(),
+                    message.remaining(),
+                    Integer.MAX_VALUE);
         }
         assertThat(contents(fetched.build())).isEqualTo(contents(sent));
         return true;

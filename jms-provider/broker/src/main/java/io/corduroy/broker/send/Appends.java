@@ -1,5 +1,6 @@
 package io.corduroy.broker.send;
 
+import io.corduroy.protocol.message.PlainMessage;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Quotas;
@@ -121,16 +122,22 @@ final class Appends {
     private static Contents inspect(AttachedClient client, Append append) {
         Contents contents = new Contents();
         MessageBatch messages = new MessageBatch(append.messages());
+        PlainMessage plain = new PlainMessage();
         EncodedMessage view = new EncodedMessage();
+        boolean checksEverySender = client.info.userIdRequired() || !append.messages().hasArray();
         try {
             while (contents.invalid == null && contents.groupIds.size() <= MAX_MESSAGES && messages.next()) {
                 ByteBuffer message = messages.message();
-                String groupId = view.wrap(message).groupId().orElse("");
+                boolean isPlain = !checksEverySender
+                        && plain.wrap(message.array(), message.arrayOffset() + message.position(), message.remaining());
+                String groupId = isPlain && plain.groupIdBytes() < 0
+                        ? ""
+                        : view.wrap(message).groupId().orElse("");
                 int bytes = message.remaining() + 3 * groupId.length();
                 contents.groupIds.add(groupId);
                 contents.logBytes += bytes + MESSAGE_OVERHEAD_BYTES;
                 contents.longestBytes = Math.max(contents.longestBytes, bytes);
-                contents.invalid = SenderCheck.complaint(client.info, message);
+                contents.invalid = isPlain ? null : SenderCheck.complaint(client.info, message); // it names no sender
             }
         } catch (MalformedMessageException e) {
             contents.invalid = "message " + contents.groupIds.size() + " of the batch is malformed: " + e.getMessage();

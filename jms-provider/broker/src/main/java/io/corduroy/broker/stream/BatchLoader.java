@@ -46,9 +46,11 @@ final class BatchLoader {
     void prefetch(Lane lane, long fromOffset, long endOffset, long bytes) {
         long left = Math.min(bytes, log.config().readCacheBytes() / CACHE_PART);
         long offset = fromOffset;
+        long previousCount = 1;
         while (offset < endOffset && left > 0 && reading.size() < MAX_READS) {
             long position = lane.positionOf(offset);
-            long next = endOfBatch(lane, offset, endOffset);
+            long next = endOfBatch(lane, position, offset, Math.min(offset + previousCount, endOffset) - 1, endOffset);
+            previousCount = next - offset;
             long gap = next < endOffset ? lane.positionOf(next) - position : -1;
             boolean dense = gap > 0 && gap < readAheadBytes / 4;
             if (!log.isCached(position) && readCovering(position) < 0) {
@@ -60,9 +62,9 @@ final class BatchLoader {
         }
     }
 
-    private static long endOfBatch(Lane lane, long offset, long endOffset) {
-        long position = lane.positionOf(offset);
-        long next = offset;
+    /** The first offset in another batch. Batches tend to be alike, so the search begins at a guess for the last one. */
+    private static long endOfBatch(Lane lane, long position, long offset, long guess, long endOffset) {
+        long next = lane.positionOf(guess) == position ? guess : offset;
         while (next + STRIDE < endOffset && lane.positionOf(next + STRIDE) == position) {
             next += STRIDE;
         }

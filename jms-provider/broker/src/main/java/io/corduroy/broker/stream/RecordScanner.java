@@ -32,18 +32,47 @@ final class RecordScanner {
 
     /** Reads the record at a retained offset into {@link #message}; false if its batch is not in memory. */
     boolean read(long offset) {
-        long position = lane.positionOf(offset);
-        RecordBatch current = batch;
-        if (current == null || position != batchPosition) {
-            current = loader.cached(position);
-            if (current == null) {
-                return false;
-            }
-            use(current);
+        RecordBatch current = batchOf(offset);
+        if (current == null) {
+            return false;
         }
         int index = lane.recordIndexOf(offset);
         int at = current.recordOffset(index);
         message.read(view.limit(at + current.recordLength(index)).position(at), baseTimestampMs);
         return true;
+    }
+
+    /** Locates the records from a retained offset on, as far as they are in memory and fit. */
+    RecordRuns locate(long fromOffset, int maxBytes) {
+        RecordRuns runs = new RecordRuns(maxBytes);
+        boolean more = true;
+        for (long offset = fromOffset; more && offset < lane.nextSequence(); offset = fromOffset + runs.count()) {
+            RecordBatch current = batchOf(offset);
+            int index = lane.recordIndexOf(offset);
+            more = current != null && runs.add(current, index, runLength(offset, index, current.recordCount() - index));
+        }
+        return runs;
+    }
+
+    private int runLength(long offset, int index, int limit) {
+        int length = 1;
+        while (length < limit
+                && lane.recordIndexOf(offset + length) == index + length
+                && lane.positionOf(offset + length) == batchPosition) {
+            length++;
+        }
+        return length;
+    }
+
+    private @Nullable RecordBatch batchOf(long offset) {
+        long position = lane.positionOf(offset);
+        if (batch == null || position != batchPosition) {
+            RecordBatch next = loader.cached(position);
+            if (next == null) {
+                return null;
+            }
+            use(next);
+        }
+        return batch;
     }
 }

@@ -118,7 +118,7 @@ public final class StreamReads {
         }
         PendingRead earlier = reads.put(read.key(), read);
         if (earlier != null) {
-            respond(earlier, 0, ByteBuffer.allocate(0));
+            respondEmpty(earlier);
         }
         schedule(read);
     }
@@ -251,7 +251,7 @@ public final class StreamReads {
         } else if (offset == stream.endOffset() && journal.nowMs() < read.deadlineMs) {
             parked.park(read, read.deadlineMs);
         } else if (lane == null || !lane.isRetained(offset) || read.command.maxBytes() <= 0) {
-            respond(read, 0, ByteBuffer.allocate(0));
+            respondEmpty(read);
         } else if (!read.link.isWritable()) {
             unwritable.add(read);
             parked.park(read, journal.nowMs() + UNWRITABLE_RETRY_MS);
@@ -264,31 +264,15 @@ public final class StreamReads {
     private void fill(PendingRead read, Lane lane) {
         int maxBytes = Math.min(maxResponseBytes, read.command.maxBytes());
         long offset = read.command.offset();
-        long end = lane.nextSequence();
-        RecordScanner scanner = new RecordScanner(loader, lane);
-        boolean evicted = false;
-        if (read.loaded != null) {
-            evicted = loader.cached(read.loaded.position()) == null;
-            scanner.use(read.loaded);
-        }
-        EntryPacker packer = new EntryPacker(maxBytes, end - offset);
-        Selector selector = read.selector;
-        for (long limit = selector == null ? end : Math.min(end, offset + SELECTED_PER_READ);
-                offset < limit && scanner.read(offset);
-                offset++) {
-            if (selector != null && !selector.matches(view.of(scanner.message, state.logId()))) {
-                packer.skip();
-            } else if (!packer.add(scanner.message)) {
-                break;
-            }
-        }
+        boolean evicted = read.loaded != null && loader.cached(read.loaded.position()) == null;
+        ServerFrame.Fetched response = collect(read, lane, maxBytes);
         // Once only without progress: in a small cache, reading ahead can evict the awaited batch.
-        if (!evicted && (packer.count() > 0 || !read.prefetched)) {
+        if (!evicted && (response.count() > 0 || !read.prefetched)) {
             read.prefetched = true;
-            loader.prefetch(lane, offset, end, 3L * maxBytes);
+            loader.prefetch(lane, offset + response.count(), lane.nextSequence(), 3L * maxBytes);
         }
-        if (packer.count() > 0) {
-            respond(read, packer.count(), packer.finish());
+        if (response.count() > 0) {
+            end(read, response);
         } else {
             long position = lane.positionOf(offset);
             loader.await(position, () -> {
@@ -298,22 +282,58 @@ public final class StreamReads {
         }
     }
 
+    /** A response with the messages that are in memory. */
+    private ServerFrame.Fetched collect(PendingRead read, Lane lane, int maxBytes) {
+        long offset = read.command.offset();
+        long end = lane.nextSequence();
+        Selector selector = read.selector;
+        if (read.command.inPlace() && selector == null) {
+            RecordRuns runs = scanner(read, lane).locate(offset, maxBytes);
+            if (!runs.isSparse()) {
+                return fetched(read, runs.count(), ByteBuffer.allocate(0), runs);
+            }
+        }
+        RecordScanner scanner = scanner(read, lane);
+        EntryPacker packer = new EntryPacker(maxBytes, end - offset);
+        for (long limit = selector == null ? end : Math.min(end, offset + SELECTED_PER_READ);
+                offset < limit && scanner.read(offset);
+                offset++) {
+            if (selector != null && !selector.matches(view.of(scanner.message, state.logId()))) {
+                packer.skip();
+            } else if (!packer.add(scanner.message)) {
+                break;
+            }
+        }
+        return fetched(read, packer.count(), packer.finish(), null);
+    }
+
+    private RecordScanner scanner(PendingRead read, Lane lane) {
+        RecordScanner scanner = new RecordScanner(loader, lane);
+        if (read.loaded != null) {
+            scanner.use(read.loaded);
+        }
+        return scanner;
+    }
+
     private ServerFrame deleted(long requestId, Destination stream) {
         return new ServerFrame.Failed(
                 partition, requestId, ErrorCode.DESTINATION_UNKNOWN, stream.name() + " was deleted");
     }
 
-    private void respond(PendingRead read, int count, ByteBuffer messages) {
-        end(
-                read,
-                new ServerFrame.Fetched(
-                        partition,
-                        read.command.requestId(),
-                        read.stream.startOffset(),
-                        read.stream.endOffset(),
-                        read.command.offset(),
-                        count,
-                        messages));
+    private void respondEmpty(PendingRead read) {
+        end(read, fetched(read, 0, ByteBuffer.allocate(0), null));
+    }
+
+    private ServerFrame.Fetched fetched(PendingRead read, int count, ByteBuffer packed, @Nullable RecordRuns stored) {
+        return new ServerFrame.Fetched(
+                partition,
+                read.command.requestId(),
+                read.stream.startOffset(),
+                read.stream.endOffset(),
+                read.command.offset(),
+                count,
+                packed,
+                Optional.ofNullable(stored));
     }
 
     private void end(PendingRead read, ServerFrame response) {

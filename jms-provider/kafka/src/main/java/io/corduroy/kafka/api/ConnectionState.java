@@ -35,7 +35,7 @@ public final class ConnectionState {
         clientSoftware = name;
     }
 
-    /** Defers a task until the current request's response has been written to the socket. */
+    /** Defers a task until the current request's response has been written to the socket, or the connection has closed. */
     public void afterResponse(Runnable task) {
         afterResponse.add(task);
     }

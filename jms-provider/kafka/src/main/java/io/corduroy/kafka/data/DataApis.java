@@ -16,6 +16,8 @@ public final class DataApis {
     /** Prepared batches take at most this part of the heap. */
     private static final int READ_AHEAD_HEAP_PART = 32;
 
+    private static final int MAX_POOLED_BUFFERS = 32;
+
     private DataApis() {}
 
     public static void register(Apis apis, NodeConfig config) {
@@ -23,11 +25,12 @@ public final class DataApis {
         // Clients use version 3 or later, but librdkafka compresses only if version 0 is advertised.
         apis.add(ApiKeys.PRODUCE, 0, 8, ProduceRequestData.class, produce);
         apis.add(ApiKeys.INIT_PRODUCER_ID, 0, 4, InitProducerIdRequestData.class, produce::initProducerId);
-        Semaphore permits = new Semaphore(
-                (int) (Runtime.getRuntime().maxMemory() / READ_AHEAD_HEAP_PART / PartitionFetch.MAX_BYTES));
+        int batches = (int) (Runtime.getRuntime().maxMemory() / READ_AHEAD_HEAP_PART / PartitionFetch.MAX_BYTES);
+        Semaphore permits = new Semaphore(batches);
+        BufferPool pool = new BufferPool(Math.min(batches, MAX_POOLED_BUFFERS));
         apis.add(ApiKeys.FETCH, 4, 11, FetchRequestData.class, (call, request) -> {
             ReadAhead ahead = call.connection()
-                    .get(ReadAhead.class, () -> new ReadAhead(call.session().loop(), permits));
+                    .get(ReadAhead.class, () -> new ReadAhead(call.session().loop(), permits, pool));
             return new FetchOperation(call, ahead, request).start();
         });
         apis.add(ApiKeys.LIST_OFFSETS, 1, 5, ListOffsetsRequestData.class, new ListOffsetsHandler());

@@ -70,7 +70,10 @@ final class FetchOperation {
     }
 
     CompletableFuture<FetchResponseData> start() {
-        connection.afterResponse(() -> hold(-heldBytes));
+        connection.afterResponse(() -> {
+            hold(-heldBytes);
+            partitions.forEach(PartitionFetch::release);
+        });
         toRead.addAll(partitions);
         advance();
         return done;

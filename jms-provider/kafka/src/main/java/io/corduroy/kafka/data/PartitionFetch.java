@@ -1,10 +1,8 @@
 package io.corduroy.kafka.data;
 
 import io.corduroy.kafka.api.Call;
-import io.corduroy.kafka.record.BatchWriter;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Fetched;
-import io.corduroy.protocol.stream.StreamCursor;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -17,9 +15,6 @@ final class PartitionFetch {
 
     static final int MAX_BYTES = 1024 * 1024;
 
-    /** A record is usually at least this much shorter than the entry that it is made of. */
-    private static final int SAVED_BYTES = 12;
-
     /** A read ends the earlier one of the same reader. */
     private static final int FETCH_READER = 0;
 
@@ -30,17 +25,19 @@ final class PartitionFetch {
     private final String topic;
     private final int maxBytes;
     private final PartitionData result;
-    private BatchWriter batch;
-    private @Nullable BatchWriter prepared;
+    private FetchedBatch batch;
+    private @Nullable FetchedBatch prepared;
     private @Nullable Share opened;
     private boolean failed;
+    private boolean readsAhead;
+    private boolean released;
 
     PartitionFetch(Call call, ReadAhead ahead, String topic, FetchPartition wanted, PartitionData result) {
         this.call = call;
         this.ahead = ahead;
         this.topic = topic;
         this.maxBytes = Math.max(0, Math.min(wanted.partitionMaxBytes(), MAX_BYTES));
-        this.batch = new BatchWriter(wanted.fetchOffset());
+        this.batch = ahead.emptyBatch(wanted.fetchOffset());
         this.result = result.setPartitionIndex(wanted.partition()).setHighWatermark(-1);
     }
 
@@ -57,7 +54,10 @@ final class PartitionFetch {
             }
             // Even with a prepared batch, the broker checks leadership, rights and retention.
             return ahead.take(share, batch.nextOffset()).thenCompose(ready -> {
-                prepared = ready.sizeBytes() > 0 && ready.sizeBytes() <= bytes ? ready : null;
+                prepared = ready;
+                if (released || ready.sizeBytes() == 0 || ready.sizeBytes() > bytes) {
+                    discardPrepared();
+                }
                 return request(FETCH_READER, prepared == null ? bytes : 0, 0);
             });
         });
@@ -83,7 +83,9 @@ final class PartitionFetch {
                                 reader,
                                 batch.nextOffset(),
                                 bytes,
-                                waitMs));
+                                waitMs,
+                                "",
+                                true));
     }
 
     /**
@@ -99,25 +101,21 @@ final class PartitionFetch {
         if (fetched.isOutOfRange()) {
             fail(Errors.OFFSET_OUT_OF_RANGE);
         } else if (prepared == null) {
-            convert(fetched, batch, Math.min(maxBytes, before + roomBytes), first);
+            batch.add(fetched, Math.min(maxBytes, before + roomBytes), first);
         } else if (prepared.sizeBytes() <= roomBytes) {
+            batch.release();
             batch = prepared;
+            prepared = null;
         }
-        prepared = null;
+        discardPrepared();
         return batch.sizeBytes() - before;
     }
 
-    private static BatchWriter convert(Fetched fetched, BatchWriter into, int limitBytes, boolean first) {
-        into.reserve(Math.min(
-                limitBytes - into.sizeBytes(), fetched.messages().remaining() - fetched.count() * SAVED_BYTES));
-        StreamCursor cursor = new StreamCursor(fetched.messages(), fetched.offset());
-        int allowed = first ? Integer.MAX_VALUE : limitBytes;
-        while (cursor.next()
-                && into.add(
-                        cursor.timestampMs(), cursor.buffer(), cursor.messageAt(), cursor.messageBytes(), allowed)) {
-            allowed = limitBytes;
+    private void discardPrepared() {
+        if (prepared != null) {
+            prepared.release();
+            prepared = null;
         }
-        return into;
     }
 
     void fail(Throwable failure) {
@@ -139,19 +137,20 @@ final class PartitionFetch {
 
     void finish() {
         result.setRecords(batch.build());
-        Share share = opened;
-        if (share != null
-                && !failed
+        readsAhead = !failed
                 && batch.sizeBytes() > 0
                 && !isAtEnd()
-                && !call.connection().isMemoryLow()) {
-            long next = batch.nextOffset();
-            call.connection()
-                    .afterResponse(() -> ahead.prepare(
-                            share,
-                            next,
-                            () -> request(AHEAD_READER, maxBytes, 0)
-                                    .thenApply(fetched -> convert(fetched, new BatchWriter(next), maxBytes, false))));
+                && !call.connection().isMemoryLow();
+    }
+
+    /** The response has been written, or the connection has closed. */
+    void release() {
+        released = true;
+        discardPrepared();
+        batch.release();
+        result.setRecords(null); // a read that still waits refers to the response
+        if (readsAhead && opened != null) {
+            ahead.prepare(opened, batch.nextOffset(), maxBytes, () -> request(AHEAD_READER, maxBytes, 0));
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.corduroy.kafka.data;
 
 import io.corduroy.kafka.api.Futures;
-import io.corduroy.kafka.record.BatchWriter;
+import io.corduroy.protocol.frame.ServerFrame.Fetched;
 import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.Loop;
 import java.util.HashMap;
@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The batches that one connection's client will probably fetch next. A client fetches a partition again only when it has
@@ -20,46 +19,64 @@ final class ReadAhead {
     private static final int MAX_BATCHES = 16;
     private static final int KEEP_MS = 2_000;
 
-    /** The batch is empty if the read has failed. */
-    private record Prepared(long offset, CompletableFuture<BatchWriter> batch, Cancellable expiry) {}
+    private record Prepared(long offset, FetchedBatch batch, CompletableFuture<?> filled, Cancellable expiry) {}
 
     private final Loop loop;
     private final Semaphore permits;
+    private final BufferPool pool;
     private final Map<Share, Prepared> prepared = new HashMap<>();
 
-    /** All connections share the permits, one for each batch. */
-    ReadAhead(Loop loop, Semaphore permits) {
+    /** All connections share the permits, one for each batch, and the pool. */
+    ReadAhead(Loop loop, Semaphore permits, BufferPool pool) {
         this.loop = loop;
         this.permits = permits;
+        this.pool = pool;
+    }
+
+    FetchedBatch emptyBatch(long offset) {
+        return new FetchedBatch(pool, offset);
     }
 
     /** Starts a read, unless a limit is reached. */
-    void prepare(Share share, long offset, Supplier<CompletableFuture<BatchWriter>> read) {
-        remove(share);
+    void prepare(Share share, long offset, int maxBytes, Supplier<CompletableFuture<Fetched>> read) {
+        discard(share);
         if (prepared.size() < MAX_BATCHES && permits.tryAcquire()) {
-            prepared.put(
-                    share,
-                    new Prepared(
-                            offset,
-                            Futures.attempt(read).exceptionally(failure -> new BatchWriter(offset)),
-                            loop.schedule(KEEP_MS, () -> remove(share))));
+            FetchedBatch batch = emptyBatch(offset);
+            CompletableFuture<?> filled = Futures.attempt(read).thenAccept(fetched -> {
+                batch.add(fetched, maxBytes, false);
+                batch.build(); // computes the checksum before the client waits for it
+            });
+            prepared.put(share, new Prepared(offset, batch, filled, loop.schedule(KEEP_MS, () -> discard(share))));
         }
     }
 
-    /** The batch that was prepared for this offset, or an empty one. */
-    CompletableFuture<BatchWriter> take(Share share, long offset) {
-        Prepared found = remove(share);
-        return found != null && found.offset() == offset
-                ? found.batch()
-                : CompletableFuture.completedFuture(new BatchWriter(offset));
+    /** The batch that was prepared for this offset, or an empty one. The caller releases it. */
+    CompletableFuture<FetchedBatch> take(Share share, long offset) {
+        Prepared found = prepared.get(share);
+        if (found == null || found.offset() != offset) {
+            discard(share);
+            return CompletableFuture.completedFuture(emptyBatch(offset));
+        }
+        remove(share, found);
+        return found.filled().handle((filled, failure) -> {
+            if (failure != null) {
+                found.batch().release();
+            }
+            return found.batch();
+        });
     }
 
-    private @Nullable Prepared remove(Share share) {
-        Prepared found = prepared.remove(share);
+    private void discard(Share share) {
+        Prepared found = prepared.get(share);
         if (found != null) {
-            found.expiry().cancel();
-            permits.release();
+            remove(share, found);
+            found.batch().release();
         }
-        return found;
+    }
+
+    private void remove(Share share, Prepared found) {
+        prepared.remove(share);
+        found.expiry().cancel();
+        permits.release();
     }
 }

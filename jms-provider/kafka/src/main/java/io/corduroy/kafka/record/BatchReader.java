@@ -25,6 +25,9 @@ public final class BatchReader {
     private static final int MAX_HEADERS = 10_000;
     private static final int MIN_RECORD_BYTES = 7;
 
+    /** An entry's head, the message's flags and the length of its group ID. */
+    private static final int MAX_PLAIN_HEAD_BYTES = MessageBatch.ENTRY_HEAD_BYTES + 4;
+
     private final Decompression decompression;
     private final int maxRecordBytes;
     private final String sender;
@@ -109,22 +112,13 @@ public final class BatchReader {
             throw Errors.INVALID_TIMESTAMP.exception("timestamp " + timestampMs + " is negative");
         }
         ByteUtils.readVarint(in); // the offset delta: the broker assigns offsets
-        ByteBuffer key = readField(in);
-        ByteBuffer value = readField(in);
-        List<Header> headers = readHeaders(in);
-        require(in.position() - start == length, "a record's length is wrong");
-
         int entryAt = out.position();
-        if (value != null && headers.isEmpty() && sender.isEmpty() && (key == null || RecordToMessage.isGroupId(key))) {
-            out = Buffers.withRoom(out, MessageBatch.ENTRY_HEAD_BYTES + length)
-                    .putLong(timestampMs)
-                    .putInt(0);
-            int messageAt = out.position();
-            MessageEncoder.putBytesHeader(out, key);
-            Buffers.append(out, value);
-            out.putInt(messageAt - Integer.BYTES, out.position() - messageAt);
-        } else {
-            ByteBuffer message = RecordToMessage.encode(new KafkaRecord(key, value, headers), sender);
+        int fieldsAt = in.position();
+        if (!sender.isEmpty() || !copyPlain(in, timestampMs, start + length)) {
+            in.position(fieldsAt);
+            KafkaRecord record = new KafkaRecord(readField(in), readField(in), readHeaders(in));
+            require(in.position() - start == length, "a record's length is wrong");
+            ByteBuffer message = RecordToMessage.encode(record, sender);
             out = Buffers.withRoom(out, MessageBatch.ENTRY_HEAD_BYTES + message.remaining());
             MessageBatch.put(out, timestampMs, message);
         }
@@ -132,6 +126,31 @@ public final class BatchReader {
         if (remainingBytes < 0) {
             throw Errors.MESSAGE_TOO_LARGE.exception("the request has too many records; lower max.request.size");
         }
+    }
+
+    /** Converts a well-formed record that has a value, no headers, and no key or a group ID. False for any other. */
+    private boolean copyPlain(ByteBuffer in, long timestampMs, int end) {
+        ByteBuffer key = readField(in);
+        int valueBytes = ByteUtils.readVarint(in);
+        int valueAt = in.position();
+        if (valueBytes < 0
+                || end > in.limit()
+                || (long) valueAt + valueBytes + 1 != end
+                || in.get(end - 1) != 0
+                || (key != null && !RecordToMessage.isGroupId(key))) {
+            return false;
+        }
+        int keyBytes = key == null ? 0 : key.remaining();
+        ByteBuffer to = Buffers.withRoom(out, MAX_PLAIN_HEAD_BYTES + keyBytes + valueBytes);
+        int messageAt = to.position() + MessageBatch.ENTRY_HEAD_BYTES;
+        MessageEncoder.putBytesHeader(to.position(messageAt), key);
+        int bodyAt = to.position();
+        in.get(valueAt, to.array(), to.arrayOffset() + bodyAt, valueBytes).position(end);
+        to.putLong(messageAt - MessageBatch.ENTRY_HEAD_BYTES, timestampMs)
+                .putInt(messageAt - Integer.BYTES, bodyAt + valueBytes - messageAt)
+                .position(bodyAt + valueBytes);
+        out = to;
+        return true;
     }
 
     private static List<Header> readHeaders(ByteBuffer in) {

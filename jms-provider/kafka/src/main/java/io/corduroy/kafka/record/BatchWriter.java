@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
+import io.corduroy.protocol.message.PlainMessage;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
-import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -19,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class BatchWriter {
 
     private static final int HEADER_BYTES = DefaultRecordBatch.RECORD_BATCH_OVERHEAD;
-    private static final Header[] NO_HEADERS = {};
 
     private final long baseOffset;
+    private final PlainMessage plain = new PlainMessage();
     private final EncodedMessage view = new EncodedMessage();
     private ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES).position(HEADER_BYTES);
     private int count;
@@ -45,41 +47,92 @@ public final class BatchWriter {
         out = Buffers.withRoom(out, bytes);
     }
 
-    /** Adds the message that lies in a part of a buffer, or returns false if the batch would exceed {@code maxBytes}. */
-    public boolean add(long timestampMs, ByteBuffer buffer, int messageAt, int messageBytes, int maxBytes) {
-        KafkaRecord record;
-        try {
-            record = MessageToRecord.decode(view.wrap(buffer, messageAt, messageBytes));
-        } catch (MalformedMessageException e) {
-            record = MessageToRecord.malformed(buffer.slice(messageAt, messageBytes));
-        }
+    /** Continues in an empty buffer, which is replaced if it turns out too small. */
+    public void moveTo(ByteBuffer buffer) {
+        out = buffer.put(out.flip());
+    }
+
+    /** Adds the message that lies in a part of an array, or returns false if the batch would exceed {@code maxBytes}. */
+    public boolean add(long timestampMs, byte[] bytes, int messageAt, int messageBytes, int maxBytes) {
         if (count == 0) {
             baseTimestampMs = Math.max(0, timestampMs);
         }
         long delayMs = timestampMs - baseTimestampMs;
-        Header[] headers =
-                record.headers().isEmpty() ? NO_HEADERS : record.headers().toArray(NO_HEADERS);
-        int bodyBytes = DefaultRecord.sizeOfBodyInBytes(
-                count, delayMs, lengthOf(record.key()), lengthOf(record.value()), headers);
-        int recordBytes = ByteUtils.sizeOfVarint(bodyBytes) + bodyBytes;
-        if (out.position() + recordBytes > maxBytes) {
+        boolean added = plain.wrap(bytes, messageAt, messageBytes)
+                ? addPlain(delayMs, bytes, messageAt + messageBytes, maxBytes)
+                : add(delayMs, decode(ByteBuffer.wrap(bytes, messageAt, messageBytes)), maxBytes);
+        if (added) {
+            maxTimestampMs = Math.max(maxTimestampMs, timestampMs);
+            count++;
+        }
+        return added;
+    }
+
+    private boolean addPlain(long delayMs, byte[] bytes, int end, int maxBytes) {
+        int keyBytes = plain.groupIdBytes();
+        int valueBytes = end - plain.bodyAt();
+        int at = begin(delayMs, sizeOfField(keyBytes) + sizeOfField(valueBytes) + 1, maxBytes);
+        if (at < 0) {
             return false;
         }
-        reserve(recordBytes);
-        ByteUtils.writeVarint(bodyBytes, out);
-        out.put((byte) 0); // attributes
-        ByteUtils.writeVarlong(delayMs, out);
-        ByteUtils.writeVarint(count, out);
+        ByteBuffer to = out;
+        at = putVarint(to, at, keyBytes);
+        if (keyBytes > 0) {
+            to.put(at, bytes, plain.groupIdAt(), keyBytes);
+            at += keyBytes;
+        }
+        at = putVarint(to, at, valueBytes);
+        to.put(at, bytes, plain.bodyAt(), valueBytes);
+        to.position(putVarint(to, at + valueBytes, 0)); // no headers
+        return true;
+    }
+
+    private KafkaRecord decode(ByteBuffer message) {
+        try {
+            return MessageToRecord.decode(view.wrap(message));
+        } catch (MalformedMessageException e) {
+            return MessageToRecord.malformed(message);
+        }
+    }
+
+    private boolean add(long delayMs, KafkaRecord record, int maxBytes) {
+        int fieldBytes = sizeOfField(lengthOf(record.key()))
+                + sizeOfField(lengthOf(record.value()))
+                + ByteUtils.sizeOfVarint(record.headers().size());
+        List<@Nullable ByteBuffer> headerFields = new ArrayList<>();
+        for (Header header : record.headers()) {
+            headerFields.add(ByteBuffer.wrap(header.key().getBytes(UTF_8)));
+            headerFields.add(header.value() == null ? null : ByteBuffer.wrap(header.value()));
+        }
+        for (ByteBuffer field : headerFields) {
+            fieldBytes += sizeOfField(lengthOf(field));
+        }
+        int at = begin(delayMs, fieldBytes, maxBytes);
+        if (at < 0) {
+            return false;
+        }
+        out.position(at);
         writeField(record.key());
         writeField(record.value());
-        ByteUtils.writeVarint(headers.length, out);
-        for (Header header : headers) {
-            writeField(ByteBuffer.wrap(header.key().getBytes(UTF_8)));
-            writeField(header.value() == null ? null : ByteBuffer.wrap(header.value()));
-        }
-        maxTimestampMs = Math.max(maxTimestampMs, timestampMs);
-        count++;
+        ByteUtils.writeVarint(record.headers().size(), out);
+        headerFields.forEach(this::writeField);
         return true;
+    }
+
+    /** Makes room for a record and writes what precedes its key. Returns the key's index, or -1 if it does not fit. */
+    private int begin(long delayMs, int fieldBytes, int maxBytes) {
+        int bodyBytes = 1 + ByteUtils.sizeOfVarlong(delayMs) + ByteUtils.sizeOfVarint(count) + fieldBytes;
+        int recordBytes = ByteUtils.sizeOfVarint(bodyBytes) + bodyBytes;
+        if (recordBytes > maxBytes - out.position()) {
+            return -1;
+        }
+        if (recordBytes > out.remaining()) {
+            reserve(recordBytes);
+        }
+        ByteBuffer to = out;
+        int at = putVarint(to, to.position(), bodyBytes);
+        to.put(at, (byte) 0); // attributes
+        return putVarint(to, putVarint(to, at + 1, delayMs), count);
     }
 
     /** Ends the batch. */
@@ -114,6 +167,22 @@ public final class BatchWriter {
         if (field != null) {
             Buffers.append(out, field);
         }
+    }
+
+    /** Writes a zigzag varint and returns the index after it. */
+    private static int putVarint(ByteBuffer to, int index, long value) {
+        int at = index;
+        long rest = (value << 1) ^ (value >> 63);
+        while ((rest & ~0x7fL) != 0) {
+            to.put(at++, (byte) (rest | 0x80));
+            rest >>>= 7;
+        }
+        to.put(at, (byte) rest);
+        return at + 1;
+    }
+
+    private static int sizeOfField(int lengthBytes) {
+        return ByteUtils.sizeOfVarint(lengthBytes) + Math.max(0, lengthBytes);
     }
 
     private static int lengthOf(@Nullable ByteBuffer field) {

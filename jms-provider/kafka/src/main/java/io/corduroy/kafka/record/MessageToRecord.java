@@ -31,9 +31,7 @@ final class MessageToRecord {
      */
     static KafkaRecord decode(EncodedMessage message) {
         ByteBuffer groupId = message.groupIdBytes().orElse(null);
-        if (message.isPlain()) {
-            return new KafkaRecord(groupId, message.body(), List.of());
-        }
+
         OpaqueField opaque = message.opaque().map(OpaqueField::decode).orElse(OpaqueField.NONE);
         List<Header> headers = opaque.headers().isEmpty() ? headersOf(message) : new ArrayList<>(opaque.headers());
         ByteBuffer value = message.bodyType() == BodyType.NONE || message.hasNullText() ? null : message.body();

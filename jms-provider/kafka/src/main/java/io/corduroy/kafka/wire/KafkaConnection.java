@@ -281,6 +281,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             if (link.isOpen()) {
                 link.close(reason);
             }
+            state.drainDeferred(link::whenWritten);
         }
     }
 }

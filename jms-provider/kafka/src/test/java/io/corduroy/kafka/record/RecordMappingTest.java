@@ -83,7 +83,7 @@ class RecordMappingTest {
 
     private static SimpleRecord fetch(ByteBuffer message) {
         BatchWriter writer = new BatchWriter(0);
-        writer.add(0, message, 0, message.remaining(), LIMIT);
+        writer.add(0, Buffers.toArray(message), 0, message.remaining(), LIMIT);
         return contents(writer).get(0);
     }
 
@@ -102,7 +102,12 @@ class RecordMappingTest {
                 ByteBuffer message = stored.message();
                 EncodedMessage.of(message).validate();
                 assertThat(EncodedMessage.of(message).propertyNames()).isSubsetOf("a", "b", "c-d", "ü");
-                writer.add(stored.timestampMs(), message, message.position(), message.remaining(), LIMIT);
+                writer.add(
+                        stored.timestampMs(),
+                        message.array(),
+                        message.arrayOffset() + message.position(),
+                        message.remaining(),
+                        LIMIT);
             }
             assertThat(contents(writer)).isEqualTo(List.of(sent));
         }

@@ -962,6 +962,7 @@ public sealed interface ClientFrame extends Frame {
      * @param maxBytes the limit of the response, which the first message may exceed; 0 returns no message
      * @param waitMs how long to wait if the offset is the end offset
      * @param selector empty for all messages
+     * @param inPlace whether the response may refer to the broker's memory; not encoded, so false over a socket
      */
     record Read(
             int partition,
@@ -971,9 +972,15 @@ public sealed interface ClientFrame extends Frame {
             long offset,
             int maxBytes,
             int waitMs,
-            String selector)
+            String selector,
+            boolean inPlace)
             implements Command {
-        /** Reads all messages. */
+        /** Reads into a packed response. */
+        public Read(int partition, long requestId, int destinationId, int readerId, long offset, int maxBytes, int waitMs, String selector) {
+            this(partition, requestId, destinationId, readerId, offset, maxBytes, waitMs, selector, false);
+        }
+
+        /** Reads all messages into a packed response. */
         public Read(
                 int partition, long requestId, int destinationId, int readerId, long offset, int maxBytes, int waitMs) {
             this(partition, requestId, destinationId, readerId, offset, maxBytes, waitMs, "");

@@ -12,6 +12,7 @@ import io.corduroy.protocol.ProtocolVersion;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What a server says. */
 public sealed interface ServerFrame extends Frame {
@@ -647,6 +648,7 @@ public sealed interface ServerFrame extends Frame {
      * @param offset the requested offset
      * @param count how many offsets the response covers; without a selector, each has a message
      * @param messages entries as {@code StreamCursor} reads them
+     * @param stored takes the place of the entries; only for a read {@linkplain ClientFrame.Read#inPlace in place}
      */
     record Fetched(
             int partition,
@@ -655,8 +657,21 @@ public sealed interface ServerFrame extends Frame {
             long endOffset,
             long offset,
             int count,
-            ByteBuffer messages)
+            ByteBuffer messages,
+            Optional<StoredMessages> stored)
             implements ServerFrame {
+        /** A packed response. */
+        public Fetched(
+                int partition,
+                long requestId,
+                long startOffset,
+                long endOffset,
+                long offset,
+                int count,
+                ByteBuffer messages) {
+            this(partition, requestId, startOffset, endOffset, offset, count, messages, Optional.empty());
+        }
+
         /** Whether the requested offset is no longer retained, or is beyond the end offset. */
         public boolean isOutOfRange() {
             return count == 0 && (offset < startOffset || offset > endOffset);

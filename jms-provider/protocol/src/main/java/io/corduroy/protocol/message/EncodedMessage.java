@@ -155,12 +155,6 @@ public final class EncodedMessage {
         return slice(HeaderFlags.OPAQUE);
     }
 
-    /** Whether this is uncompressed bytes or text with no header field but JMSXGroupID. */
-    public boolean isPlain() {
-        int flags = readFlags() & ~HeaderFlags.GROUP_ID;
-        return flags < BODY_TYPES.length && (BODY_TYPES[flags] == BodyType.BYTES || BODY_TYPES[flags] == BodyType.TEXT);
-    }
-
     /** The message as a client of protocol version 1 can read it: the same buffer unless it has an opaque field. */
     public static ByteBuffer withoutOpaque(ByteBuffer message) {
         try {

@@ -1,5 +1,6 @@
 package io.corduroy.protocol.codec;
 
+import java.util.Optional;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
@@ -31,6 +32,9 @@ final class ArbitraryFrames {
     /** Fields that may be negative; all other numbers are counts and names. */
     private static final Set<String> SIGNED =
             Set.of("node", "leaderNode", "timestampMs", "expirationMs", "deliveryTimeMs", "high", "low", "logId");
+
+    /** Fields that only frames within the broker's process have, with their values on a socket. */
+    private static final Map<String, Object> IN_PROCESS = Map.of("inPlace", false, "stored", Optional.empty());
 
     private ArbitraryFrames() {}
 
@@ -73,7 +77,9 @@ final class ArbitraryFrames {
     }
 
     private static Arbitrary<Object> ofField(String name, Class<?> type, Type generic) {
-        if (type == boolean.class) {
+        if (IN_PROCESS.containsKey(name)) {
+            return Arbitraries.just(IN_PROCESS.get(name));
+        } else if (type == boolean.class) {
             return Arbitraries.of(true, false).map(value -> value);
         } else if (name.equals("sentLane")) {
             return Arbitraries.integers().between(-1, LaneRange.LANES - 1).map(value -> value);

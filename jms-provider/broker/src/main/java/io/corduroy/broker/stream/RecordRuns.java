@@ -1,0 +1,91 @@
+package io.corduroy.broker.stream;
+
+import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.frame.StoredMessages;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The messages of a response as runs of neighbouring records in log batches. The partition neither decodes nor copies
+ * them, and does not touch this object after it has responded.
+ */
+final class RecordRuns implements StoredMessages {
+    /** A response keeps its batches in memory, but its reader accounts only for the messages. */
+    private static final int MAX_BATCH_BYTES_PER_BYTE = 2;
+
+    private record Run(RecordBatch batch, int firstIndex, int endIndex) {}
+
+    private final int maxBytes;
+    private final List<Run> runs = new ArrayList<>();
+    private int count;
+    private int sizeBytes;
+    private long batchBytes;
+
+    RecordRuns(int maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** Adds the records that fit, and the very first in any case. Returns whether all did. */
+    boolean add(RecordBatch batch, int firstIndex, int recordCount) {
+        int fitting = recordCount;
+        if (lengthOf(batch, firstIndex, fitting) > maxBytes - sizeBytes) {
+            fitting = count == 0 ? 1 : 0;
+            while (fitting < recordCount && lengthOf(batch, firstIndex, fitting + 1) <= maxBytes - sizeBytes) {
+                fitting++;
+            }
+        }
+        if (fitting > 0) {
+            if (runs.isEmpty() || runs.get(runs.size() - 1).batch.position() != batch.position()) {
+                batchBytes += batch.array().length;
+            }
+            runs.add(new Run(batch, firstIndex, firstIndex + fitting));
+            count += fitting;
+            sizeBytes += lengthOf(batch, firstIndex, fitting);
+        }
+        return fitting == recordCount;
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** Whether the batches hold much else, so that the messages should be copied out of them. */
+    boolean isSparse() {
+        return batchBytes > (long) MAX_BATCH_BYTES_PER_BYTE * sizeBytes;
+    }
+
+    @Override
+    public int sizeBytes() {
+        return sizeBytes;
+    }
+
+    @Override
+    public void forEach(Visitor visitor) {
+        RecordHead head = new RecordHead();
+        for (Run run : runs) {
+            if (!visit(run, head, visitor)) {
+                return;
+            }
+        }
+    }
+
+    private static boolean visit(Run run, RecordHead head, Visitor visitor) {
+        RecordBatch batch = run.batch;
+        byte[] bytes = batch.array();
+        long baseTimestampMs = batch.baseTimestampMs();
+        for (int i = run.firstIndex; i < run.endIndex; i++) {
+            int at = batch.recordOffset(i);
+            int end = at + batch.recordLength(i);
+            head.read(bytes, at, end, baseTimestampMs);
+            if (!visitor.visit(head.timestampMs, bytes, head.messageAt, end - head.messageAt)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static int lengthOf(RecordBatch batch, int firstIndex, int recordCount) {
+        int last = firstIndex + recordCount - 1;
+        return batch.recordOffset(last) + batch.recordLength(last) - batch.recordOffset(firstIndex);
+    }
+}

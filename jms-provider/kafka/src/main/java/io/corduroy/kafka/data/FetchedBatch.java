@@ -1,0 +1,103 @@
+package io.corduroy.kafka.data;
+
+import io.corduroy.kafka.record.BatchWriter;
+import io.corduroy.protocol.frame.ServerFrame.Fetched;
+import io.corduroy.protocol.frame.StoredMessages;
+import io.corduroy.protocol.stream.StreamCursor;
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
+
+/** The records of one partition for a Fetch response, and the buffer that holds them until {@link #release}. */
+final class FetchedBatch {
+    private static final int MIN_POOLED_BYTES = BufferPool.BUFFER_BYTES / 8;
+
+    /** A record is usually at least this much shorter than the packed entry that it is made of. */
+    private static final int SAVED_BYTES = 12;
+
+    /** A record is rarely this much longer than the log record that it is made of. */
+    private static final int ADDED_BYTES = 4;
+
+    private final BufferPool pool;
+    private BatchWriter writer;
+    private @Nullable ByteBuffer pooled;
+    private @Nullable MemoryRecords built;
+    private boolean released;
+
+    FetchedBatch(BufferPool pool, long baseOffset) {
+        this.pool = pool;
+        this.writer = new BatchWriter(baseOffset);
+    }
+
+    long nextOffset() {
+        return writer.nextOffset();
+    }
+
+    int sizeBytes() {
+        return writer.sizeBytes();
+    }
+
+    /**
+     * Adds the messages of a read, as far as the batch stays within a limit.
+     *
+     * @param atLeastOne an empty batch takes its first record whatever the size
+     */
+    void add(Fetched fetched, int limitBytes, boolean atLeastOne) {
+        if (released || fetched.count() == 0) {
+            return;
+        }
+        built = null;
+        BatchWriter into = writer;
+        StoredMessages.Visitor visitor = (timestampMs, bytes, at, length) -> into.add(
+                timestampMs, bytes, at, length, atLeastOne && into.sizeBytes() == 0 ? Integer.MAX_VALUE : limitBytes);
+        StoredMessages stored = fetched.stored().orElse(null);
+        if (stored != null) {
+            reserve(stored.sizeBytes() + fetched.count() * ADDED_BYTES, limitBytes);
+            stored.forEach(visitor);
+            return;
+        }
+        ByteBuffer packed = fetched.messages();
+        reserve(packed.remaining() - fetched.count() * SAVED_BYTES, limitBytes);
+        StreamCursor cursor = new StreamCursor(packed, fetched.offset());
+        boolean fits = true;
+        while (fits && cursor.next()) {
+            fits = visitor.visit(
+                    cursor.timestampMs(),
+                    packed.array(),
+                    packed.arrayOffset() + cursor.messageAt(),
+                    cursor.messageBytes());
+        }
+    }
+
+    private void reserve(int expectedBytes, int limitBytes) {
+        if (pooled != null) {
+            return;
+        }
+        int bytes = Math.min(expectedBytes, limitBytes - writer.sizeBytes());
+        pooled = bytes >= MIN_POOLED_BYTES ? pool.take().orElse(null) : null;
+        if (pooled == null) {
+            writer.reserve(bytes);
+        } else {
+            writer.moveTo(pooled);
+        }
+    }
+
+    /** Writes the header and its checksum, once unless records follow. The result is valid until the next change. */
+    MemoryRecords build() {
+        if (built == null) {
+            built = writer.build();
+        }
+        return built;
+    }
+
+    /** Drops the records. The batch stays empty, even if a read that was in progress is added. */
+    void release() {
+        released = true;
+        built = null;
+        writer = new BatchWriter(writer.nextOffset());
+        if (pooled != null) {
+            pool.release(pooled);
+            pooled = null;
+        }
+    }
+}
