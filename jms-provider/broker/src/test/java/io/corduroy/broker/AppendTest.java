@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.state.ProducerStates;
+import io.corduroy.protocol.AppendStatus;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -66,6 +67,24 @@ class AppendTest {
     }
 
     @Test
+    void onlyAnUnknownProducerResumesAtAnySequence() {
+        assertThat(resume(40, "a").status()).isEqualTo(AppendStatus.STORED);
+        assertThat(resume(40, "a").status()).isEqualTo(AppendStatus.DUPLICATE);
+        assertThat(resume(42, "x").status()).isEqualTo(AppendStatus.OUT_OF_ORDER);
+        assertThat(appender.append(7, 0, 41, "b")).isEqualTo("STORED 1");
+
+        assertThat(appender.readAll()).containsExactly("a", "b");
+        partition.assertRebuilt();
+    }
+
+    private ServerFrame.Appended resume(int sequence, String text) {
+        ClientFrame.Append batch = appender.batch(7, 0, sequence, List.of(text));
+        return client.ask(
+                new ClientFrame.Append(1, batch.requestId(), appender.stream, 7, 0, sequence, batch.messages(), true),
+                ServerFrame.Appended.class);
+    }
+
+    @Test
     void aFullStreamRejectsNewBatchesButConfirmsRetries() {
         subscribe();
         client.done(client.admin("topic.alter", Map.of("name", "news", "max-messages", "2")));
@@ -73,6 +92,28 @@ class AppendTest {
 
         assertThat(appender.append(7, 0, 0, "a", "b")).isEqualTo("DUPLICATE 0");
         assertThat(client.failed(appender.batch(7, 0, 2, List.of("c"))).code()).isEqualTo(ErrorCode.RESOURCE_EXHAUSTED);
+    }
+
+    @Test
+    void aFullDiskRejectsNewBatchesUntilSpaceReturns() {
+        String text = "x".repeat(100_000);
+        partition.disk.setCapacityBytes(4 << 20);
+        int stored = -1;
+        while (client.all(ServerFrame.Failed.class).isEmpty()) {
+            client.tell(appender.batch(7, 0, ++stored, List.of(text)));
+            partition.advance(1);
+        }
+
+        assertThat(client.take(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.RESOURCE_EXHAUSTED);
+        assertThat(appender.append(7, 0, stored - 1, text)).isEqualTo("DUPLICATE " + (stored - 1));
+        assertThat(appender.readAll()).hasSize(stored);
+
+        partition.disk.setCapacityBytes(Long.MAX_VALUE);
+        partition.advance(5_000);
+
+        assertThat(appender.append(7, 0, stored + 1, "late")).isEqualTo("OUT_OF_ORDER -1");
+        assertThat(appender.append(7, 0, stored, text)).isEqualTo("STORED " + stored);
+        partition.assertRebuilt();
     }
 
     @Test

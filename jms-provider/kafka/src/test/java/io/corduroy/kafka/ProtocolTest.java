@@ -75,6 +75,41 @@ class ProtocolTest extends SharedBroker {
     }
 
     @Test
+    void aLibrdkafkaProducerThatIsUnknownResumesOnlyAtItsOldestBatch() throws Exception {
+        Clients.create(admin, "resumed", 1);
+        try (RawClient java = new RawClient(broker.bootstrap()).identifyAs("apache-kafka-java");
+                RawClient client = new RawClient(broker.bootstrap()).identifyAs("librdkafka")) {
+            assertThat(produce(java, "resumed", 40, 40)).containsOnly(Errors.UNKNOWN_PRODUCER_ID);
+
+            assertThat(produce(client, "resumed", 41, 42, 40, 41, 42)).containsOnly(Errors.KAFKA_STORAGE_ERROR);
+            assertThat(produce(client, "resumed", 40, 41, 42, 40)).containsOnly(Errors.NONE);
+
+            assertThat(offsets(client.send(RawClient.fetch("resumed", 1_000, 0), 11)
+                            .fetched()
+                            .get(0)))
+                    .containsExactly(0L, 1L, 2L);
+        }
+    }
+
+    /** Pipelines an idempotent batch of one record for each sequence. */
+    private static List<Errors> produce(RawClient client, String topic, int... sequences) throws Exception {
+        for (int sequence : sequences) {
+            SimpleRecord record = new SimpleRecord(new byte[1]);
+            client.send(
+                    RawClient.produce(
+                            topic,
+                            0,
+                            MemoryRecords.withIdempotentRecords(Compression.NONE, 8, (short) 0, sequence, record)),
+                    8);
+        }
+        List<Errors> errors = new ArrayList<>();
+        while (errors.size() < sequences.length) {
+            errors.add(Errors.forCode(client.produced().errorCode()));
+        }
+        return errors;
+    }
+
+    @Test
     void aWaitingFetchCollectsItsMinimumFromSeveralPartitions() throws Exception {
         Clients.create(admin, "waiting", 3);
         try (RawClient reader = new RawClient(broker.bootstrap());
@@ -190,13 +225,8 @@ class ProtocolTest extends SharedBroker {
 
     private Map<Errors, Integer> findTransactionCoordinator(String software) throws Exception {
         try (RawClient client = new RawClient(broker.bootstrap())) {
-            client.send(
-                            new ApiVersionsRequestData()
-                                    .setClientSoftwareName(software)
-                                    .setClientSoftwareVersion("1"),
-                            3)
-                    .receive();
-            return client.send(new FindCoordinatorRequestData().setKey("t").setKeyType((byte) 1), 2)
+            return client.identifyAs(software)
+                    .send(new FindCoordinatorRequestData().setKey("t").setKeyType((byte) 1), 2)
                     .receive()
                     .errorCounts();
         }

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
@@ -64,6 +65,13 @@ final class RawClient implements AutoCloseable {
                 .setMinBytes(1)
                 .setMaxWaitMs(50_000)
                 .setTopics(List.of(new FetchTopic().setTopic(topic).setPartitions(partitions)));
+    }
+
+    /** Names the client library, as its first request does. */
+    RawClient identifyAs(String software) throws IOException {
+        send(new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("1"), 3)
+                .receive();
+        return this;
     }
 
     RawClient send(ApiMessage request, int version) throws IOException {

@@ -1,6 +1,5 @@
 package io.corduroy.broker.send;
 
-import io.corduroy.protocol.message.PlainMessage;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.Quotas;
@@ -21,6 +20,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.MessageBatch;
+import io.corduroy.protocol.message.PlainMessage;
 import io.corduroy.protocol.stream.Streams;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -100,7 +100,8 @@ final class Appends {
                 append.producerId(),
                 append.producerEpoch(),
                 append.baseSequence(),
-                maxProducers);
+                maxProducers,
+                append.resumes());
         Refusal refusal = check(client, stream, batch, contents);
         if (refusal != null) {
             refuse(request, batch, refusal);
@@ -124,7 +125,8 @@ final class Appends {
         MessageBatch messages = new MessageBatch(append.messages());
         PlainMessage plain = new PlainMessage();
         EncodedMessage view = new EncodedMessage();
-        boolean checksEverySender = client.info.userIdRequired() || !append.messages().hasArray();
+        boolean checksEverySender =
+                client.info.userIdRequired() || !append.messages().hasArray();
         try {
             while (contents.invalid == null && contents.groupIds.size() <= MAX_MESSAGES && messages.next()) {
                 ByteBuffer message = messages.message();

@@ -80,7 +80,7 @@ public final class ProducerStates {
         State state = states.get(Key.of(stream, batch));
         if (state == null) {
             // Kafka accepts any sequence here, which lets a second batch overtake a rejected first one.
-            return batch.baseSequence() == 0 ? AppendStatus.STORED : AppendStatus.UNKNOWN_PRODUCER;
+            return batch.baseSequence() == 0 || batch.resumes() ? AppendStatus.STORED : AppendStatus.UNKNOWN_PRODUCER;
         }
         if (batch.producerEpoch() < state.epoch) {
             return AppendStatus.STALE_EPOCH;

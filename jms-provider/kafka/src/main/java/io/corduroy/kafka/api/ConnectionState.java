@@ -15,7 +15,7 @@ public final class ConnectionState {
     private final MemoryBudget budget;
     private long heldBytes;
     private boolean closed;
-    private String clientSoftware = "";
+    private boolean librdkafka;
 
     public ConnectionState(MemoryBudget budget) {
         this.budget = budget;
@@ -26,13 +26,13 @@ public final class ConnectionState {
         return type.cast(byType.computeIfAbsent(type, missing -> initial.get()));
     }
 
-    /** The client library's name (KIP-511); empty if it gave none. */
-    public String clientSoftware() {
-        return clientSoftware;
+    /** Whether the client library's name (KIP-511) is that of librdkafka or of one of Confluent's bindings for it. */
+    public boolean isLibrdkafka() {
+        return librdkafka;
     }
 
     public void onClientSoftware(String name) {
-        clientSoftware = name;
+        librdkafka = name.contains("rdkafka") || name.startsWith("confluent-kafka");
     }
 
     /** Defers a task until the current request's response has been written to the socket, or the connection has closed. */

@@ -71,7 +71,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
                 results.add(Futures.attempt(
                                 () -> append(call, name, partition.index(), reader.read(partition.records())))
                         .handle((appended, failure) -> failure == null
-                                ? report(result, appended)
+                                ? report(call, name, result, appended)
                                 : reject(call, result, OpenShares.onFailure(call, name, failure))));
                 partition.setRecords(MemoryRecords.EMPTY); // the request is kept until its response
             }
@@ -91,18 +91,21 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
             Call call, String topic, int partition, ProducedBatch batch) {
         int bytes = batch.messages().capacity();
         call.connection().hold(bytes);
+        boolean resumes =
+                call.connection().isLibrdkafka() && oldestBatches(call).onArrived(topic, partition, batch);
         CompletableFuture<Share> opening = OpenShares.open(call, topic, partition);
         Order order = call.connection().get(Order.class, Order::new);
         CompletableFuture<CompletableFuture<ServerFrame.Appended>> submitted = CompletableFuture.allOf(
                         order.submitted, opening)
-                .handle((ready, failure) -> opening.thenCompose(share -> submit(call, share, batch)));
+                .handle((ready, failure) -> opening.thenCompose(share -> submit(call, share, batch, resumes)));
         order.submitted = submitted;
         return submitted
                 .thenCompose(Function.identity())
                 .whenComplete((appended, failure) -> call.connection().hold(-bytes));
     }
 
-    private static CompletableFuture<ServerFrame.Appended> submit(Call call, Share share, ProducedBatch batch) {
+    private static CompletableFuture<ServerFrame.Appended> submit(
+            Call call, Share share, ProducedBatch batch, boolean resumes) {
         return call.session()
                 .request(
                         share.logPartition(),
@@ -114,16 +117,27 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
                                 batch.producerId(),
                                 batch.producerEpoch(),
                                 batch.baseSequence(),
-                                batch.messages()));
+                                batch.messages(),
+                                resumes));
     }
 
-    private static PartitionProduceResponse report(PartitionProduceResponse result, ServerFrame.Appended appended) {
+    private static OldestBatches oldestBatches(Call call) {
+        return call.connection().get(OldestBatches.class, OldestBatches::new);
+    }
+
+    private static PartitionProduceResponse report(
+            Call call, String topic, PartitionProduceResponse result, ServerFrame.Appended appended) {
+        boolean librdkafka = call.connection().isLibrdkafka();
         Errors error = switch (appended.status()) {
             case STORED, DUPLICATE -> Errors.NONE;
             case OUT_OF_ORDER -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
             case STALE_EPOCH -> Errors.INVALID_PRODUCER_EPOCH;
-            case UNKNOWN_PRODUCER -> Errors.UNKNOWN_PRODUCER_ID;
+            // For librdkafka, UNKNOWN_PRODUCER_ID is fatal after any other error. It retries instead, and resumes.
+            case UNKNOWN_PRODUCER -> librdkafka ? Errors.KAFKA_STORAGE_ERROR : Errors.UNKNOWN_PRODUCER_ID;
         };
+        if (librdkafka && error == Errors.NONE) {
+            oldestBatches(call).onStored(topic, result.index());
+        }
         return result.setErrorCode(error.code())
                 .setBaseOffset(appended.baseOffset())
                 .setLogStartOffset(appended.startOffset());

@@ -32,10 +32,10 @@ final class Coordinators {
     static FindCoordinatorResponseData find(Brokers brokers, Call call, FindCoordinatorRequestData request) {
         if (request.keyType() != CoordinatorType.GROUP.id()) {
             // librdkafka retries every error but a denial, and the Java client drops the text of a denial.
-            String software = call.connection().clientSoftware();
-            boolean librdkafka = software.contains("rdkafka") || software.startsWith("confluent-kafka");
             return notFound(
-                    librdkafka ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED : Errors.UNSUPPORTED_VERSION,
+                    call.connection().isLibrdkafka()
+                            ? Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
+                            : Errors.UNSUPPORTED_VERSION,
                     "Corduroy does not support Kafka transactions; unset transactional.id");
         }
         int home = homeOf(call, request.key());

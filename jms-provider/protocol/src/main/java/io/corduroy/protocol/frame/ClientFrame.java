@@ -913,6 +913,8 @@ public sealed interface ClientFrame extends Frame {
      * @param producerId 0 or more, chosen by the client; or {@link #NO_PRODUCER}
      * @param baseSequence the producer's sequence of the first message; 0 follows {@link Integer#MAX_VALUE}
      * @param messages entries of a {@code MessageBatch}
+     * @param resumes whether the producer is known to have no earlier batch to send, so that the broker may take up its
+     *     sequence here if it does not know the producer; not encoded, so false over a socket
      */
     record Append(
             int partition,
@@ -921,10 +923,23 @@ public sealed interface ClientFrame extends Frame {
             long producerId,
             int producerEpoch,
             int baseSequence,
-            ByteBuffer messages)
+            ByteBuffer messages,
+            boolean resumes)
             implements Command {
         /** The producer ID of a batch that is not idempotent. */
         public static final long NO_PRODUCER = -1;
+
+        /** A batch that needs sequence 0 if the broker does not know its producer. */
+        public Append(
+                int partition,
+                long requestId,
+                int destinationId,
+                long producerId,
+                int producerEpoch,
+                int baseSequence,
+                ByteBuffer messages) {
+            this(partition, requestId, destinationId, producerId, producerEpoch, baseSequence, messages, false);
+        }
 
         @Override
         public int typeNumber() {
@@ -976,7 +991,15 @@ public sealed interface ClientFrame extends Frame {
             boolean inPlace)
             implements Command {
         /** Reads into a packed response. */
-        public Read(int partition, long requestId, int destinationId, int readerId, long offset, int maxBytes, int waitMs, String selector) {
+        public Read(
+                int partition,
+                long requestId,
+                int destinationId,
+                int readerId,
+                long offset,
+                int maxBytes,
+                int waitMs,
+                String selector) {
             this(partition, requestId, destinationId, readerId, offset, maxBytes, waitMs, selector, false);
         }
 

@@ -52,7 +52,8 @@ public final class KeptCommand {
                     append.producerId(),
                     append.producerEpoch(),
                     append.baseSequence(),
-                    copyOf(append.messages()));
+                    copyOf(append.messages()),
+                    append.resumes());
         }
         if (command instanceof ClientFrame.GroupCall call) {
             return new ClientFrame.GroupCall(call.partition(), call.requestId(), copyOf(call.request()));

@@ -1,6 +1,5 @@
 package io.corduroy.protocol.codec;
 
-import java.util.Optional;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
@@ -17,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -34,7 +34,8 @@ final class ArbitraryFrames {
             Set.of("node", "leaderNode", "timestampMs", "expirationMs", "deliveryTimeMs", "high", "low", "logId");
 
     /** Fields that only frames within the broker's process have, with their values on a socket. */
-    private static final Map<String, Object> IN_PROCESS = Map.of("inPlace", false, "stored", Optional.empty());
+    private static final Map<String, Object> IN_PROCESS =
+            Map.of("resumes", false, "inPlace", false, "stored", Optional.empty());
 
     private ArbitraryFrames() {}
 

@@ -1,0 +1,39 @@
+package io.corduroy.interop.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.interop.Await;
+import io.corduroy.interop.Cluster;
+import io.corduroy.interop.Program;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A server without the producer's state is what a producer finds after that state has expired. */
+class ForgottenProducerTest {
+    @Test
+    void librdkafkaContinuesInOrderAfterARetry(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws Exception {
+        List<String> python =
+                Tools.python(Path.of("src/test/programs/resume.py").toAbsolutePath());
+        try (Cluster cluster = new Cluster(directory, 1);
+                Program producer = new Program(directory, "python", python, cluster.bootstrap(), "events")) {
+            Await.until(
+                    "the first records are confirmed", () -> producer.output().size() == 30);
+
+            cluster.node(1).kill();
+            Files.move(directory.resolve("node-1"), directory.resolve("forgotten"));
+            cluster.node(1).start();
+            producer.input(List.of());
+
+            assertThat(producer.finish())
+                    .isEqualTo(IntStream.range(0, 300)
+                            .mapToObj(value -> value + " " + (value < 30 ? value : value - 30))
+                            .toList());
+        }
+    }
+}
