@@ -56,7 +56,12 @@ public final class ConnectionState {
 
     /** Whether all connections together hold too much. */
     public boolean isMemoryLow() {
-        return budget.isExceeded();
+        return memoryExcess() > 0;
+    }
+
+    /** How many times all connections together exceed their limit; 0 within it. */
+    public long memoryExcess() {
+        return budget.excess();
     }
 
     /** Releases what is still held. */

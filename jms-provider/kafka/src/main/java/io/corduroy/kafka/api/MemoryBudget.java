@@ -19,7 +19,8 @@ public final class MemoryBudget {
         usedBytes.addAndGet(bytes);
     }
 
-    boolean isExceeded() {
-        return usedBytes.get() > limitBytes;
+    /** How many times the limit is exceeded; 0 within it. */
+    long excess() {
+        return Math.max(0, usedBytes.get() - 1) / Math.max(1, limitBytes);
     }
 }

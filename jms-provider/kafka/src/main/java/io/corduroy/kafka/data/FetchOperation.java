@@ -30,7 +30,11 @@ final class FetchOperation {
     private static final int ENOUGH_BYTES = 2 * 1024 * 1024;
 
     private static final int PARALLEL_READS = 4;
-    private static final int LOW_MEMORY_BYTES = 256 * 1024;
+
+    /** The size of a response when memory is low. It halves for each further multiple of the budget that is in use. */
+    private static final int LOW_MEMORY_BYTES = 128 * 1024;
+
+    private static final int MAX_HALVINGS = 3;
 
     private final ConnectionState connection;
     private final Loop loop;
@@ -80,7 +84,7 @@ final class FetchOperation {
     }
 
     private void advance() {
-        while (reading < PARALLEL_READS && !toRead.isEmpty()) {
+        while (reading < (connection.isMemoryLow() ? 1 : PARALLEL_READS) && !toRead.isEmpty()) {
             read(toRead.remove());
         }
         if (reading > 0) {
@@ -129,10 +133,12 @@ final class FetchOperation {
     }
 
     private int nextReadBytes() {
-        boolean low = connection.isMemoryLow();
-        return sizeBytes >= (low ? LOW_MEMORY_BYTES : ENOUGH_BYTES)
-                ? 0
-                : Math.min(roomBytes(), low ? LOW_MEMORY_BYTES : PartitionFetch.MAX_BYTES);
+        long excess = connection.memoryExcess();
+        if (excess == 0) {
+            return sizeBytes >= ENOUGH_BYTES ? 0 : Math.min(roomBytes(), PartitionFetch.MAX_BYTES);
+        }
+        int allowedBytes = LOW_MEMORY_BYTES >> Math.min(excess - 1, MAX_HALVINGS);
+        return Math.min(roomBytes(), Math.max(0, allowedBytes - sizeBytes));
     }
 
     private void hold(int bytes) {

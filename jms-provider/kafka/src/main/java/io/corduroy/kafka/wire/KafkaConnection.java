@@ -58,6 +58,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private final ArrayDeque<Exchange> running = new ArrayDeque<>();
     private long waitingBytes;
     private boolean loggingIn;
+    private boolean writingRecords;
     private boolean advancing;
     private boolean paused;
     private boolean disconnected;
@@ -137,7 +138,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     }
 
     private boolean mayStart(ByteBuffer request) {
-        if (ended || loggingIn || !(disconnected || link.isWritable())) {
+        if (ended || loggingIn || !(disconnected || (link.isWritable() && !writingRecords))) {
             return false;
         }
         return running.isEmpty()
@@ -263,7 +264,19 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         } else {
             link.send(frame);
             state.drainDeferred(link::whenWritten);
+            if (request.header().apiKey() == ApiKeys.FETCH) {
+                holdBackUntilWritten();
+            }
         }
+    }
+
+    /** A client that does not read its socket then ties up one response only. */
+    private void holdBackUntilWritten() {
+        writingRecords = true;
+        link.whenWritten(() -> {
+            writingRecords = false;
+            advance();
+        });
     }
 
     private void reject(String reason) {

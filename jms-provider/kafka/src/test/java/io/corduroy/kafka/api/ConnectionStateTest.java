@@ -7,6 +7,18 @@ import org.junit.jupiter.api.Test;
 class ConnectionStateTest {
 
     @Test
+    void theExcessCountsMultiplesOfTheLimit() {
+        ConnectionState connection = new ConnectionState(new MemoryBudget(100));
+
+        connection.hold(100);
+        assertThat(connection.memoryExcess()).isZero();
+        connection.hold(1);
+        assertThat(connection.memoryExcess()).isOne();
+        connection.hold(200);
+        assertThat(connection.memoryExcess()).isEqualTo(3);
+    }
+
+    @Test
     void aClosedConnectionReturnsItsMemoryExactlyOnce() {
         MemoryBudget budget = new MemoryBudget(100);
         ConnectionState closing = new ConnectionState(budget);
