@@ -36,7 +36,13 @@ final class NodeLogs {
         Optional<Path> directory = config.dataDirectory();
         return directory.isPresent()
                 ? FileStorage.open(directory.get())
-                : MemoryStorage.create(name, config.get(Settings.NODE_MEMORY));
+                : MemoryStorage.create(name, config.get(Settings.NODE_MEMORY) + emptyLogsBytes(config));
+    }
+
+    /** The files of empty logs: a segment and a spare each, which take no memory until they are written. */
+    private static long emptyLogsBytes(NodeConfig config) {
+        int metadataLogs = config.get(Settings.CLUSTER_NODES).isEmpty() ? 0 : 1;
+        return (config.get(Settings.NODE_PARTITIONS) + metadataLogs) * (2 * MEMORY_SEGMENT_BYTES + MIB / 4);
     }
 
     static Storage durable(Storage node, int partition) throws IOException {

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A directory that lives and dies with the process, for nodes without a disk. Files are pages that are allocated when something
- * other than zeros is written, so that a prepared segment costs nothing; all directories under one root share a limit, and
- * beyond it the "disk" is full, as a real one would be.
+ * other than zeros is written, so that a prepared segment costs nothing. All directories under one root share a limit on the
+ * size of their files, zeros included. As on a real disk, a write within a prepared file therefore never finds the "disk" full.
  */
 public final class MemoryStorage implements Storage {
     static final int PAGE_BYTES = 64 * 1024;
@@ -39,7 +39,7 @@ public final class MemoryStorage implements Storage {
         return new MemoryStorage("memory:" + name, new Budget(maxBytes));
     }
 
-    /** Bytes taken by all files under the same root. */
+    /** Memory allocated by all files under the same root. */
     public long usedBytes() {
         return budget.used.get();
     }
@@ -111,22 +111,24 @@ public final class MemoryStorage implements Storage {
     /** What all files of one root may take. */
     private static final class Budget {
         private final long maxBytes;
+        private final AtomicLong reserved = new AtomicLong();
         private final AtomicLong used = new AtomicLong();
 
         Budget(long maxBytes) {
             this.maxBytes = maxBytes;
         }
 
-        void take(int bytes, String file) throws DiskFullException {
-            if (used.addAndGet(bytes) > maxBytes) {
-                used.addAndGet(-bytes);
+        void reserve(long bytes, String file) throws DiskFullException {
+            if (reserved.addAndGet(bytes) > maxBytes) {
+                reserved.addAndGet(-bytes);
                 throw new DiskFullException(
                         "no memory left for " + file + ": " + maxBytes + " bytes are allowed and in use");
             }
         }
 
-        void giveBack(long bytes) {
-            used.addAndGet(-bytes);
+        void release(long reservedBytes, long usedBytes) {
+            reserved.addAndGet(-reservedBytes);
+            used.addAndGet(-usedBytes);
         }
     }
 
@@ -170,6 +172,7 @@ public final class MemoryStorage implements Storage {
                 int from = (int) (at % PAGE_BYTES);
                 int length = Math.min(source.remaining(), PAGE_BYTES - from);
                 ByteBuffer part = source.slice(source.position(), length);
+                reserveThrough(page);
                 if (pageAt(page) != ZEROS || !isZero(part)) {
                     part.get(0, allocated(page), from, length);
                 }
@@ -207,7 +210,9 @@ public final class MemoryStorage implements Storage {
 
         synchronized void release() {
             released = true;
-            budget.giveBack(pages.stream().mapToLong(page -> page.length).sum());
+            budget.release(
+                    (long) pages.size() * PAGE_BYTES,
+                    pages.stream().mapToLong(page -> page.length).sum());
             pages.clear();
             size = 0;
         }
@@ -216,15 +221,19 @@ public final class MemoryStorage implements Storage {
             return page < pages.size() ? pages.get(page) : ZEROS;
         }
 
-        private byte[] allocated(int page) throws IOException {
+        private void reserveThrough(int page) throws IOException {
             if (released) {
                 throw new NoSuchFileException(name);
             }
             while (pages.size() <= page) {
+                budget.reserve(PAGE_BYTES, name);
                 pages.add(ZEROS);
             }
+        }
+
+        private byte[] allocated(int page) {
             if (pages.get(page) == ZEROS) {
-                budget.take(PAGE_BYTES, name);
+                budget.used.addAndGet(PAGE_BYTES);
                 pages.set(page, new byte[PAGE_BYTES]);
             }
             return pages.get(page);

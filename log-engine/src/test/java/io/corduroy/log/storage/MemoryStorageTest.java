@@ -39,6 +39,7 @@ class MemoryStorageTest {
 
     @Test
     void zerosTakeNoMemoryAndReadAsZeros() throws IOException {
+        MemoryStorage storage = MemoryStorage.create("test", 100L * PAGE);
         LogFile file = storage.create("prepared");
 
         file.write(0, List.of(ByteBuffer.allocate(100 * PAGE)));
@@ -49,6 +50,17 @@ class MemoryStorageTest {
         assertThat(file.read(99L * PAGE - 5, read)).isEqualTo(10);
         assertThat(read.flip()).isEqualTo(ByteBuffer.allocate(10));
         assertThat(file.read(100L * PAGE, ByteBuffer.allocate(1))).isZero();
+    }
+
+    @Test
+    void aPreparedFileKeepsItsSpaceWhenOthersAreRefused() throws IOException {
+        LogFile prepared = storage.create("prepared");
+        prepared.write(0, List.of(ByteBuffer.allocate(4 * PAGE)));
+
+        assertThatThrownBy(() -> storage.create("next").write(0, List.of(ByteBuffer.allocate(1))))
+                .isInstanceOf(DiskFullException.class);
+        prepared.write(0, List.of(nonZero(4 * PAGE)));
+        assertThat(storage.usedBytes()).isEqualTo(4L * PAGE);
     }
 
     @Test
