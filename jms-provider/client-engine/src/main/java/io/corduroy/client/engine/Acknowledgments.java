@@ -158,6 +158,7 @@ final class Acknowledgments {
                 registry.removeIfDone(consumer);
             }
             credits.grantAll(consumer.id(), false);
+            consumer.window.onCreditGranted();
             return doubtful;
         };
         openings.submit(

@@ -283,6 +283,15 @@ final class Consumers {
             return;
         }
         acknowledgments.sendOf(shares.get(0).spec.sessionId());
+        // Without credit the broker would respond at once, whatever the queue holds.
+        shares.get(0).window.whenUnthrottled(() -> drainAll(registry.shares(consumerId), completion));
+    }
+
+    private void drainAll(List<ConsumerState> shares, Completion<Nothing> completion) {
+        if (shares.isEmpty()) { // closed meanwhile
+            completion.onDone(Nothing.NOTHING);
+            return;
+        }
         Completion<Nothing> all = shares.size() == 1 ? completion : Countdown.ofAllAnswers(shares.size(), completion);
         for (ConsumerState share : shares) {
             if (share.window.isOfSeveral()) {

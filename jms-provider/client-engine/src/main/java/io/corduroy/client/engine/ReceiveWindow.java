@@ -1,5 +1,8 @@
 package io.corduroy.client.engine;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * How much may wait on this side for one consumer, from all partitions that it consumes from.
  *
@@ -15,6 +18,7 @@ final class ReceiveWindow {
     private static final int FIRST_WINDOW = 32;
     private static final int UNCONFIRMED_WINDOWS = 8;
 
+    private final List<Runnable> whenUnthrottled = new ArrayList<>(0);
     private final int prefetch;
     private final int prefetchBytes;
     private int shares;
@@ -71,7 +75,7 @@ final class ReceiveWindow {
      * @param atOnce whether even one is worth a frame
      */
     long dueTo(long granted, boolean atOnce) {
-        if (resting || unconfirmedCount > (long) UNCONFIRMED_WINDOWS * Math.max(size, 1)) {
+        if (resting || isThrottled()) {
             return 0;
         }
         long wanted = prefetch == 0 ? (pulling ? 1 : 0) : size;
@@ -166,5 +170,28 @@ final class ReceiveWindow {
     /** Whether credit will wait soon for acknowledgments to be confirmed. */
     boolean needsConfirmations() {
         return unconfirmedCount > (long) UNCONFIRMED_WINDOWS / 2 * Math.max(size, 1);
+    }
+
+    /** Whether it grants no credit until acknowledgments are confirmed. */
+    private boolean isThrottled() {
+        return unconfirmedCount > (long) UNCONFIRMED_WINDOWS * Math.max(size, 1);
+    }
+
+    /** Runs an action now, or from {@link #onCreditGranted} once unconfirmed acknowledgments no longer hold credit back. */
+    void whenUnthrottled(Runnable action) {
+        if (isThrottled()) {
+            whenUnthrottled.add(action);
+        } else {
+            action.run();
+        }
+    }
+
+    /** The credit that was due after a confirmation has been sent. */
+    void onCreditGranted() {
+        if (!whenUnthrottled.isEmpty() && !isThrottled()) {
+            List<Runnable> due = List.copyOf(whenUnthrottled);
+            whenUnthrottled.clear();
+            due.forEach(Runnable::run);
+        }
     }
 }

@@ -106,6 +106,29 @@ class ConsumersTest extends EngineFixture {
     }
 
     @Test
+    void aDrainWaitsForCreditThatUnconfirmedAcknowledgmentsHoldBack() {
+        connect();
+        openConsumer(1, 1);
+        for (int i = 0; i < 11; i++) {
+            send("message " + i);
+        }
+        broker.run();
+        for (int i = 1; i < 10; i++) {
+            engine.taken(1, 1);
+            broker.run();
+        }
+        List<Integer> deliveredWhenDrained = new ArrayList<>();
+
+        engine.acknowledge(1, false, List.of(new LaneRange(4, 0, 9)), Completion.ignored());
+        engine.onTurnEnd();
+        engine.taken(1, 1);
+        engine.drain(1, Completion.of(done -> deliveredWhenDrained.add(broker.unseen.size()), failure -> {}));
+        broker.run();
+
+        assertThat(deliveredWhenDrained).containsExactly(11);
+    }
+
+    @Test
     void grantsNothingBeforeTheConnectionIsStarted() {
         open();
         send("a");
