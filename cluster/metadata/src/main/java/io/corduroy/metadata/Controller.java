@@ -42,6 +42,9 @@ public final class Controller {
     private static final long VACANT_NS = 300 * MS;
     /** Nobody leads who says nothing for two leases. */
     private static final long SILENT_NS = 1_600 * MS;
+    /** A node that is in the view but sends no reports has gone: another process, which its peers reject, may have its ID. */
+    private static final long GONE_NS = 5_000 * MS;
+
     /** A node that is back, or may lead again, gets its partitions when it has been there for so long. */
     private static final long SETTLED_NS = 10_000 * MS;
     /** Copying is under way so much further that it should be known. */
@@ -130,7 +133,7 @@ public final class Controller {
             if (node.draining()) {
                 presentSinceNs.put(node.number(), nowNs);
             }
-            if (node.present() && !view.contains(node.number())) {
+            if (node.present() && (!view.contains(node.number()) || silentNs(node.number()) >= GONE_NS)) {
                 facts.add(new NodeWent(node.number()));
                 heard.remove(node.number());
             }
@@ -378,8 +381,12 @@ public final class Controller {
 
     /** Whether a node is there and says so; in the first moments of a reign, whether it is there. */
     private boolean isHeard(int node) {
+        return view.contains(node) && silentNs(node) < SILENT_NS;
+    }
+
+    private long silentNs(int node) {
         Heard from = heard.get(node);
-        return view.contains(node) && nowNs - (from == null ? beganNs : from.atNs()) < SILENT_NS;
+        return nowNs - (from == null ? beganNs : from.atNs());
     }
 
     /** Who should take over from a leader that is to lead nothing; nobody if it may go on. */

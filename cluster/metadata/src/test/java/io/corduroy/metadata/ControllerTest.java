@@ -66,6 +66,19 @@ class ControllerTest {
     }
 
     @Test
+    void takesANodeForGoneThatStaysSilentInTheView() {
+        ClusterTwin cluster = new ClusterTwin(3, 3);
+        cluster.run(1_000);
+
+        cluster.stop(2);
+        cluster.run(3_000);
+        assertThat(cluster.image.isPresent(2)).isTrue();
+        cluster.run(3_000);
+
+        assertThat(cluster.image.isPresent(2)).isFalse();
+    }
+
+    @Test
     void givesANodeThatIsBackItsPartitionsOneAfterTheOther() {
         ClusterTwin cluster = new ClusterTwin(3, 6);
         cluster.run(1_000);
