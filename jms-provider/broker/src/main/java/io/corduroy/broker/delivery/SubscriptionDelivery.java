@@ -262,6 +262,11 @@ public final class SubscriptionDelivery
         return true;
     }
 
+    /** A consumer answers a recall with everything that its application has not seen. */
+    public void onGivenBack(Consumer consumer, List<LaneRange> unseen) {
+        onGivenBack(consumer, unseen, true);
+    }
+
     /**
      * A consumer returns messages that its application has not seen; they stay reserved for it.
      *
