@@ -13,6 +13,8 @@
 
     <properties>
         <module.name>io.corduroy.broker</module.name>
+        <!-- Its property tests run long enough for the optimizing compiler. -->
+        <test.jvm.args>-XX:+UseParallelGC</test.jvm.args>
     </properties>
 
     <dependencies>

@@ -14,6 +14,8 @@
 
     <properties>
         <conformance.providers>CorduroyOverTcp</conformance.providers>
+        <!-- By default the specification's sections and the exchange with jakarta.jms run; -Pfull repeats all the others too. -->
+        <conformance.left.out>io/corduroy/conformance/*Test.class</conformance.left.out>
     </properties>
 
     <dependencies>
@@ -138,6 +140,10 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
+                    <excludes>
+                        <exclude>**/*$*</exclude>
+                        <exclude>${conformance.left.out}</exclude>
+                    </excludes>
                     <systemPropertyVariables>
                         <conformance.providers>${conformance.providers}</conformance.providers>
                         <jakarta.interface>${project.build.directory}/jakarta/jakarta.jms-api-${jms-api.version}.jar</jakarta.interface>
@@ -154,6 +160,7 @@
             <id>full</id>
             <properties>
                 <conformance.providers>EmbeddedCorduroy,CorduroyOverTcp</conformance.providers>
+                <conformance.left.out>nothing</conformance.left.out>
             </properties>
         </profile>
     </profiles>

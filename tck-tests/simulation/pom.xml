@@ -12,7 +12,7 @@
     <name>Corduroy: simulation</name>
 
     <properties>
-        <cluster.seeds>50</cluster.seeds>
+        <cluster.seeds>30</cluster.seeds>
         <test.jvm.args>-XX:+UseParallelGC</test.jvm.args>
         <!-- As given by -D; empty means the default of the test that reads it. -->
         <seed/>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.simulation.history.Totals;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -21,13 +22,14 @@ class SimulationTest {
     @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
     void keepsItsPromisesWhateverBefalls() {
         long first = Long.getLong("first", 1);
-        Seeds runs = Seeds.run(first, first + Long.getLong("seeds", 20) - 1, Integer.getInteger("partitions", 1));
+        Seeds runs = Seeds.run(first, first + Long.getLong("seeds", 100) - 1, Integer.getInteger("partitions", 1));
 
         System.out.println("simulation: " + runs.totals());
         assertThat(runs.failures()).isEmpty();
     }
 
     @Test
+    @Tag("full")
     @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
     void runsMeanSomething() {
         Seeds runs = Seeds.run(1, 300, 1);
