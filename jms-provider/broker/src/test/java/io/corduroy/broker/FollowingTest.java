@@ -9,6 +9,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -105,6 +106,23 @@ class FollowingTest {
         TestClient other = TestClient.attached(follower); // which was told so before it was written
 
         assertThat(other.open(TestClient.ORDERS)).isPositive();
+    }
+
+    @Test
+    void flushesWhatItsReplicaAppendsBehindUncommittedRecords() {
+        follower.copy(leader);
+        follower.lead();
+        TestClient other = TestClient.attached(follower);
+        follower.commitsUpTo = follower.log.endPosition();
+        follower.command(other, other.admin("queue.create", Map.of("name", "uncommitted")));
+        follower.settle();
+
+        follower.log.append(follower.nowMs, ByteBuffer.wrap(new byte[] {-1, 3}), Durability.FORCED);
+        follower.log.sealForRead();
+        follower.settle();
+
+        assertThat(follower.log.appliedPosition()).isEqualTo(follower.commitsUpTo);
+        assertThat(follower.log.forcedPosition()).isEqualTo(follower.log.endPosition());
     }
 
     @Test

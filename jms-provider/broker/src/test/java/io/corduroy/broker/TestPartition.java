@@ -74,6 +74,9 @@ final class TestPartition implements PartitionShell {
     /** No majority hears this replica. */
     boolean cutOff;
 
+    /** As a leader, it commits nothing beyond this position. */
+    long commitsUpTo = Long.MAX_VALUE;
+
     private long committed;
 
     long nowMs = 1_000_000;
@@ -208,7 +211,7 @@ final class TestPartition implements PartitionShell {
 
         @Override
         public long commitPosition() {
-            return follows ? committed : log.writtenPosition();
+            return follows ? committed : Math.min(commitsUpTo, log.writtenPosition());
         }
 
         @Override

@@ -77,11 +77,14 @@ public final class FlushScheduler {
         return log.forcedPosition() < log.writtenPosition() && journal.nowMs() >= nextForceMs;
     }
 
-    /** Whether the end of the log is about replicas: of that the journal knows nothing, and nobody here waits for it. */
+    /**
+     * Whether the log may end in a membership record, which the journal does not know and would not flush. Earlier records
+     * cannot commit without it.
+     */
     private boolean isOfReplicas(PartitionLog log) {
         return replicated
                 && log == logs.durable()
-                && journal.isAllApplied()
+                && journal.flushDueMs() == Long.MAX_VALUE
                 && log.writtenPosition() < log.endPosition();
     }
 }
