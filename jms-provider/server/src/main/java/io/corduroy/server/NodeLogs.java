@@ -80,6 +80,8 @@ final class NodeLogs {
     static LogConfig durableLog(NodeConfig config) {
         long segment =
                 config.dataDirectory().isPresent() ? config.get(Settings.LOG_SEGMENT_SIZE) : MEMORY_SEGMENT_BYTES;
+        // In memory, recycled segments save no work and would keep their space from the other partitions.
+        int maxSpares = config.dataDirectory().isPresent() ? 4 : 1;
         long reserve = config.get(Settings.LOG_RESERVE);
         long alignment = config.get(Settings.LOG_ALIGNMENT);
         if (Long.bitCount(alignment) != 1 || segment % alignment != 0) {
@@ -92,7 +94,7 @@ final class NodeLogs {
                 .withAlignmentBytes((int) alignment)
                 .withCacheBytes(config.get(Settings.LOG_TAIL_CACHE), config.get(Settings.LOG_READ_CACHE))
                 .withFlush(config.get(Settings.LOG_MAX_PENDING), MAX_FLUSH_BYTES, 0)
-                .withSpares(1, 4, Math.min(reserve, segment / 4));
+                .withSpares(1, maxSpares, Math.min(reserve, segment / 4));
     }
 
     static LogConfig transientLog(NodeConfig config) {
