@@ -78,7 +78,9 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
         if (config.dataDirectory().isPresent() == inMemory) {
             throw new CommandFailure(
                     ExitCode.USAGE,
-                    (inMemory ? "--in-memory and a data directory are mutually exclusive" : "--data DIR is missing")
+                    (inMemory
+                                    ? "--in-memory and a data directory are mutually exclusive"
+                                    : "--data DIR is missing; use --in-memory to run without one")
                             + "\nsee \"corduroy server start --help\"");
         }
         Node node = start(config);

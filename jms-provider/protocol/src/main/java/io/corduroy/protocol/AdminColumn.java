@@ -23,7 +23,7 @@ public enum AdminColumn {
     /** Retention. */
     RETAINED("retained", "Acknowledged messages that are retained; not counted in messages."),
     /** Retention. */
-    RETAINED_BYTES("retained-bytes", "Size of the retained messages."),
+    RETAINED_BYTES("retained-bytes", "Size of the retained messages that no subscription still needs."),
     /** Consumers. */
     CONSUMERS("consumers", "Open consumers."),
     /** Subscriptions. */

@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 public final class Sends {
     private static final String REFUSED_BEFORE = "the first attempt of this send was rejected";
     static final String DISK_FULL =
-            "the disk of the broker is full: consume messages, free space, or add a disk; consumers are not affected";
+            "the disk of the broker is full: consume messages, free space, or add a disk (without a data directory, raise"
+                    + " node.memory); consumers are not affected";
 
     private static final int RECORD_HEAD_BYTES = 512;
 
