@@ -20,6 +20,11 @@ final class ConsumerOrder {
         dispatched.raise(lane, sequence + 1);
     }
 
+    /** It got a message of another lane that may follow all of this lane so far: a topic keeps persistent messages in two. */
+    void onPassed(int lane, long endSequence) {
+        dispatched.raise(lane, endSequence + 1);
+    }
+
     /** @param grouped a connection consumer lets other messages pass one whose group is busy */
     void onSent(int lane, long sequence, boolean grouped) {
         if (grouped || hasHadAfter(lane, sequence - 1)) {

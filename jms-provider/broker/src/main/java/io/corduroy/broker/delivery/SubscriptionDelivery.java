@@ -612,6 +612,12 @@ public final class SubscriptionDelivery
         progress.take(sequence);
         int deliveryCount = subscription.nextDeliveryCount(lane, sequence);
         consumer.order.onSent(lane, sequence, group != Groups.NONE);
+        LaneProgress earlier =
+                lane < FIRST_TRANSIENT ? subscription.lane(LaneRange.FIRST_PERSISTENT_FOR_NOBODY + lane) : null;
+        if (earlier != null) {
+            consumer.order.onPassed(
+                    LaneRange.FIRST_PERSISTENT_FOR_NOBODY + lane, earlier.lane().nextSequence());
+        }
         consumer.onDelivering(lane, sequence, deliveryCount);
         consumer.onHandedOut(lane, sequence, dispatcher.port.nowMs());
         holdings.handOut(consumer, lane, sequence, group);

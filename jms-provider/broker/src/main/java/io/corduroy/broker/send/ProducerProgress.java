@@ -17,6 +17,8 @@ final class ProducerProgress {
     final long durableBefore;
 
     long highestDecided;
+    /** Its session has sent before, through a producer that was dropped: it may have used the log for any topic. */
+    boolean continuesSession;
     /** Why, by sequence: the number of the code. */
     private CountMap refused = new CountMap();
     /** Topics that it has sent to by the log: what follows must not overtake. */

@@ -158,6 +158,7 @@ public final class Sends {
             onRepeated(client, side, send);
             return;
         }
+        side.continuesSession |= side.highestDecided == 0 && send.sequence() > 1;
         side.highestDecided = Math.max(side.highestDecided, send.sequence());
         large.onSend(side, send);
         Refusal refusal = refusal(client, side, send, destination);
@@ -268,7 +269,7 @@ public final class Sends {
      */
     private boolean staysInLog(ProducerProgress side, Destination topic, long transaction) {
         if (!side.hasUsedLogFor(topic.id())) {
-            return false;
+            return side.continuesSession && state.routes().any(topic, Destination::hasMessagesInLog);
         }
         if (transaction != 0 || !journal.isAllApplied() || state.routes().any(topic, Destination::hasMessagesInLog)) {
             return true;
