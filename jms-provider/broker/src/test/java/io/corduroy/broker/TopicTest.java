@@ -281,4 +281,22 @@ class TopicTest {
         client.acknowledge(1, held);
         assertThat(partition.liveRecords()).isZero();
     }
+
+    @Test
+    void aClientThatLeavesWhileItsDurableSubscriptionIsCreatedLeavesNoConsumerBehind() {
+        TestPartition own = new TestPartition();
+        SubscriptionSpec spec = new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED_DURABLE, "audit", "all", false);
+        TestClient leaving = own.connect(new TestClient(own, "audit", true));
+        leaving.attach();
+        int news = leaving.open(TestClient.NEWS);
+
+        own.command(leaving, leaving.consumer(1, 1, news, spec, "", 10, List.of()));
+        own.disconnect(leaving, true);
+
+        TestClient next = own.connect(new TestClient(own, "audit", true));
+        next.attach();
+        next.subscribe(1, news, spec, "");
+        next.send(next.producer(1), news, "a");
+        assertThat(next.takeTexts()).containsExactly("a");
+    }
 }

@@ -406,6 +406,8 @@ public final class Deliveries {
         Browser browser = consumer.browser();
         if (browser != null) {
             browser.close();
+        } else if (delivery == null) {
+            consumer.cancelOpening();
         }
     }
 

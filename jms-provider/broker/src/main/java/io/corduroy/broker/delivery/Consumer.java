@@ -197,6 +197,11 @@ public final class Consumer implements Holder {
         return closed;
     }
 
+    /** It is closed while its durable subscription is still being created, and must not join that afterwards. */
+    public void cancelOpening() {
+        closed = true;
+    }
+
     /** It is given nothing more. */
     void markClosed(int partition) {
         closed = true;
