@@ -189,6 +189,27 @@ class RecallTest {
     }
 
     @Test
+    void soDoTwoThatComeBackOneByOne() {
+        TestClient pulling = TestClient.attached(partition);
+        slow.closeConsumer(1, TestClient.EVERYTHING);
+        pulling.consume(1, queue, 2);
+        idle.send(idle.producer(2), queue, "1", "2", "3", "4", "5");
+        List<ServerFrame.Deliver> late = pulling.takeDeliveries();
+        assertThat(idle.takeTexts()).endsWith("5");
+
+        for (ServerFrame.Deliver each : late) {
+            List<LaneRange> one = TestClient.rangesOf(List.of(each));
+            pulling.tell(new ClientFrame.Release(1, pulling.nextRequest(), 1, 1, false, one, true));
+            partition.settle();
+        }
+
+        assertThat(idle.takeTexts()).isEmpty();
+        pulling.credit(1, 2);
+        assertThat(pulling.takeTexts())
+                .containsExactlyElementsOf(late.stream().map(TestClient::textOf).toList());
+    }
+
+    @Test
     void aStalledConsumerIsAskedOnceForASingleMessage() {
         slow.acknowledge(1, pushedAhead.subList(0, 3));
 

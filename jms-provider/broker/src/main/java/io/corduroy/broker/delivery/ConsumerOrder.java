@@ -10,9 +10,14 @@ import java.util.List;
  * messages does not get them. The reservation ends only when the consumer closes or its client is dropped.
  */
 final class ConsumerOrder {
+    /** Bounds the search for messages that it holds between two that it returned. */
+    private static final long MAX_RETURN_SPAN = 1 << 16;
+
     private final LaneEnds dispatched = new LaneEnds();
     private final LaneEnds seen = new LaneEnds();
     private final LaneEnds reserved = new LaneEnds();
+    /** Behind the first message that came back while a later one was still with the consumer; 0 if none did. */
+    private final LaneEnds returnedEarly = new LaneEnds();
     /** Below this, the application may see messages in another order than that of the lane. */
     private final LaneEnds irregular = new LaneEnds();
 
@@ -46,13 +51,40 @@ final class ConsumerOrder {
     }
 
     /** @param all whether the client returns everything that its application has not seen */
-    void onGaveBack(List<LaneRange> unseen, boolean all) {
+    void onGaveBack(List<LaneRange> unseen, boolean all, Consumer consumer) {
         for (LaneRange range : unseen) {
-            reserve(range.lane(), range.lastSequence() + 1);
-            if (all || dispatched.of(range.lane()) == range.lastSequence() + 1) {
-                dispatched.lower(range.lane(), range.firstSequence());
+            int lane = range.lane();
+            reserve(lane, range.lastSequence() + 1);
+            if (all || dispatched.of(lane) == range.lastSequence() + 1) {
+                dispatched.lower(lane, endWithoutReturned(lane, range.firstSequence(), consumer));
+                returnedEarly.lower(lane, 0);
+            } else if (returnedEarly.of(lane) == 0) {
+                returnedEarly.raise(lane, range.firstSequence() + 1);
+            } else {
+                returnedEarly.lower(lane, range.firstSequence() + 1);
             }
         }
+    }
+
+    /** Returns whether the consumer has now settled a message behind one that it returned, which ends that reservation. */
+    boolean onSettled(int lane) {
+        boolean passed = returnedEarly.of(lane) > 0 && seen.of(lane) > returnedEarly.of(lane);
+        if (passed) {
+            returnedEarly.lower(lane, 0);
+        }
+        return passed;
+    }
+
+    /** Messages can come back one by one, the earliest first. With the last one, none of them counts as dispatched. */
+    private long endWithoutReturned(int lane, long firstSequence, Consumer consumer) {
+        long floor = returnedEarly.of(lane) == 0
+                ? firstSequence
+                : Math.max(returnedEarly.of(lane) - 1, firstSequence - MAX_RETURN_SPAN);
+        long end = firstSequence;
+        while (end > floor && !consumer.holds(lane, end - 1)) {
+            end--;
+        }
+        return end;
     }
 
     boolean hasHadAfter(int lane, long sequence) {
@@ -78,6 +110,9 @@ final class ConsumerOrder {
 
     /** Whether an available message is reserved for this consumer. */
     boolean reserves(int lane, long sequence) {
-        return sequence < reserved.of(lane) && !hasHadAfter(lane, sequence);
+        boolean returning = returnedEarly.of(lane) > 0 && sequence >= returnedEarly.of(lane) - 1;
+        // Until it has settled a later message, that one may come back unseen as well.
+        return sequence < reserved.of(lane)
+                && (returning ? seen.of(lane) <= sequence + 1 : !hasHadAfter(lane, sequence));
     }
 }

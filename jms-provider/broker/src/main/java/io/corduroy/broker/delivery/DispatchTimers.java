@@ -38,6 +38,9 @@ final class DispatchTimers {
         if (!consumer.order.hasHadAfter(lane, sequence) || consumer.mode() == Mode.EXCLUSIVE) {
             return false;
         }
+        if (consumer.order.reserves(lane, sequence)) {
+            return false;
+        }
         if (subscription.releasedCount(lane, sequence) > 0) {
             return false; // a redelivery must not wait for another consumer's long job
         }

@@ -190,6 +190,9 @@ public final class SubscriptionDelivery
         consumer.progressMs = dispatcher.port.nowMs();
         consumer.activeMs = consumer.progressMs;
         timers.onRoom();
+        if (consumer.order.onSettled(lane)) {
+            timers.reviewReserved();
+        }
         if (!consumer.isRecalled()) {
             consumer.patienceMs = Recalls.FIRST_PATIENCE_MS;
         }
@@ -273,7 +276,7 @@ public final class SubscriptionDelivery
      * @param all whether it answers a recall, and so keeps none
      */
     public void onGivenBack(Consumer consumer, List<LaneRange> unseen, boolean all) {
-        consumer.order.onGaveBack(unseen, all);
+        consumer.order.onGaveBack(unseen, all, consumer);
         timers.reviewReserved();
     }
 
