@@ -84,7 +84,6 @@
         <!-- Error Prone 2.43 and later need JDK 21 to run; we build on 17. -->
         <errorprone.version>2.42.0</errorprone.version>
         <nullaway.version>0.14.3</nullaway.version>
-        <errorprone.check>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</errorprone.check>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
         <!-- Small tests end before the optimizing compiler or a concurrent collector pays off. -Pfull uses the JVM's defaults. -->
@@ -96,6 +95,8 @@
         <test.libraries.allowed>${unshipped}</test.libraries.allowed>
         <maven.source.skip>${unshipped}</maven.source.skip>
         <maven.javadoc.skip>${unshipped}</maven.javadoc.skip>
+        <!-- Only installed artifacts need Javadoc jars. -->
+        <javadoc.phase>install</javadoc.phase>
         <!-- The name of a jar on the module path; each shipped module sets its own. -->
         <module.name>io.corduroy.unshipped</module.name>
     </properties>
@@ -399,7 +400,7 @@
                     <executions>
                         <execution>
                             <id>javadoc</id>
-                            <phase>verify</phase>
+                            <phase>${javadoc.phase}</phase>
                             <goals>
                                 <goal>jar</goal>
                             </goals>
@@ -461,25 +462,10 @@
                             <arg>-Xlint:all,-path,-processing,-serial</arg>
                             <arg>-Xdoclint:all/protected,-missing</arg>
                             <arg>-Werror</arg>
-                            <arg>-XDcompilePolicy=simple</arg>
                             <!-- Texts are put together by plain code: the other way each place makes classes when it is first used. -->
                             <arg>-XDstringConcat=inline</arg>
-                            <arg>--should-stop=ifError=FLOW</arg>
-                            <arg>${errorprone.check}</arg>
                         </compilerArgs>
                         <testCompilerArgument>-Xdoclint:none</testCompilerArgument>
-                        <annotationProcessorPaths>
-                            <path>
-                                <groupId>com.google.errorprone</groupId>
-                                <artifactId>error_prone_core</artifactId>
-                                <version>${errorprone.version}</version>
-                            </path>
-                            <path>
-                                <groupId>com.uber.nullaway</groupId>
-                                <artifactId>nullaway</artifactId>
-                                <version>${nullaway.version}</version>
-                            </path>
-                        </annotationProcessorPaths>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -516,15 +502,6 @@
                             <endWithNewline/>
                         </java>
                     </configuration>
-                    <executions>
-                        <execution>
-                            <id>format-check</id>
-                            <phase>process-test-classes</phase>
-                            <goals>
-                                <goal>check</goal>
-                            </goals>
-                        </execution>
-                    </executions>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -602,6 +579,23 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-javadoc-plugin</artifactId>
             </plugin>
+            <plugin>
+                <!-- A default execution runs first in its phase, which would be before the Javadoc jar exists. -->
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-install-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-install</id>
+                        <phase>none</phase>
+                    </execution>
+                    <execution>
+                        <id>after-javadoc</id>
+                        <goals>
+                            <goal>install</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
     </build>
 
@@ -619,9 +613,6 @@
             <id>demo</id>
             <properties>
                 <skipTests>true</skipTests>
-                <spotless.check.skip>true</spotless.check.skip>
-                <!-- Whoever tries the demo need not wait for Error Prone, which takes three times as long as all the rest. Any harmless argument does. -->
-                <errorprone.check>-Xdiags:compact</errorprone.check>
             </properties>
             <build>
                 <defaultGoal>package</defaultGoal>
@@ -632,7 +623,6 @@
             <id>simulate</id>
             <properties>
                 <skipTests>true</skipTests>
-                <maven.javadoc.skip>true</maven.javadoc.skip>
             </properties>
         </profile>
         <profile>
@@ -640,8 +630,6 @@
             <id>servers</id>
             <properties>
                 <skipTests>true</skipTests>
-                <maven.javadoc.skip>true</maven.javadoc.skip>
-                <errorprone.check>-Xdiags:compact</errorprone.check>
             </properties>
             <build>
                 <plugins>
@@ -670,7 +658,7 @@
             </build>
         </profile>
         <profile>
-            <!-- mvn -Dquick …: compiles without Error Prone and the format check, for a fast inner loop. -->
+            <!-- mvn -Dquick …: no dependency checks, and no source and Javadoc jars. -->
             <id>quick</id>
             <activation>
                 <property>
@@ -678,24 +666,57 @@
                 </property>
             </activation>
             <properties>
-                <spotless.check.skip>true</spotless.check.skip>
                 <enforcer.skip>true</enforcer.skip>
                 <unshipped>true</unshipped>
             </properties>
+        </profile>
+        <profile>
+            <!-- mvn -Plint verify: Error Prone, NullAway and the format check. They cost more than compiling, and CI runs them. -->
+            <id>lint</id>
+            <properties>
+                <javadoc.phase>verify</javadoc.phase>
+            </properties>
             <build>
-                <plugins>
-                    <plugin>
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-compiler-plugin</artifactId>
-                        <configuration>
-                            <compilerArgs combine.self="override">
-                                <arg>-Xlint:all,-path,-processing,-serial</arg>
-                                <arg>-XDstringConcat=inline</arg>
-                            </compilerArgs>
-                            <annotationProcessorPaths combine.self="override"/>
-                        </configuration>
-                    </plugin>
-                </plugins>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-compiler-plugin</artifactId>
+                            <configuration>
+                                <compilerArgs combine.children="append">
+                                    <arg>-XDcompilePolicy=simple</arg>
+                                    <arg>--should-stop=ifError=FLOW</arg>
+                                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -Xep:StatementSwitchToExpressionSwitch:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+                                </compilerArgs>
+                                <annotationProcessorPaths>
+                                    <path>
+                                        <groupId>com.google.errorprone</groupId>
+                                        <artifactId>error_prone_core</artifactId>
+                                        <version>${errorprone.version}</version>
+                                    </path>
+                                    <path>
+                                        <groupId>com.uber.nullaway</groupId>
+                                        <artifactId>nullaway</artifactId>
+                                        <version>${nullaway.version}</version>
+                                    </path>
+                                </annotationProcessorPaths>
+                            </configuration>
+                        </plugin>
+                        <plugin>
+                            <groupId>com.diffplug.spotless</groupId>
+                            <artifactId>spotless-maven-plugin</artifactId>
+                            <executions>
+                                <execution>
+                                    <id>format-check</id>
+                                    <phase>process-test-classes</phase>
+                                    <goals>
+                                        <goal>check</goal>
+                                    </goals>
+                                </execution>
+                            </executions>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
             </build>
         </profile>
         <profile>

@@ -13,6 +13,8 @@
 
     <properties>
         <module.name>io.corduroy.cli</module.name>
+        <!-- The longest suites wait for this module. -->
+        <forkCount>2</forkCount>
     </properties>
 
     <dependencies>
