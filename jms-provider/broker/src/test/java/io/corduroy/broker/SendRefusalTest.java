@@ -114,7 +114,7 @@ class SendRefusalTest {
     @Test
     void allOfAWindowStayRefusedInTheNextEpoch() {
         List<ClientFrame.Send> sends = new ArrayList<>();
-        for (int sequence = 1; sequence <= 1_024; sequence++) {
+        for (int sequence = 1; sequence <= 8_192; sequence++) {
             sends.add(send(sequence, sequence % 2 == 0 ? 10 : 2_000));
         }
         sendAll(sends);
@@ -125,6 +125,6 @@ class SendRefusalTest {
         sendAll(sends);
         client.resumed();
 
-        assertThat(refused()).hasSize(512).allMatch(sequence -> sequence % 2 == 1);
+        assertThat(refused()).hasSize(4_096).allMatch(sequence -> sequence % 2 == 1);
     }
 }

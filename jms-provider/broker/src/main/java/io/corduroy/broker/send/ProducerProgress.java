@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The volatile side of a producer: what was decided about in this epoch, and what is to be confirmed at the end of a round. */
 final class ProducerProgress {
-    /** No client has more sends unconfirmed. */
-    private static final int REMEMBERED = 1 << 13;
+    private static final int REMEMBERED = Producer.MAX_UNCONFIRMED;
 
     final Producer producer;
     /** What was durable when this epoch, or this side, began. */

@@ -114,7 +114,7 @@ public final class Client {
     /** Heap that its producers take to remember skipped sequences. */
     public long gapBytes() {
         long[] bytes = {0};
-        producersBySession.forEach(producer -> bytes[0] += (long) Long.BYTES * producer.gaps().length);
+        producersBySession.forEach(producer -> bytes[0] += 2L * Long.BYTES * producer.gapCount());
         return bytes[0];
     }
 

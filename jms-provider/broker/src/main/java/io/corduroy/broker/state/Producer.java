@@ -7,8 +7,11 @@ import java.util.Arrays;
  * meant to be durable) are remembered, so that a repetition of them is not taken for something that is there.
  */
 public final class Producer {
-    /** Half as many are always remembered: more than a window of 1,024 sends in flight can have are of no use. */
-    private static final int MAX_GAPS = 1_024;
+    /** No client has more sends unconfirmed, so none repeats a sequence that is further back. */
+    public static final int MAX_UNCONFIRMED = 8_192;
+
+    /** So many gaps are remembered in any case, and older ones are dropped each time that as many more have come. */
+    private static final int KEPT_GAPS = 512;
 
     private final long number;
     private final Client client;
@@ -16,6 +19,8 @@ public final class Producer {
     private long lastSequence;
     /** Pairs: first and last sequence of a gap, rising. */
     private long[] gaps = {};
+
+    private int gapCount;
 
     Producer(long number, Client client, int session) {
         this.number = number;
@@ -46,12 +51,22 @@ public final class Producer {
     }
 
     private int gapOf(long sequence) {
-        for (int i = 0; i < gaps.length; i += 2) {
-            if (sequence >= gaps[i] && sequence <= gaps[i + 1]) {
-                return i;
+        int gap = firstEndingAtOrAfter(sequence);
+        return gap < gapCount && gaps[2 * gap] <= sequence ? gap : -1;
+    }
+
+    private int firstEndingAtOrAfter(long sequence) {
+        int low = 0;
+        int high = gapCount;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (gaps[2 * middle + 1] < sequence) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
         }
-        return -1;
+        return low;
     }
 
     /** Takes a sequence; false if it was there already. */
@@ -72,42 +87,55 @@ public final class Producer {
     }
 
     private void addGap(long first, long last) {
-        int keepFrom = gaps.length / 2 == MAX_GAPS ? MAX_GAPS : 0;
-        long[] more = Arrays.copyOf(Arrays.copyOfRange(gaps, keepFrom, gaps.length), gaps.length - keepFrom + 2);
-        more[more.length - 2] = first;
-        more[more.length - 1] = last;
-        gaps = more;
+        insert(gapCount, first, last);
     }
 
     private void splitGap(int gap, long sequence) {
-        long[] split = new long[gaps.length + 2];
-        int n = 0;
-        for (int i = 0; i < gaps.length; i += 2) {
-            long first = gaps[i];
-            long last = gaps[i + 1];
-            if (i != gap) {
-                split[n++] = first;
-                split[n++] = last;
-                continue;
-            }
-            if (first < sequence) {
-                split[n++] = first;
-                split[n++] = sequence - 1;
-            }
+        long first = gaps[2 * gap];
+        long last = gaps[2 * gap + 1];
+        if (first == last) {
+            remove(gap, 1);
+        } else if (sequence == first) {
+            gaps[2 * gap]++;
+        } else {
+            gaps[2 * gap + 1] = sequence - 1;
             if (sequence < last) {
-                split[n++] = sequence + 1;
-                split[n++] = last;
+                insert(gap + 1, sequence + 1, last);
             }
         }
-        gaps = Arrays.copyOf(split, n);
     }
 
+    private void insert(int gap, long first, long last) {
+        if (2 * gapCount == gaps.length) {
+            gaps = Arrays.copyOf(gaps, 2 * (gapCount + gapCount / 8 + 1));
+        }
+        System.arraycopy(gaps, 2 * gap, gaps, 2 * gap + 2, 2 * (gapCount - gap));
+        gaps[2 * gap] = first;
+        gaps[2 * gap + 1] = last;
+        gapCount++;
+        if (gapCount > 2 * KEPT_GAPS && gapCount % KEPT_GAPS == 1) {
+            int outsideWindow = firstEndingAtOrAfter(lastSequence - MAX_UNCONFIRMED);
+            remove(0, Math.min(outsideWindow, gapCount - 1 - KEPT_GAPS));
+        }
+    }
+
+    private void remove(int gap, int count) {
+        gapCount -= count;
+        System.arraycopy(gaps, 2 * (gap + count), gaps, 2 * gap, 2 * (gapCount - gap));
+    }
+
+    int gapCount() {
+        return gapCount;
+    }
+
+    /** A copy of the pairs. */
     long[] gaps() {
-        return gaps;
+        return Arrays.copyOf(gaps, 2 * gapCount);
     }
 
     void restore(long last, long[] gapPairs) {
         lastSequence = last;
         gaps = gapPairs;
+        gapCount = gapPairs.length / 2;
     }
 }
