@@ -14,6 +14,8 @@ import io.corduroy.log.ReadTask;
 /** Keeps the logs short and ready: checkpoints, relocation, and what the logs do themselves with their segments. */
 public final class LogMaintenance {
     private static final int INTERVAL_MS = 1_000;
+    /** A fast log fills several segments within the interval, and must not wait for the next one to be prepared. */
+    private static final long INTERVAL_BYTES = 4 << 20;
 
     private final Logs logs;
     private final Journal journal;
@@ -22,6 +24,7 @@ public final class LogMaintenance {
     private final Relocation relocation;
     private final Relocation transientRelocation;
     private long nextRoundMs;
+    private long nextRoundBytes;
 
     public LogMaintenance(
             PartitionSettings config,
@@ -70,9 +73,11 @@ public final class LogMaintenance {
     /** Begins what is worth it, if a round is due or a log waits for its next segment. */
     public void consider(boolean urgent) {
         checkpointing.considerPaging(journal.nowMs());
-        if (journal.nowMs() < nextRoundMs && !urgent) {
+        long bytes = logs.durable().endPosition() + logs.transientLog().endPosition();
+        if (journal.nowMs() < nextRoundMs && bytes < nextRoundBytes && !urgent) {
             return;
         }
+        nextRoundBytes = bytes + INTERVAL_BYTES;
         nextRoundMs = journal.nowMs() + INTERVAL_MS;
         checkpointing.consider(journal.nowMs());
         begin(LogKind.DURABLE);
