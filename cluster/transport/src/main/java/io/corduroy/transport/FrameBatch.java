@@ -23,6 +23,9 @@ final class FrameBatch implements FrameOutput {
     /** Below this, copying costs less than one more piece in a gathering write: decisions/0001-netty.md has the figures. */
     static final int COPIED_PAYLOAD_BYTES = 8 * 1024;
 
+    /** Netty copies each piece into a direct buffer, and pools only small ones. */
+    private static final int PIECE_BYTES = 64 * 1024;
+
     private static final int LEAST_FIELDS_BYTES = 512;
     private static final int MOST_FIELDS_BYTES = 64 * 1024;
 
@@ -31,6 +34,11 @@ final class FrameBatch implements FrameOutput {
     private final ByteBuf fields;
     private final List<Payload> payloads = new ArrayList<>(0);
     private long payloadBytes;
+
+    /** Single bytes are collected here, since each write to Netty's buffer costs several checks. */
+    private long stagedBytes;
+
+    private int stagedCount;
 
     /** For about so many bytes of frames; it grows. */
     FrameBatch(ByteBufAllocator allocator, long expectedBytes) {
@@ -59,12 +67,15 @@ final class FrameBatch implements FrameOutput {
         try {
             fields.writeInt(0);
             codec.encode(frame, this);
+            unstage();
             long length = fields.writerIndex() - start - Integer.BYTES + payloadBytes - payloadBytesBefore;
             checkLength(length, codec.maxSentFrameBytes());
             fields.setInt(start, (int) length);
             whole = true;
         } finally {
             if (!whole) {
+                stagedBytes = 0;
+                stagedCount = 0;
                 fields.writerIndex(start);
                 payloads.subList(payloadsBefore, payloads.size()).clear();
                 payloadBytes = payloadBytesBefore;
@@ -91,7 +102,10 @@ final class FrameBatch implements FrameOutput {
         List<ByteBuf> pieces = new ArrayList<>(2 * payloads.size() + 1);
         for (Payload payload : payloads) {
             addFields(pieces, payload.fieldsBefore());
-            pieces.add(Unpooled.wrappedBuffer(payload.bytes()));
+            ByteBuffer bytes = payload.bytes();
+            for (int at = bytes.position(); at < bytes.limit(); at += PIECE_BYTES) {
+                pieces.add(Unpooled.wrappedBuffer(bytes.slice(at, Math.min(PIECE_BYTES, bytes.limit() - at))));
+            }
         }
         addFields(pieces, fields.writerIndex());
         fields.release();
@@ -110,42 +124,62 @@ final class FrameBatch implements FrameOutput {
 
     @Override
     public void writePayload(ByteBuffer payload) {
-        if (payload.remaining() < COPIED_PAYLOAD_BYTES) {
+        unstage();
+        if (payload.remaining() >= COPIED_PAYLOAD_BYTES) {
+            payloads.add(new Payload(payload, fields.writerIndex()));
+            payloadBytes += payload.remaining();
+        } else if (payload.hasArray()) {
+            fields.writeBytes(payload.array(), payload.arrayOffset() + payload.position(), payload.remaining());
+        } else {
             fields.writeBytes(payload.duplicate());
-            return;
         }
-        payloads.add(new Payload(payload, fields.writerIndex()));
-        payloadBytes += payload.remaining();
     }
 
     @Override
     public void writeByte(int value) {
-        fields.writeByte(value);
+        stagedBytes |= (value & 0xffL) << (Byte.SIZE * stagedCount);
+        if (++stagedCount == Long.BYTES) {
+            unstage();
+        }
+    }
+
+    private void unstage() {
+        if (stagedCount > 0) {
+            int end = fields.writerIndex() + stagedCount;
+            fields.writeLongLE(stagedBytes).writerIndex(end);
+            stagedBytes = 0;
+            stagedCount = 0;
+        }
     }
 
     @Override
     public void writeShort(int value) {
+        unstage();
         fields.writeShort(value);
     }
 
     @Override
     public void writeInt(int value) {
+        unstage();
         fields.writeInt(value);
     }
 
     @Override
     public void writeLong(long value) {
+        unstage();
         fields.writeLong(value);
     }
 
     @Override
     public void writeBytes(byte[] source, int offset, int length) {
+        unstage();
         fields.writeBytes(source, offset, length);
     }
 
     @Override
     public void writeString(String value) {
         writeVarint(ByteBufUtil.utf8Bytes(value));
+        unstage();
         ByteBufUtil.writeUtf8(fields, value);
     }
 }

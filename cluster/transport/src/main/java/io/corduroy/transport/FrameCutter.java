@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class FrameCutter {
 
     private static final int FIRST_PART_BYTES = 16 * 1024;
+    private static final int GROWTH = 4;
 
     private final ByteBufAllocator allocator;
     private int maxFrameBytes;
@@ -89,13 +90,26 @@ final class FrameCutter {
     }
 
     private @Nullable ByteBuffer gather(ByteBuf into, ByteBuf in) {
-        into.writeBytes(in, Math.min(in.readableBytes(), length - into.readableBytes()));
+        int arrived = Math.min(in.readableBytes(), length - into.readableBytes());
+        if (arrived > into.writableBytes()) {
+            into.capacity(capacityFor(into.readableBytes() + arrived));
+        }
+        into.writeBytes(in, arrived);
         if (into.readableBytes() < length) {
             return null;
         }
         gathered = null;
         spent = into;
         return into.nioBuffer();
+    }
+
+    /** The steps are counted down from the length, so that the last one does not copy nearly the whole frame. */
+    private int capacityFor(int arrivedBytes) {
+        int capacity = length;
+        while (capacity / GROWTH >= arrivedBytes) {
+            capacity /= GROWTH;
+        }
+        return capacity;
     }
 
     private ByteBuffer viewOf(ByteBuf in) {
