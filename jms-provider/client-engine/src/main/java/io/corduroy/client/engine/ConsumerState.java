@@ -286,7 +286,14 @@ final class ConsumerState {
 
     private List<LaneRange> notHeld(List<LaneRange> ranges) {
         LaneRangeSet rest = new LaneRangeSet();
-        rest.addAll(ranges);
+        for (LaneRange range : ranges) {
+            if (!held.containsAll(range)) {
+                rest.add(range);
+            }
+        }
+        if (rest.isEmpty()) {
+            return List.of(); // the usual case must not cost a pass over all that is held
+        }
         rest.removeAll(held.toList());
         return rest.toList();
     }

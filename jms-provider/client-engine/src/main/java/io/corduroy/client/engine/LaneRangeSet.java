@@ -28,7 +28,13 @@ public final class LaneRangeSet {
     /** Whether a message is in it. */
     public boolean contains(int lane, long sequence) {
         Lane found = lanes[lane];
-        return found != null && found.contains(sequence);
+        return found != null && found.contains(sequence, sequence);
+    }
+
+    /** Whether all messages of a range are in it. */
+    boolean containsAll(LaneRange range) {
+        Lane found = lanes[range.lane()];
+        return found != null && found.contains(range.firstSequence(), range.lastSequence());
     }
 
     /** Adds a message. */
@@ -92,9 +98,9 @@ public final class LaneRangeSet {
         private long[] last = new long[4];
         private int size;
 
-        boolean contains(long sequence) {
-            int at = firstEndingAtOrAfter(sequence);
-            return at < size && first[at] <= sequence;
+        boolean contains(long from, long to) {
+            int at = firstEndingAtOrAfter(to);
+            return at < size && first[at] <= from;
         }
 
         /** Returns how many are new. */

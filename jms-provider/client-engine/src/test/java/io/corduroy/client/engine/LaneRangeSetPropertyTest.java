@@ -49,6 +49,8 @@ class LaneRangeSetPropertyTest {
         assertThat(ranges.count()).isEqualTo(numbers.size());
         for (long n = 0; n < 50; n++) {
             assertThat(ranges.contains(4, n)).isEqualTo(numbers.contains(n));
+            assertThat(ranges.containsAll(new LaneRange(4, n, n + 2)))
+                    .isEqualTo(numbers.containsAll(List.of(n, n + 1, n + 2)));
         }
     }
 
