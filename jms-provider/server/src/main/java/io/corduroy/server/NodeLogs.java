@@ -97,11 +97,13 @@ final class NodeLogs {
                 .withSpares(1, maxSpares, Math.min(reserve, segment / 4));
     }
 
+    /** Its buffers are smaller: they turn over so fast that larger ones would fill the garbage collector's old generation. */
     static LogConfig transientLog(NodeConfig config) {
-        long maxPending = config.get(Settings.LOG_MAX_PENDING);
+        long writeBehind = Math.min(MAX_WRITE_BEHIND_BYTES, config.get(Settings.LOG_MAX_PENDING) / 2);
+        long readCache = Math.max(MIB, config.get(Settings.LOG_READ_CACHE) / 4);
         return LogConfig.transientLog()
-                .withCacheBytes(config.get(Settings.LOG_TAIL_CACHE), config.get(Settings.LOG_READ_CACHE))
-                .withFlush(maxPending, MAX_FLUSH_BYTES, Math.min(MAX_WRITE_BEHIND_BYTES, maxPending / 2));
+                .withCacheBytes(config.get(Settings.LOG_TAIL_CACHE), readCache)
+                .withFlush(writeBehind + writeBehind / 4, MAX_FLUSH_BYTES, writeBehind);
     }
 
     /** Longest frame in either direction: a message that fits into a record, and the frame's other fields. */

@@ -320,7 +320,7 @@ public final class Settings {
             "log.read-cache",
             ValueType.bytes(MIB, 64 * GIB),
             32 * MIB,
-            "Read-ahead cache per partition, for consumers of a backlog.");
+            "Read-ahead cache per partition, for consumers of a backlog. NON_PERSISTENT messages get a further quarter of it.");
 
     /** Memory for places of messages. */
     public static final Setting<Long> BACKLOG_MEMORY = Setting.of(
