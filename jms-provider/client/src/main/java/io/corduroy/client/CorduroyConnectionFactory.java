@@ -234,7 +234,7 @@ public class CorduroyConnectionFactory
         return Integer.parseInt(getOption("sendWindow"));
     }
 
-    /** Sets the maximum number of unconfirmed sends per session (1 to 8192, default 1024). Further sends block. */
+    /** Sets the maximum number of unconfirmed sends per session (1 to 8192, default 8192). Further sends block. */
     public void setSendWindow(int messages) {
         setOption("sendWindow", Integer.toString(messages));
     }

@@ -34,6 +34,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -69,6 +70,7 @@ public final class ConnectionCore implements EngineOutbox {
     private final ClientEngine engine;
     private final Observer observer;
     private final EngineExecutor executor;
+    private final Executor afterTurn;
     private final ConcurrentMap<Integer, DeliveryTarget> targets = new ConcurrentHashMap<>();
     private final ConnectionStatus status = new ConnectionStatus();
     private volatile boolean ended;
@@ -76,6 +78,8 @@ public final class ConnectionCore implements EngineOutbox {
     private final CountDownLatch linkEnded = new CountDownLatch(1);
     private volatile JmsxProperties.Sender sender = new JmsxProperties.Sender("", false);
     private volatile Limits limits = new Limits(1 << 20, Long.MAX_VALUE, 1 << 20, 1 << 20);
+
+    private volatile int maxUnconfirmed = ServerFrame.Welcome.BASE_MAX_UNCONFIRMED;
 
     // Guarded by the executor's lock
     private final Map<Integer, EngineLink> links = new HashMap<>();
@@ -89,13 +93,19 @@ public final class ConnectionCore implements EngineOutbox {
         this.observer = observer;
         this.engine = new ClientEngine(config, this, new SplittableRandom());
         this.executor = new EngineExecutor(loop, engine, this::onTurnEnd);
+        this.afterTurn = executor::afterTurn;
     }
 
     // For application threads
 
     /** The time for timestamps, delivery delays and expiry: the broker's, if the local clock differs from it. */
     public long wallClockMs() {
-        return brokerClock.nowMs(localClockMs(), nowMs());
+        return wallClockMs(localClockMs());
+    }
+
+    /** The same for a reading of {@link #localClockMs} that was just made. */
+    public long wallClockMs(long localMs) {
+        return brokerClock.nowMs(localMs, nowMs());
     }
 
     /** The application's clock. */
@@ -116,6 +126,14 @@ public final class ConnectionCore implements EngineOutbox {
         if (ended || !dialer.writesDirectly() || !executor.tryRun(command)) {
             post(command);
         }
+    }
+
+    /**
+     * Runs a task after the current burst of events, so that a thread is woken once for all of them and finds the engine
+     * free. Outside a burst the task runs at once.
+     */
+    public void afterTurn(Runnable task) {
+        executor.afterTurn(task);
     }
 
     /** Makes a request and waits for its outcome; an interrupt does not separate the two. */
@@ -205,6 +223,11 @@ public final class ConnectionCore implements EngineOutbox {
 
     public Limits limits() {
         return limits;
+    }
+
+    /** How many sends of a session the broker lets be unconfirmed. */
+    public int maxUnconfirmed() {
+        return maxUnconfirmed;
     }
 
     /** Who this connection is to the broker. */
@@ -357,6 +380,7 @@ public final class ConnectionCore implements EngineOutbox {
         status.onConnected();
         limits = new Limits(
                 welcome.maxFrameBytes(), welcome.maxMessageBytes(), welcome.wholeBytes(), welcome.pieceBytes());
+        maxUnconfirmed = welcome.maxUnconfirmed();
         sender = new JmsxProperties.Sender(welcome.user(), welcome.userIdRequired());
         Link<Frame> link = link(number);
         if (link != null) {
@@ -398,7 +422,7 @@ public final class ConnectionCore implements EngineOutbox {
     @Override
     public boolean deliver(Delivery delivery) {
         DeliveryTarget target = targets.get(delivery.consumerId());
-        return target != null && target.offer(delivery);
+        return target != null && target.offer(delivery, afterTurn);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.LaneRange;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
 /** A consumer or browser as the loop sees it: the methods are called there and return at once. */
@@ -11,6 +12,11 @@ public interface DeliveryTarget {
 
     /** Takes a message for the application; false if it takes no more. */
     boolean offer(Delivery delivery);
+
+    /** The same, but it may leave waking the application's threads to an executor. */
+    default boolean offer(Delivery delivery, Executor wakeUps) {
+        return offer(delivery);
+    }
 
     /** Takes messages of an offset reader, which are in order and have one priority. */
     default void offerAll(List<Delivery> deliveries) {

@@ -2,6 +2,8 @@ package io.corduroy.client.link;
 
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.transport.Loop;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,6 +29,8 @@ final class EngineExecutor {
 
     /** The loop holds it from its first event of a turn to the end of that turn. */
     private final ReentrantLock lock = new ReentrantLock();
+
+    private List<Runnable> afterTurn = new ArrayList<>(); // guarded by the lock
 
     /** @param onTurnEnd runs after each burst of commands and events, with the lock held */
     EngineExecutor(Loop loop, ClientEngine engine, Runnable onTurnEnd) {
@@ -59,7 +63,33 @@ final class EngineExecutor {
             run(unused -> onTurnEnd.run());
             return true;
         } finally {
+            unlock();
+        }
+    }
+
+    /** Runs a task when the caller's turn has ended and the engine is free; at once if the caller has no turn. */
+    void afterTurn(Runnable task) {
+        if (lock.isHeldByCurrentThread()) {
+            afterTurn.add(task);
+        } else {
+            task.run();
+        }
+    }
+
+    private void unlock() {
+        if (afterTurn.isEmpty()) {
             lock.unlock();
+            return;
+        }
+        List<Runnable> due = afterTurn;
+        afterTurn = new ArrayList<>();
+        lock.unlock();
+        for (Runnable task : due) {
+            try {
+                task.run();
+            } catch (RuntimeException | Error e) {
+                LOG.error("a client task failed", e); // later tasks belong to other sessions
+            }
         }
     }
 
@@ -76,7 +106,7 @@ final class EngineExecutor {
         try {
             onTurnEnd.run();
         } finally {
-            lock.unlock();
+            unlock();
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
 /**
@@ -23,6 +24,7 @@ public final class ConsumerQueue implements DeliveryTarget {
     private final LaneRangeSet returnedAsExpired = new LaneRangeSet();
     private boolean closed;
     private boolean browsed;
+    private boolean wakeUpDue;
     private boolean recalled;
     private int recallCount;
     /** What was revoked since something was taken last. */
@@ -44,13 +46,29 @@ public final class ConsumerQueue implements DeliveryTarget {
 
     @Override
     public boolean offer(Delivery delivery) {
+        return offer(delivery, Runnable::run);
+    }
+
+    @Override
+    public boolean offer(Delivery delivery, Executor wakeUps) {
         synchronized (lock) {
             if (closed) {
                 return false;
             }
             delivery.addTo(waiting);
-            signal();
+            onChange.run();
+            if (!wakeUpDue) {
+                wakeUpDue = true;
+                wakeUps.execute(this::wakeUp);
+            }
             return true;
+        }
+    }
+
+    private void wakeUp() {
+        synchronized (lock) {
+            wakeUpDue = false;
+            lock.notifyAll();
         }
     }
 

@@ -24,6 +24,7 @@ public final class DeliveryGate {
     private boolean started;
     private boolean closed;
     private int recovering;
+    private int waiters;
 
     public void start() {
         synchronized (lock) {
@@ -68,7 +69,7 @@ public final class DeliveryGate {
     public void endWrite() {
         synchronized (lock) {
             unwritten.decrementAndGet();
-            lock.notifyAll();
+            signal();
         }
     }
 
@@ -107,11 +108,21 @@ public final class DeliveryGate {
     /** Waits a moment, or until something has changed; true if interrupted. */
     @SuppressWarnings("WaitNotInLoop") // the loops are the callers'
     public boolean waitOnce(long timeoutMs) {
+        waiters++;
         try {
             lock.wait(timeoutMs);
             return false;
         } catch (InterruptedException e) {
             return true;
+        } finally {
+            waiters--;
+        }
+    }
+
+    /** Wakes the waiting threads; cheap enough for every message if there are none. */
+    public void signal() {
+        if (waiters > 0) {
+            lock.notifyAll();
         }
     }
 

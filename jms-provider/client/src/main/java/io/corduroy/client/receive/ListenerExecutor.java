@@ -175,25 +175,39 @@ public final class ListenerExecutor {
     }
 
     private void serve() {
-        for (Optional<Runnable> next = awaitNext(); next.isPresent(); next = awaitNext()) {
+        Optional<Runnable> next = awaitNext(false);
+        while (next.isPresent()) {
+            boolean returned = false;
             try {
                 next.get().run();
+                returned = true;
             } catch (RuntimeException | Error e) {
+                endCall(); // first, since logging can fail too when memory is short
                 LOG.error("a listener's call failed: session={}", threadName, e);
-            } finally {
-                Thread.interrupted(); // an interrupt that one listener leaves behind must not fail the next
-                synchronized (gate.lock) {
-                    inCallback = false;
-                    listening = null;
-                    gate.lock.notifyAll();
-                }
             }
+            Thread.interrupted(); // an interrupt that one listener leaves behind must not fail the next
+            next = awaitNext(returned);
         }
     }
 
-    /** Waits for something to do; empty when the session is closed and nobody is to be called back. */
-    private Optional<Runnable> awaitNext() {
+    private void endCall() {
         synchronized (gate.lock) {
+            inCallback = false;
+            listening = null;
+            gate.signal();
+        }
+    }
+
+    /**
+     * Waits for something to do; empty when the session is closed and nobody is to be called back.
+     *
+     * @param returned whether to end this thread's call first, which saves taking the lock twice
+     */
+    private Optional<Runnable> awaitNext(boolean returned) {
+        synchronized (gate.lock) {
+            if (returned) {
+                endCall();
+            }
             while (true) {
                 if (listening == null) {
                     Runnable callback = callbacks.poll();

@@ -3,6 +3,7 @@ package io.corduroy.client.send;
 import io.corduroy.client.error.JmsExceptions;
 import jakarta.jms.JMSException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 
 /**
  * How much a session may have under way without confirmation, in messages and bytes: beyond that a send waits. One message
@@ -10,18 +11,22 @@ import java.util.concurrent.TimeUnit;
  */
 public final class SendWindow {
 
-    private final int maxCount;
+    private final IntSupplier maxCount;
     private final long maxBytes;
     private int count;
     private long bytes;
 
     public SendWindow(int maxCount, long maxBytes) {
+        this(() -> maxCount, maxBytes);
+    }
+
+    public SendWindow(IntSupplier maxCount, long maxBytes) {
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
     }
 
     public synchronized void acquire(int messageBytes) throws JMSException {
-        while (count > 0 && (count >= maxCount || bytes + messageBytes > maxBytes)) {
+        while (count > 0 && (count >= maxCount.getAsInt() || bytes + messageBytes > maxBytes)) {
             try {
                 wait();
             } catch (InterruptedException e) {
@@ -37,9 +42,13 @@ public final class SendWindow {
         bytes += messageBytes;
     }
 
-    public synchronized void release(int messageBytes) {
-        count--;
-        bytes -= messageBytes;
+    public void release(int messageBytes) {
+        release(1, messageBytes);
+    }
+
+    public synchronized void release(int messages, long totalBytes) {
+        count -= messages;
+        bytes -= totalBytes;
         notifyAll();
     }
 

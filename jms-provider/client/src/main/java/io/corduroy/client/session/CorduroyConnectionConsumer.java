@@ -21,6 +21,7 @@ import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -209,9 +210,14 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
 
     @Override
     public boolean offer(Delivery delivery) {
+        return offer(delivery, Runnable::run);
+    }
+
+    @Override
+    public boolean offer(Delivery delivery, Executor wakeUps) {
         synchronized (lock) {
             pulled = false;
-            return queue.offer(delivery);
+            return queue.offer(delivery, wakeUps);
         }
     }
 

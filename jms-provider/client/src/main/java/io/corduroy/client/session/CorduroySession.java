@@ -181,7 +181,10 @@ public class CorduroySession extends SessionOverloads {
     /** What the application gets for a delivery. */
     CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination) throws JMSException {
         CorduroyMessage message = messages.messageOf(delivery, destination);
-        message.setDeliveryValues(options.jmsxProperties().ofDelivery(core.wallClockMs(), transactionName.current()));
+        if (!options.jmsxProperties().names().isEmpty()) { // saves reading the clock
+            message.setDeliveryValues(
+                    options.jmsxProperties().ofDelivery(core.wallClockMs(), transactionName.current()));
+        }
         return message;
     }
 

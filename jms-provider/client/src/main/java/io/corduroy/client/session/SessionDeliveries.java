@@ -136,7 +136,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     void endReceive() {
         synchronized (lock) {
             receiving--;
-            lock.notifyAll();
+            gate.signal();
         }
     }
 
@@ -270,7 +270,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
         for (Optional<Delivery> next = consumer.queue.poll(); next.isPresent(); next = consumer.queue.poll()) {
             Delivery delivery = next.get();
-            if (!consumer.queue.givesBackExpired(delivery, core.wallClockMs())) {
+            if (delivery.expirationMs() == 0 || !consumer.queue.givesBackExpired(delivery, core.wallClockMs())) {
                 return next;
             }
             core.post(engine -> engine.release(consumer.id(), false, List.of(delivery.range()), Completion.ignored()));

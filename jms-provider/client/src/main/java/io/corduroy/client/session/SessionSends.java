@@ -3,6 +3,7 @@ package io.corduroy.client.session;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.compression.BodyCompression;
 import io.corduroy.client.config.ClientOptions;
+import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
@@ -20,6 +21,7 @@ import io.corduroy.client.message.ForeignMessages;
 import io.corduroy.client.message.ProviderHeaders;
 import io.corduroy.client.routing.NameResolver;
 import io.corduroy.client.send.ScheduleProperties;
+import io.corduroy.client.send.SendCompletions;
 import io.corduroy.client.send.SendWindow;
 import io.corduroy.client.send.SessionRoutes;
 import io.corduroy.protocol.DestinationName;
@@ -34,7 +36,6 @@ import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -43,6 +44,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,19 +87,6 @@ public final class SessionSends {
         }
     }
 
-    /** A message on its way with somebody to tell. */
-    private static final class Async {
-        final CompletionListener listener;
-        final Message message;
-        boolean done;
-        Optional<Failure> failure = Optional.empty();
-
-        Async(CompletionListener listener, Message message) {
-            this.listener = listener;
-            this.message = message;
-        }
-    }
-
     private final ConnectionCore core;
     private final CorduroySession session;
     private final int sessionId;
@@ -109,7 +98,7 @@ public final class SessionSends {
     private volatile boolean closing;
     private final SessionRoutes routes = new SessionRoutes();
     private final ConcurrentMap<Integer, Lane> lanes = new ConcurrentHashMap<>();
-    private final ArrayDeque<Async> underWay = new ArrayDeque<>(); // guarded by itself
+    private final SendCompletions completions;
 
     SessionSends(
             ConnectionCore core, CorduroySession session, int sessionId, boolean transacted, ClientOptions options) {
@@ -119,7 +108,9 @@ public final class SessionSends {
         this.transacted = transacted;
         this.options = options;
         this.compression = options.compression();
-        this.window = new SendWindow(options.sendWindow(), options.sendWindowBytes());
+        this.window =
+                new SendWindow(() -> Math.min(options.sendWindow(), core.maxUnconfirmed()), options.sendWindowBytes());
+        this.completions = new SendCompletions(window, core::afterTurn, session::callBack);
     }
 
     /** Whether what is sent from now on is part of a transaction. */
@@ -161,7 +152,7 @@ public final class SessionSends {
                     .run(message, inTransaction);
             message.setJMSDestination(destination);
             if (listener != null) {
-                finish(attend(new Async(listener, message)), Optional.empty());
+                completions.completeNow(listener, message);
             }
         } finally {
             transacted = inTransaction;
@@ -201,8 +192,9 @@ public final class SessionSends {
             @Nullable CompletionListener listener)
             throws JMSException {
         core.status().awaitBeforeSend(options.reconnectSendTimeoutMs());
-        long nowMs = core.wallClockMs();
-        Terms terms = asked.scheduled(ours, core.localClockMs()).limited(nowMs);
+        long localMs = core.localClockMs();
+        long nowMs = core.wallClockMs(localMs);
+        Terms terms = asked.scheduled(ours, localMs).limited(nowMs);
         ByteBuffer whole = ours.encode(session.senderValues(), compression);
         requireFits(ours.plainBytes());
         ConnectionCore.Limits limits = core.limits();
@@ -253,9 +245,11 @@ public final class SessionSends {
                     pieceCount,
                     encoded);
             window.acquire(encoded.remaining()); // last: nothing may throw between this and the post that releases it
-            SendCompletion completion = new Releasing(
-                    name, encoded.remaining(), waits ? reply : notWaiting(name, message, listener, inTransaction));
-            core.post(engine -> engine.send(request, completion));
+            core.post(new Posted(
+                    request,
+                    name,
+                    waits ? reply : null,
+                    listener == null ? null : completions.expect(listener, message)));
         } finally {
             sendLock.unlock();
         }
@@ -401,131 +395,61 @@ public final class SessionSends {
         ForeignMessages.copyProviderHeaders(ours, original);
     }
 
-    /**
-     * Gives room in the window, after whoever waits is told or the listener's call is queued: a session that closes waits for an
-     * empty window and then for what is queued, and nothing may come after that (7.3.4).
-     */
-    private final class Releasing implements SendCompletion {
+    /** A send from its post to its end. It has a waiting sender, a listener, or neither. */
+    private final class Posted implements Consumer<ClientEngine>, SendCompletion {
+        private final SendRequest request;
         private final DestinationName name;
         private final int bytes;
-        private final SendCompletion then;
+        private final @Nullable SendCompletion sender;
+        private final SendCompletions.@Nullable Call call;
 
-        Releasing(DestinationName name, int bytes, SendCompletion then) {
+        Posted(
+                SendRequest request,
+                DestinationName name,
+                @Nullable SendCompletion sender,
+                SendCompletions.@Nullable Call call) {
+            this.request = request;
             this.name = name;
-            this.bytes = bytes;
-            this.then = then;
+            this.bytes = request.message().remaining();
+            this.sender = sender;
+            this.call = call;
+        }
+
+        @Override
+        public void accept(ClientEngine engine) {
+            engine.send(request, this);
         }
 
         @Override
         public void onConfirmed(ProducerIdentity identity) {
-            try {
-                then.onConfirmed(identity);
-            } finally {
-                window.release(bytes);
+            if (sender != null) {
+                sender.onConfirmed(identity);
             }
+            completions.complete(bytes, call, null);
         }
 
         @Override
         public void onFailed(Failure failure) {
-            if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
-                routes.remove(name); // it was deleted; made again, it may be elsewhere
-            }
             try {
-                then.onFailed(failure);
+                if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
+                    routes.remove(name); // it was deleted; made again, it may be elsewhere
+                }
+                if (sender != null) {
+                    sender.onFailed(failure);
+                } else if (call == null && !request.transacted() && failure.kind() == Failure.Kind.REFUSED) {
+                    // In a transaction the commit fails instead.
+                    LOG.warn("the broker rejected a NON_PERSISTENT message: destination={} reason={}", name, failure);
+                    routes.onRejected(name);
+                }
             } finally {
-                window.release(bytes);
+                completions.complete(bytes, call, failure);
             }
-        }
-    }
-
-    private SendCompletion notWaiting(
-            DestinationName name, Message message, @Nullable CompletionListener listener, boolean inTransaction) {
-        return listener == null ? new Unattended(name, inTransaction) : attended(new Async(listener, message));
-    }
-
-    /** A send that has returned already. A rejection fails its transaction's commit; outside one it is logged. */
-    private final class Unattended implements SendCompletion {
-        private final DestinationName name;
-        private final boolean inTransaction;
-
-        Unattended(DestinationName name, boolean inTransaction) {
-            this.name = name;
-            this.inTransaction = inTransaction;
-        }
-
-        @Override
-        public void onConfirmed(ProducerIdentity identity) {
-            // as expected
-        }
-
-        @Override
-        public void onFailed(Failure failure) {
-            if (!inTransaction && failure.kind() == Failure.Kind.REFUSED) {
-                LOG.warn("the broker rejected a NON_PERSISTENT message: destination={} reason={}", name, failure);
-                routes.onRejected(name);
-            }
-        }
-    }
-
-    private Async attend(Async async) {
-        synchronized (underWay) {
-            underWay.add(async);
-        }
-        return async;
-    }
-
-    private SendCompletion attended(Async async) {
-        attend(async);
-        return new SendCompletion() {
-            @Override
-            public void onConfirmed(ProducerIdentity identity) {
-                finish(async, Optional.empty());
-            }
-
-            @Override
-            public void onFailed(Failure failure) {
-                finish(async, Optional.of(failure));
-            }
-        };
-    }
-
-    /** Completions are told in the order of the sends, over all partitions. */
-    private void finish(Async async, Optional<Failure> failure) {
-        synchronized (underWay) {
-            async.done = true;
-            async.failure = failure;
-            for (Async head = underWay.peek(); head != null && head.done; head = underWay.peek()) {
-                underWay.remove();
-                Async told = head;
-                session.callBack(() -> tell(told));
-            }
-            underWay.notifyAll();
         }
     }
 
     /** Waits until the call of each completion listener is queued: whatever was sent with one is done. */
     void awaitAttended() {
-        boolean interrupted = false;
-        synchronized (underWay) {
-            while (!underWay.isEmpty()) {
-                try {
-                    underWay.wait();
-                } catch (InterruptedException e) {
-                    interrupted = true; // the transaction ends first
-                }
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void tell(Async async) {
-        if (async.failure.isPresent()) {
-            async.listener.onException(async.message, JmsExceptions.of(async.failure.get()));
-        } else {
-            async.listener.onCompletion(async.message);
-        }
+        completions.awaitQueued();
     }
 
     private void requireNotClosing() throws IllegalStateException {

@@ -42,7 +42,10 @@ public record UrlOption(String name, String defaultValue, String description) {
                     "256",
                     "Maximum number of messages buffered per consumer. With 0, each receive fetches one."),
             new UrlOption("prefetchBytes", "4194304", "Approximate maximum number of bytes buffered per consumer."),
-            new UrlOption("sendWindow", "1024", "Maximum number of unconfirmed sends per session, up to 8192."),
+            new UrlOption(
+                    "sendWindow",
+                    "8192",
+                    "Maximum number of unconfirmed sends per session, up to 8192. Below cluster level 2, at most 1024 are used."),
             new UrlOption("sendWindowBytes", "8388608", "Maximum number of unconfirmed bytes per session."),
             new UrlOption("ackSync", "false", "Whether AUTO_ACKNOWLEDGE waits until each acknowledgment is durable."),
             new UrlOption(

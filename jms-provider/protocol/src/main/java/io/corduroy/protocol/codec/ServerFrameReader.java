@@ -32,7 +32,9 @@ final class ServerFrameReader {
         boolean hasUser = in.remaining() > 0;
         String user = hasUser ? in.string("user", Limits.TEXT_BYTES) : "";
         boolean userIdRequired = hasUser && in.bool("userIdRequired");
-        long timeMs = version >= ProtocolVersion.V2 && in.remaining() > 0 ? in.signed("timeMs") : 0;
+        boolean hasTime = version >= ProtocolVersion.V2 && in.remaining() > 0;
+        long timeMs = hasTime ? in.signed("timeMs") : 0;
+        int maxUnconfirmed = hasTime ? in.number("maxUnconfirmed") : ServerFrame.Welcome.BASE_MAX_UNCONFIRMED;
         return new ServerFrame.Welcome(
                 version,
                 node,
@@ -44,7 +46,8 @@ final class ServerFrameReader {
                 heartbeatMs,
                 user,
                 userIdRequired,
-                timeMs);
+                timeMs,
+                maxUnconfirmed);
     }
 
     /** The hash modulus ends the frame, and is written only if partitions were added. */

@@ -1,6 +1,7 @@
 package io.corduroy.protocol.codec;
 
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ServerFrame;
 
 /** Writes what a server says; {@link ServerFrameReader} is its mirror, field by field. */
@@ -22,12 +23,12 @@ final class ServerFrameWriter implements ServerFrame.Handler {
                 .number("wholeBytes", frame.wholeBytes())
                 .number("pieceBytes", frame.pieceBytes())
                 .number("heartbeatMs", frame.heartbeatMs());
-        boolean withTime = frame.timeMs() != 0 || frame.image().hasAddedPartitions();
+        boolean withTime = frame.sinceVersion() >= ProtocolVersion.V2;
         if (!frame.user().isEmpty() || frame.userIdRequired() || withTime) {
             out.string("user", frame.user(), Limits.TEXT_BYTES).bool(frame.userIdRequired());
         }
         if (withTime) {
-            out.signed(frame.timeMs());
+            out.signed(frame.timeMs()).number("maxUnconfirmed", frame.maxUnconfirmed());
         }
         lastHashModulus(frame.image());
     }

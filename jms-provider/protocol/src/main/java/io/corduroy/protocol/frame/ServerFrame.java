@@ -102,6 +102,8 @@ public sealed interface ServerFrame extends Frame {
      *     this client may name another one as JMSXUserID
      * @param userIdRequired whether each message of a user has to say JMSXUserID; false if there is no user
      * @param timeMs the server's clock in milliseconds since 1970, 0 if not given; from protocol version 2
+     * @param maxUnconfirmed how many sends of a session may be unconfirmed; above {@link #BASE_MAX_UNCONFIRMED} from protocol
+     *     version 2
      */
     record Welcome(
             int version,
@@ -114,9 +116,13 @@ public sealed interface ServerFrame extends Frame {
             int heartbeatMs,
             String user,
             boolean userIdRequired,
-            long timeMs)
+            long timeMs,
+            int maxUnconfirmed)
             implements ServerFrame {
-        /** Without the server's time. */
+        /** After a failover, a server of any release can tell which of so many repeated sends it has stored. */
+        public static final int BASE_MAX_UNCONFIRMED = 1_024;
+
+        /** Without the fields of protocol version 2. */
         public Welcome(
                 int version,
                 int node,
@@ -139,12 +145,15 @@ public sealed interface ServerFrame extends Frame {
                     heartbeatMs,
                     user,
                     userIdRequired,
-                    0);
+                    0,
+                    BASE_MAX_UNCONFIRMED);
         }
 
         @Override
         public int sinceVersion() {
-            return timeMs != 0 || image.hasAddedPartitions() ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+            return timeMs != 0 || image.hasAddedPartitions() || maxUnconfirmed != BASE_MAX_UNCONFIRMED
+                    ? ProtocolVersion.V2
+                    : ProtocolVersion.OLDEST;
         }
 
         /** For a client without a user. */

@@ -55,6 +55,11 @@ final class ClusterDesk implements ClusterDoor {
     }
 
     @Override
+    public int level() {
+        return image.get().releases().level();
+    }
+
+    @Override
     public CompletableFuture<List<Map<String, String>>> administer(AdminRequest asked) throws InvalidArgumentException {
         ClusterImage known = image.get();
         return switch (asked.verb()) {

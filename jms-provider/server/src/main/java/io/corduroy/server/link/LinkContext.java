@@ -1,5 +1,6 @@
 package io.corduroy.server.link;
 
+import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -58,6 +59,11 @@ public record LinkContext(
          * @throws InvalidArgumentException if it makes no sense; the message says what would
          */
         CompletionStage<List<Map<String, String>>> administer(AdminRequest asked) throws InvalidArgumentException;
+
+        /** The cluster level, which every node supports. */
+        default int level() {
+            return ClusterLevel.NEWEST;
+        }
     }
 
     /** Copies the list, unless it is a {@link GrowingPartitions}. */

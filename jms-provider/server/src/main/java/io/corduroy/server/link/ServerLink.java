@@ -1,6 +1,8 @@
 package io.corduroy.server.link;
 
 import io.corduroy.broker.access.AuditLog;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.Producer;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.ProtocolVersion;
@@ -317,7 +319,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                 context.heartbeatMs(),
                 client.vouchedUser(),
                 client.userIdRequired(),
-                timeFor(client)));
+                timeFor(client),
+                version >= ProtocolVersion.V2 && context.cluster().level() >= ClusterLevel.L2
+                        ? Producer.MAX_UNCONFIRMED
+                        : ServerFrame.Welcome.BASE_MAX_UNCONFIRMED));
         clockSentNs = open.loop().nowNs();
         logConnection(
                 "client connected: client={} peer={} product={}",

@@ -339,8 +339,12 @@ class ServerLinkTest {
         older.say(hello(1, "", ProtocolVersion.OLDEST - 1, ProtocolVersion.OLDEST));
         newer.say(hello(2, "", ProtocolVersion.NEWEST, ProtocolVersion.NEWEST + 7));
 
-        assertThat(older.expect(Welcome.class).version()).isEqualTo(ProtocolVersion.OLDEST);
-        assertThat(newer.expect(Welcome.class).version()).isEqualTo(ProtocolVersion.NEWEST);
+        assertThat(older.expect(Welcome.class))
+                .extracting(Welcome::version, Welcome::maxUnconfirmed)
+                .containsExactly(ProtocolVersion.OLDEST, 1_024);
+        assertThat(newer.expect(Welcome.class))
+                .extracting(Welcome::version, Welcome::maxUnconfirmed)
+                .containsExactly(ProtocolVersion.NEWEST, 8_192);
     }
 
     @Test
