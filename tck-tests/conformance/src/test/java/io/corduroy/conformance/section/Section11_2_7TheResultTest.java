@@ -10,6 +10,8 @@ import jakarta.jms.Session;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -79,16 +81,18 @@ class Section11_2_7TheResultTest extends ConnectionConsumerSectionTest {
     @Test
     void aRollbackBringsBackInOrderWhatWasLoadedAndUndoesWhatWasSent() throws Exception {
         Queue out = queue();
-        AtomicInteger runs = new AtomicInteger();
+        AtomicInteger shown = new AtomicInteger();
+        CompletableFuture<Integer> rolledBack = new CompletableFuture<>();
         AppServer server = server(
                 1,
                 Session.SESSION_TRANSACTED,
                 (session, message) -> {
+                    shown.incrementAndGet();
                     remember(message);
                     send(session, out, text(message));
                 },
                 session -> {
-                    if (runs.getAndIncrement() == 0) {
+                    if (rolledBack.complete(shown.get())) {
                         session.rollback();
                     } else {
                         session.commit();
@@ -99,7 +103,9 @@ class Section11_2_7TheResultTest extends ConnectionConsumerSectionTest {
         send(sender, queue, numbers(4));
         connection.start();
 
-        List<String> all = heard(6);
+        int firstLoad = rolledBack.get(WAIT_MS, TimeUnit.MILLISECONDS);
+        assertThat(firstLoad).as("what had arrived, up to the maximum").isBetween(1, 2);
+        List<String> all = heard(firstLoad + 4);
 
         assertThat(all.subList(all.size() - 4, all.size()))
                 .extracting(text -> text.replace(" again", ""))
