@@ -12,7 +12,8 @@
     <name>Corduroy: simulation</name>
 
     <properties>
-        <cluster.seeds>30</cluster.seeds>
+        <cluster.seeds>20</cluster.seeds>
+        <repetitions>1</repetitions>
         <test.jvm.args>-XX:+UseParallelGC</test.jvm.args>
         <!-- As given by -D; empty means the default of the test that reads it. -->
         <seed/>
@@ -48,6 +49,7 @@
                     <systemPropertyVariables>
                         <seed>${seed}</seed>
                         <cluster.seeds>${cluster.seeds}</cluster.seeds>
+                        <repetitions>${repetitions}</repetitions>
                         <seeds>${seeds}</seeds>
                         <first>${first}</first>
                         <nodes>${nodes}</nodes>
@@ -65,6 +67,7 @@
             <id>full</id>
             <properties>
                 <cluster.seeds>300</cluster.seeds>
+                <repetitions>2</repetitions>
             </properties>
         </profile>
         <profile>

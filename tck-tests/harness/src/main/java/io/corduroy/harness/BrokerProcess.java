@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Corduroy server in a child process on a fixed loopback port, or an address elsewhere, started with this VM's class path by the command
+ * A Corduroy server in a child process on a fixed loopback port, or an address elsewhere, started with this build's classes by the command
  * that an operator types. {@link #kill()} is {@code kill -9}; a started process is killed when this VM ends.
  *
  * <p>Use from one thread at a time.
@@ -36,7 +36,7 @@ public final class BrokerProcess implements AutoCloseable {
     private final List<String> jvmOptions;
     private final List<String> serverOptions;
     private @Nullable Process process;
-    private String classPath = System.getProperty("java.class.path");
+    private @Nullable String classPath;
     private int starts;
 
     /**
@@ -182,7 +182,12 @@ public final class BrokerProcess implements AutoCloseable {
         List<String> command = new ArrayList<>(enter);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions);
-        command.addAll(List.of("-cp", classPath, mainClass));
+        if (classPath != null) {
+            command.addAll(List.of("-cp", classPath));
+        } else {
+            command.addAll(mainClass.equals(SERVER) ? ServerClasses.fastest() : ServerClasses.ofThisVm());
+        }
+        command.add(mainClass);
         command.addAll(List.of("server", "start", "--data", dataDirectory.toString()));
         command.addAll(List.of("--listen", address));
         command.addAll(serverOptions);

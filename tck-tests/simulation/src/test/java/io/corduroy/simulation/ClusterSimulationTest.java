@@ -17,6 +17,7 @@ class ClusterSimulationTest {
 
     private static final int NODES = 3;
     private static final long SEEDS = 300;
+    private static final int REPETITIONS = Integer.getInteger("repetitions", 1);
 
     private static ClusterSimulation cluster(long seed, int nodes, int partitions, boolean keepsTrace) {
         return new ClusterSimulation(seed, nodes, partitions, keepsTrace, ClusterMutant.NONE);
@@ -82,11 +83,11 @@ class ClusterSimulationTest {
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void keepsThemOverThreePartitionsToo() {
-        Seeds runs = Seeds.run(1, 30, seed -> cluster(seed, NODES, 3, false), options(NODES, 3));
+        Seeds runs = Seeds.run(1, 15L * REPETITIONS, seed -> cluster(seed, NODES, 3, false), options(NODES, 3));
 
         System.out.println("simulation of 3 nodes and 3 partitions: " + runs.totals());
         assertThat(runs.failures()).isEmpty();
-        assertThat(runs.totals().of("parts to prepare")).isGreaterThan(100);
+        assertThat(runs.totals().of("parts to prepare")).isGreaterThan(50L * REPETITIONS);
     }
 
     @Test
@@ -98,7 +99,7 @@ class ClusterSimulationTest {
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void theSameSeedGoesTheSameWay() {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed = 1; seed <= 3L * REPETITIONS; seed++) {
             Run once = cluster(seed, NODES, 1, false).run();
             Run again = cluster(seed, NODES, 1, true).run();
 

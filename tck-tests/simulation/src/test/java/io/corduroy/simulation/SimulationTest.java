@@ -102,14 +102,15 @@ class SimulationTest {
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
     void keepsThemOverThreePartitionsToo() {
-        Seeds runs = Seeds.run(1, 120, 3);
+        int repetitions = Integer.getInteger("repetitions", 1);
+        Seeds runs = Seeds.run(1, 60L * repetitions, 3);
 
         System.out.println("simulation of three partitions: " + runs.totals());
         assertThat(runs.failures()).isEmpty();
-        assertThat(runs.totals().of("parts to prepare")).isGreaterThan(300);
-        assertThat(runs.totals().of("messages between partitions")).isGreaterThan(300);
-        assertThat(runs.totals().of("branches over several partitions")).isGreaterThan(100);
-        assertThat(runs.totals().of("sends to spread queues")).isGreaterThan(5_000);
+        assertThat(runs.totals().of("parts to prepare")).isGreaterThan(150L * repetitions);
+        assertThat(runs.totals().of("messages between partitions")).isGreaterThan(150L * repetitions);
+        assertThat(runs.totals().of("branches over several partitions")).isGreaterThan(50L * repetitions);
+        assertThat(runs.totals().of("sends to spread queues")).isGreaterThan(2_500L * repetitions);
     }
 
     @Test

@@ -1,0 +1,41 @@
+package io.corduroy.harness;
+
+import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The JVM options that tell a child process where its classes are. */
+final class ServerClasses {
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+    private ServerClasses() {}
+
+    static List<String> ofThisVm() {
+        return List.of("-cp", CLASS_PATH);
+    }
+
+    /** The packaged server and its class data archive, which halves a start, if this build has made them. */
+    static List<String> fastest() {
+        List<File> entries = Stream.of(CLASS_PATH.split(File.pathSeparator, -1))
+                .map(File::new)
+                .toList();
+        for (File entry : entries) {
+            File jar = new File(entry.getParentFile(), "corduroy.jar");
+            File archive = new File(entry.getParentFile(), "corduroy.jsa");
+            if (entry.getName().startsWith("corduroy-cli-")
+                    && archive.isFile()
+                    && archive.lastModified() >= entry.lastModified()) {
+                List<File> path = new ArrayList<>(List.of(jar));
+                entries.stream().filter(File::isDirectory).forEach(path::add); // the tests' classes and resources
+                return List.of(
+                        "-XX:SharedArchiveFile=" + archive,
+                        "-Xlog:cds*=off",
+                        "-cp",
+                        path.stream().map(File::toString).collect(Collectors.joining(File.pathSeparator)));
+            }
+        }
+        return ofThisVm();
+    }
+}
