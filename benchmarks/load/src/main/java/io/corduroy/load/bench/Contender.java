@@ -73,7 +73,8 @@ record Contender(
             corduroy("corduroy-spread-4", "", "node.partitions=4", "destinations.defaults.partitions=4"),
             artemis("artemis-nio", "NIO"),
             artemis("artemis-aio", "ASYNCIO"),
-            corduroyCluster(),
+            corduroyCluster("corduroy-cluster", ""),
+            corduroyCluster("corduroy-cluster-shared", "?sharedLink=true"),
             artemisPair(),
             new Contender(
                     "classic",
@@ -149,10 +150,10 @@ record Contender(
     }
 
     /** Three nodes, each message forced by two of them before it is confirmed. */
-    private static Contender corduroyCluster() {
-        String url = "corduroy://127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d";
+    private static Contender corduroyCluster(String name, String options) {
+        String url = "corduroy://127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d" + options;
         return new Contender(
-                "corduroy-cluster",
+                name,
                 "corduroy",
                 "io.corduroy.client.CorduroyConnectionFactory",
                 url,
