@@ -4,6 +4,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.Heartbeat;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -102,7 +103,29 @@ public final class RawClient implements LinkHandler<Frame> {
 
     @Override
     public void onFrame(Link<Frame> from, Frame frame) {
-        frames.add(frame);
+        frames.add(frame instanceof ServerFrame.Deliver delivery ? withOwnBytes(delivery) : frame);
+    }
+
+    /** A payload is valid only during the call. */
+    private static ServerFrame.Deliver withOwnBytes(ServerFrame.Deliver frame) {
+        ByteBuffer copy = ByteBuffer.allocate(frame.message().remaining());
+        return new ServerFrame.Deliver(
+                frame.partition(),
+                frame.consumerId(),
+                frame.lane(),
+                frame.sequence(),
+                frame.deliveryCount(),
+                frame.producer(),
+                frame.producerSequence(),
+                frame.timestampMs(),
+                frame.expirationMs(),
+                frame.deliveryTimeMs(),
+                frame.bodyBytes(),
+                frame.pieces(),
+                frame.origin(),
+                copy.put(frame.message().duplicate()).flip(),
+                frame.sentLane(),
+                frame.fromStream());
     }
 
     @Override
