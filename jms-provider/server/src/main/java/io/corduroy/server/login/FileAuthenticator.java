@@ -88,7 +88,7 @@ public final class FileAuthenticator implements Authenticator {
         byte[] key = new byte[32];
         random.nextBytes(key);
         this.secret = new SecretKeySpec(key, "HmacSHA256");
-        this.nobodys = PasswordHash.of(Base64.getEncoder().encodeToString(key), PasswordHash.ITERATIONS, random);
+        this.nobodys = PasswordHash.unmatchable(random);
     }
 
     /**

@@ -42,6 +42,15 @@ public final class PasswordHash {
         return new PasswordHash(iterations, salt, derive(password, salt, iterations, HASH_BYTES));
     }
 
+    /** A hash of no known password. It is free to make, and as slow to check as a real one. */
+    static PasswordHash unmatchable(SecureRandom random) {
+        byte[] salt = new byte[SALT_BYTES];
+        byte[] hash = new byte[HASH_BYTES];
+        random.nextBytes(salt);
+        random.nextBytes(hash);
+        return new PasswordHash(ITERATIONS, salt, hash);
+    }
+
     /**
      * Reads the text.
      *
