@@ -32,6 +32,9 @@ class OverloadTest {
     private static final int SECONDS = size("flood.seconds", 4);
     private static final int PRODUCERS = 16;
     private static final int BODY_BYTES = 4 << 10;
+    /** The default sendWindowBytes, in messages. Completion listeners run a little after the window has room again. */
+    private static final int SEND_WINDOW = (8 << 20) / BODY_BYTES;
+
     private static final List<String> SMALL_HEAP =
             List.of("-Xmx160m", "-XX:MaxDirectMemorySize=96m", "-XX:+ExitOnOutOfMemoryError");
 
@@ -97,7 +100,7 @@ class OverloadTest {
                 flooding.set(false);
                 pool.shutdown();
             }
-            assertThat(mostUnderWay.get()).as("unconfirmed sends of a producer").isLessThanOrEqualTo(2_048);
+            assertThat(mostUnderWay.get()).as("unconfirmed sends of a producer").isLessThanOrEqualTo(2 * SEND_WINDOW);
             stage.passed();
         }
     }
