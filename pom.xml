@@ -88,6 +88,8 @@
 
         <!-- Small tests end before the optimizing compiler or a concurrent collector pays off. -Pfull uses the JVM's defaults. -->
         <test.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.args>
+        <!-- Multiplies the repetitions of tests that have no size option of their own. -->
+        <test.scale>1</test.scale>
         <!-- Tests with this tag run with -Pfull only. -->
         <excludedGroups>full</excludedGroups>
         <!-- True for tests and benchmarks: no source and Javadoc jars, and test libraries are allowed. -->
@@ -483,6 +485,7 @@
                         <forkedProcessExitTimeoutInSeconds>30</forkedProcessExitTimeoutInSeconds>
                         <systemPropertyVariables>
                             <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
+                            <test.scale>${test.scale}</test.scale>
                             <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
                         </systemPropertyVariables>
                     </configuration>
@@ -605,6 +608,7 @@
             <id>full</id>
             <properties>
                 <excludedGroups/>
+                <test.scale>2</test.scale>
                 <test.jvm.args/>
             </properties>
         </profile>

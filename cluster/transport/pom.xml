@@ -13,6 +13,8 @@
 
     <properties>
         <module.name>io.corduroy.transport</module.name>
+        <!-- Most other modules wait for this one, whose tests mostly wait for timeouts. -->
+        <forkCount>2</forkCount>
     </properties>
 
     <dependencies>

@@ -14,7 +14,7 @@
     <properties>
         <module.name>io.corduroy.cli</module.name>
         <!-- The longest suites wait for this module. -->
-        <forkCount>2</forkCount>
+        <forkCount>3</forkCount>
     </properties>
 
     <dependencies>

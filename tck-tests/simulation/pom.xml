@@ -13,7 +13,6 @@
 
     <properties>
         <cluster.seeds>20</cluster.seeds>
-        <repetitions>1</repetitions>
         <test.jvm.args>-XX:+UseParallelGC</test.jvm.args>
         <!-- As given by -D; empty means the default of the test that reads it. -->
         <seed/>
@@ -49,7 +48,6 @@
                     <systemPropertyVariables>
                         <seed>${seed}</seed>
                         <cluster.seeds>${cluster.seeds}</cluster.seeds>
-                        <repetitions>${repetitions}</repetitions>
                         <seeds>${seeds}</seeds>
                         <first>${first}</first>
                         <nodes>${nodes}</nodes>
@@ -67,7 +65,6 @@
             <id>full</id>
             <properties>
                 <cluster.seeds>300</cluster.seeds>
-                <repetitions>2</repetitions>
             </properties>
         </profile>
         <profile>

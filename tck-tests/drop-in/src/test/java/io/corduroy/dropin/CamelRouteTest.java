@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Camel routes with its JMS component; only the connection factory names Corduroy. */
 class CamelRouteTest {
 
-    private static final int LINES = 500;
+    private static final int LINES = 250 * Integer.getInteger("test.scale", 1);
     private static final int FILES = 6;
 
     @TempDir

@@ -17,7 +17,7 @@ class ClusterSimulationTest {
 
     private static final int NODES = 3;
     private static final long SEEDS = 300;
-    private static final int REPETITIONS = Integer.getInteger("repetitions", 1);
+    private static final int REPETITIONS = Integer.getInteger("test.scale", 1);
 
     private static ClusterSimulation cluster(long seed, int nodes, int partitions, boolean keepsTrace) {
         return new ClusterSimulation(seed, nodes, partitions, keepsTrace, ClusterMutant.NONE);

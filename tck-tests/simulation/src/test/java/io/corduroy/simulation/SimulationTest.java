@@ -102,7 +102,7 @@ class SimulationTest {
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = ANY_NUMBER)
     void keepsThemOverThreePartitionsToo() {
-        int repetitions = Integer.getInteger("repetitions", 1);
+        int repetitions = Integer.getInteger("test.scale", 1);
         Seeds runs = Seeds.run(1, 60L * repetitions, 3);
 
         System.out.println("simulation of three partitions: " + runs.totals());
