@@ -14,6 +14,7 @@
 
     <properties>
         <module.name>io.corduroy.client.javax</module.name>
+        <renamed.sources>${project.build.directory}/renamed-sources</renamed.sources>
     </properties>
 
     <dependencies>
@@ -99,6 +100,39 @@
                         </configuration>
                     </execution>
                 </executions>
+            </plugin>
+            <plugin>
+                <!-- The client's sources with the same renaming, for the source and Javadoc jars. -->
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>sources</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${maven.source.skip}</skip>
+                            <target>
+                                <delete dir="${renamed.sources}"/>
+                                <copy todir="${renamed.sources}">
+                                    <fileset dir="${project.basedir}/../client/src/main/java"/>
+                                </copy>
+                                <replace dir="${renamed.sources}" token="jakarta.jms" value="javax.jms" encoding="UTF-8"/>
+                                <jar destfile="${project.build.directory}/${project.build.finalName}-sources.jar" basedir="${renamed.sources}"/>
+                                <attachartifact file="${project.build.directory}/${project.build.finalName}-sources.jar" classifier="sources" type="jar"/>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-javadoc-plugin</artifactId>
+                <configuration>
+                    <sourcepath>${renamed.sources}</sourcepath>
+                </configuration>
             </plugin>
         </plugins>
     </build>

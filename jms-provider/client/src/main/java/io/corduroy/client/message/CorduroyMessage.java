@@ -107,7 +107,7 @@ public class CorduroyMessage implements Message {
     }
 
     /**
-     * Returns the message in the encoding of {@link io.corduroy.protocol.message}, without the provider's headers.
+     * Returns the message in the encoding of {@code io.corduroy.protocol.message}, without the provider's headers.
      *
      * @return bytes that nobody changes any more, whatever becomes of this message
      * @throws JMSException if the body cannot be encoded

@@ -39,7 +39,7 @@ public final class MessageDecoder {
     /**
      * Makes a message whose body came with it. Nothing but its kind is decoded before it is asked for.
      *
-     * @param message in the encoding of {@link io.corduroy.protocol.message}; must not change any more
+     * @param message in the encoding of {@code io.corduroy.protocol.message}; must not change any more
      * @param headers as the delivery said
      * @return a message of the class that fits the body, with read-only body and properties
      * @throws JMSException if the bytes are no message
