@@ -94,6 +94,23 @@ class RecallTest {
     }
 
     @Test
+    void returningARedeliveryDoesNotForgetTheLaterMessageThatAConsumerKeeps() {
+        slow.tell(new ClientFrame.Suspend(1, 1));
+        idle.send(idle.producer(2), queue, "e");
+        assertThat(idle.takeTexts()).containsExactly("e");
+        release(pushedAhead.subList(1, 4));
+        slow.release(1, true, pushedAhead.subList(0, 1));
+        List<ServerFrame.Deliver> again = idle.takeDeliveries();
+        assertThat(again).extracting(TestClient::textOf).containsExactly("a");
+
+        idle.tell(new ClientFrame.Suspend(1, 1));
+        idle.release(1, false, again);
+        idle.credit(1, 10);
+
+        assertThat(idle.takeTexts()).as("it has seen e").containsExactly("a");
+    }
+
+    @Test
     void staysWhileTheConsumerMakesProgress() {
         for (int i = 0; i < 3; i++) {
             partition.advance(PATIENCE_MS - 1);

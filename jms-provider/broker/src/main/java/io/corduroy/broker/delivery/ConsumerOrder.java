@@ -1,7 +1,10 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * How far one consumer has got in each lane, so that it sees a lane in send order (Jakarta Messaging 3.1, 6.2.9).
@@ -20,6 +23,9 @@ final class ConsumerOrder {
     private final LaneEnds returnedEarly = new LaneEnds();
     /** Below this, the application may see messages in another order than that of the lane. */
     private final LaneEnds irregular = new LaneEnds();
+
+    /** Below this, messages may have come from an earlier leader, in an order that is not known here. */
+    private final LaneEnds claimed = new LaneEnds();
 
     void onDispatched(int lane, long sequence) {
         dispatched.raise(lane, sequence + 1);
@@ -48,6 +54,7 @@ final class ConsumerOrder {
 
     void onClaimed(List<LaneRange> held) {
         dispatched.cover(held);
+        claimed.cover(held);
     }
 
     /** @param all whether the client returns everything that its application has not seen */
@@ -62,6 +69,30 @@ final class ConsumerOrder {
                 returnedEarly.raise(lane, range.firstSequence() + 1);
             } else {
                 returnedEarly.lower(lane, range.firstSequence() + 1);
+            }
+        }
+        if (all && unseen.stream().anyMatch(this::mayBeOutOfOrder)) {
+            coverKept(unseen, consumer);
+        }
+    }
+
+    private boolean mayBeOutOfOrder(LaneRange range) {
+        return range.firstSequence() < Math.max(irregular.of(range.lane()), claimed.of(range.lane()));
+    }
+
+    /** A message that was dispatched out of order, such as a redelivery, can come back while later ones stay. */
+    private void coverKept(List<LaneRange> unseen, Consumer consumer) {
+        Set<Long> returned = new HashSet<>();
+        for (LaneRange range : unseen) {
+            for (long sequence = range.firstSequence(); sequence <= range.lastSequence(); sequence++) {
+                returned.add(Subscription.key(range.lane(), sequence));
+            }
+        }
+        for (LaneRange range : consumer.heldRanges()) {
+            for (long sequence = range.firstSequence(); sequence <= range.lastSequence(); sequence++) {
+                if (!returned.contains(Subscription.key(range.lane(), sequence))) {
+                    onDispatched(range.lane(), sequence);
+                }
             }
         }
     }
