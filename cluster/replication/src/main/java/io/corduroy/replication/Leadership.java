@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,9 @@ final class Leadership {
     private final long reignStart;
     private long commitPosition;
     private long heartbeatNs;
+
+    /** Logged only when its membership is committed: an operator may stop another node on reading it. */
+    private @Nullable String diskChange;
 
     Leadership(
             Candidacy elected,
@@ -109,8 +113,8 @@ final class Leadership {
         if (voting != peer.disk && now.isVoter(peer.node) && hasCaughtUp(peer.node)) {
             long next = voting == 0 ? peer.disk : 0;
             if (begin(now.with(node -> node == peer.node ? next : now.diskOf(node)), nowNs)) {
-                LOG.info(
-                        "node {} has a new disk identity and has {} now", peer.node, next == 0 ? "all data" : "a vote");
+                diskChange = "node " + peer.node + " has a new disk identity and has "
+                        + (next == 0 ? "all data" : "a vote") + " now";
             }
         }
     }
@@ -369,6 +373,10 @@ final class Leadership {
         long mustPass = Math.max(reignStart, copy.history().membershipPosition() - 1);
         if (position > commitPosition && rules.mayCommit(position, mustPass)) {
             commitPosition = position;
+        }
+        if (diskChange != null && copy.history().membershipPosition() <= commitPosition) {
+            LOG.info("{}", diskChange);
+            diskChange = null;
         }
     }
 
