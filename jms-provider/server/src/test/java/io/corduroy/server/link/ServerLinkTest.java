@@ -2,7 +2,10 @@ package io.corduroy.server.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
@@ -27,8 +30,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +46,7 @@ class ServerLinkTest {
     private final Loops loops = Loops.start("test", 3);
     private final RecordingDoor one = new RecordingDoor(1, loops.all().get(0));
     private final RecordingDoor two = new RecordingDoor(2, loops.all().get(1));
+    private volatile int clusterLevel = ClusterLevel.NEWEST;
     private FrontDoor door;
     private TcpListener listener;
     private InVmTransport<Frame> inVm;
@@ -53,7 +59,7 @@ class ServerLinkTest {
                 codec,
                 () -> new MetadataImage(1, List.of()),
                 Optional::empty,
-                LinkContext.ClusterDoor.NONE,
+                new ClusterAtLevel(),
                 List.of(one, two),
                 login -> CompletableFuture.completedFuture(
                         login.user().equals("mallory")
@@ -348,6 +354,23 @@ class ServerLinkTest {
     }
 
     @Test
+    void announcesTheLargerSendWindowOnlyFromClusterLevelTwo() throws Exception {
+        RawClient beforeUpgrade = overTcp();
+        RawClient afterUpgrade = overTcp();
+
+        clusterLevel = ClusterLevel.L1;
+        beforeUpgrade.say(hello(1, "", ProtocolVersion.OLDEST, ProtocolVersion.NEWEST));
+        Welcome atLevelOne = beforeUpgrade.expect(Welcome.class);
+        clusterLevel = ClusterLevel.L2;
+        afterUpgrade.say(hello(2, "", ProtocolVersion.OLDEST, ProtocolVersion.NEWEST));
+        Welcome atLevelTwo = afterUpgrade.expect(Welcome.class);
+
+        assertThat(atLevelOne.version()).isEqualTo(ProtocolVersion.NEWEST);
+        assertThat(atLevelOne.maxUnconfirmed()).isEqualTo(1_024);
+        assertThat(atLevelTwo.maxUnconfirmed()).isEqualTo(8_192);
+    }
+
+    @Test
     void wrongOrderEndsTheLinkWithAReason() throws Exception {
         assertRefused("Attach is not allowed before Hello or after Bye", new Attach(1, 1));
         assertRefused("unexpected Bye frame", new Bye());
@@ -435,5 +458,19 @@ class ServerLinkTest {
 
     private RawClient inVm() {
         return new RawClient(handler -> inVm.connect(loops.next(), "node", handler));
+    }
+
+    /** Like {@link LinkContext.ClusterDoor#NONE}, at the level that the test sets. */
+    private final class ClusterAtLevel implements LinkContext.ClusterDoor {
+        @Override
+        public CompletionStage<List<Map<String, String>>> administer(AdminRequest asked)
+                throws InvalidArgumentException {
+            return NONE.administer(asked);
+        }
+
+        @Override
+        public int level() {
+            return clusterLevel;
+        }
     }
 }
