@@ -2,9 +2,11 @@ package io.corduroy.client;
 
 import io.corduroy.client.engine.BrokerTwin;
 import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.InVmTransport;
 import io.corduroy.transport.Link;
@@ -13,9 +15,16 @@ import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.Loops;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
-/** A broker's twin for one connection, reached as an embedded node is. */
+/**
+ * A broker's twin for one connection, reached as an embedded node is.
+ *
+ * <p>With the setting {@code max-unconfirmed} it announces that send window in protocol version 2. With
+ * {@code withholds-confirmations} it confirms no send until the client opens a consumer.
+ */
 public final class TwinNodes implements EmbeddedNodes {
 
     /** For the service loader. */
@@ -31,13 +40,29 @@ public final class TwinNodes implements EmbeddedNodes {
         BrokerTwin broker = new BrokerTwin();
         broker.takesBackDuringFetch = options.containsKey("takes-back");
         transport.listen("twin", loops, accepted -> new LinkHandler<>() {
+            private final List<ServerFrame> withheld = new ArrayList<>();
+            private boolean withholds = options.containsKey("withholds-confirmations");
+
             @Override
             public void onOpen(Link<Frame> link) {
-                broker.answerTo(link::send);
+                String maxUnconfirmed = options.get("max-unconfirmed");
+                broker.answerTo(response -> {
+                    if (maxUnconfirmed != null && response instanceof ServerFrame.Welcome welcome) {
+                        link.send(announcing(welcome, Integer.parseInt(maxUnconfirmed)));
+                    } else if (withholds && response instanceof ServerFrame.SendConfirmed) {
+                        withheld.add(response);
+                    } else {
+                        link.send(response);
+                    }
+                });
             }
 
             @Override
             public void onFrame(Link<Frame> link, Frame frame) {
+                if (withholds && frame instanceof ClientFrame.OpenConsumer) {
+                    withholds = false;
+                    withheld.forEach(link::send);
+                }
                 if (frame instanceof ClientFrame said) {
                     broker.handle(said);
                 }
@@ -57,5 +82,21 @@ public final class TwinNodes implements EmbeddedNodes {
                 loops.close();
             }
         };
+    }
+
+    private static ServerFrame.Welcome announcing(ServerFrame.Welcome welcome, int maxUnconfirmed) {
+        return new ServerFrame.Welcome(
+                ProtocolVersion.V2,
+                welcome.node(),
+                welcome.image(),
+                welcome.maxFrameBytes(),
+                welcome.maxMessageBytes(),
+                welcome.wholeBytes(),
+                welcome.pieceBytes(),
+                welcome.heartbeatMs(),
+                welcome.user(),
+                welcome.userIdRequired(),
+                System.currentTimeMillis(),
+                maxUnconfirmed);
     }
 }
