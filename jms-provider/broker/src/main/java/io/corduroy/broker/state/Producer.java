@@ -17,7 +17,7 @@ public final class Producer {
     private final Client client;
     private final int session;
     private long lastSequence;
-    /** Pairs: first and last sequence of a gap, rising. */
+    /** Pairs: first and last sequence of a gap, rising. At least half is in use: memory limits count only that part. */
     private long[] gaps = {};
 
     private int gapCount;
@@ -122,10 +122,18 @@ public final class Producer {
     private void remove(int gap, int count) {
         gapCount -= count;
         System.arraycopy(gaps, 2 * (gap + count), gaps, 2 * gap, 2 * (gapCount - gap));
+        if (gapCapacity() > 2 * gapCount) {
+            gaps = Arrays.copyOf(gaps, 2 * (gapCount + gapCount / 8));
+        }
     }
 
     int gapCount() {
         return gapCount;
+    }
+
+    /** How many gaps fit into the array; at most twice {@link #gapCount()}. */
+    int gapCapacity() {
+        return gaps.length / 2;
     }
 
     /** A copy of the pairs. */

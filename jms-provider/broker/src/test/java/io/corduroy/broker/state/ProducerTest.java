@@ -5,17 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.protocol.ClientInstanceId;
 import java.util.BitSet;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProducerTest {
     private static final int SEQUENCES = 60_000;
 
+    private final Producer producer = new Producer(1, new Client(1, new ClientInstanceId(1, 1), true, ""), 1);
+
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 40})
     void knowsEverySequenceOfTheLargestWindowInBoundedMemory(int largestStep) {
         SplittableRandom random = new SplittableRandom(largestStep);
-        Producer producer = new Producer(1, new Client(1, new ClientInstanceId(1, 1), true, ""), 1);
         BitSet stored = new BitSet();
 
         for (int last = 1; last < SEQUENCES; last += random.nextInt(1, largestStep + 1)) {
@@ -30,5 +32,42 @@ class ProducerTest {
             }
             assertThat(producer.gapCount()).isLessThan(5_000);
         }
+    }
+
+    @Test
+    void releasesTheMemoryOfGapsThatAreFilled() {
+        skipOddSequencesOfOneWindow();
+
+        for (int sequence = 1; sequence < Producer.MAX_UNCONFIRMED; sequence += 2) {
+            assertThat(producer.accept(sequence)).isTrue();
+            assertThat(producer.gapCapacity()).isLessThanOrEqualTo(2 * producer.gapCount());
+        }
+
+        assertThat(producer.gapCapacity()).isZero();
+    }
+
+    @Test
+    void releasesTheMemoryOfGapsThatLeaveTheWindow() {
+        skipOddSequencesOfOneWindow();
+        long farAhead = 3L * Producer.MAX_UNCONFIRMED;
+
+        // Old gaps are dropped once per 512 new ones.
+        for (int i = 0; i <= 512; i++) {
+            producer.accept(farAhead + 2 * i);
+        }
+
+        assertThat(producer.gapCount()).isEqualTo(513);
+        assertThat(producer.gapCapacity()).isLessThanOrEqualTo(2 * producer.gapCount());
+        assertThat(producer.gaps())
+                .hasSize(2 * 513)
+                .startsWith(Producer.MAX_UNCONFIRMED + 1, farAhead - 1)
+                .endsWith(farAhead + 1_023, farAhead + 1_023);
+    }
+
+    private void skipOddSequencesOfOneWindow() {
+        for (int sequence = 2; sequence <= Producer.MAX_UNCONFIRMED; sequence += 2) {
+            producer.accept(sequence);
+        }
+        assertThat(producer.gapCount()).isEqualTo(Producer.MAX_UNCONFIRMED / 2);
     }
 }
