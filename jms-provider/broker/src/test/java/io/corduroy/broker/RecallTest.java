@@ -3,9 +3,11 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -108,6 +110,39 @@ class RecallTest {
         idle.credit(1, 10);
 
         assertThat(idle.takeTexts()).as("it has seen e").containsExactly("a");
+    }
+
+    @Test
+    void returningARedeliveryAfterAFailoverDoesNotForgetTheLaterMessageThatAConsumerKeeps() {
+        slow.tell(new ClientFrame.Suspend(1, 1));
+        idle.send(idle.producer(2), queue, "e");
+        release(pushedAhead.subList(1, 4));
+        slow.release(1, true, pushedAhead.subList(0, 1));
+        List<ServerFrame.Deliver> held = idle.takeDeliveries();
+        assertThat(held).extracting(TestClient::textOf).containsExactly("e", "a");
+        // The new leader learns what the consumer holds, but not that "a" was dispatched after "e".
+        TestPartition leader = Failover.from(partition, new Random(1));
+        TestClient behind = resume(slow, leader, List.of());
+        TestClient ahead = resume(idle, leader, List.of(held.get(1), held.get(0)));
+
+        ahead.tell(new ClientFrame.Suspend(1, 1));
+        ahead.take(ServerFrame.Recall.class);
+        ahead.release(1, false, held.subList(1, 2));
+        ahead.credit(1, 10);
+
+        assertThat(ahead.takeTexts()).as("it has seen e").containsExactly("a");
+        behind.credit(1, 10);
+        assertThat(behind.takeTexts()).containsExactly("b", "c", "d");
+    }
+
+    /** Attaches a client to a new leader and reopens its consumer without credit. */
+    private TestClient resume(TestClient before, TestPartition leader, List<ServerFrame.Deliver> held) {
+        TestClient client = new TestClient(leader, before.id, before.clientId, before.resumable);
+        client.attachedAs(before.attachedAs());
+        client.attach();
+        client.done(client.consumer(1, 1, queue, SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(held)));
+        client.resumed();
+        return client;
     }
 
     @Test
