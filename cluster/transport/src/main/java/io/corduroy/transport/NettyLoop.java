@@ -68,6 +68,24 @@ final class NettyLoop implements Loop {
         netty.execute(task); // logs what the task throws
     }
 
+    /** Like {@link #execute}, but a stopped loop drops the task. */
+    void executeIfRunning(Runnable task) {
+        try {
+            execute(task);
+        } catch (RejectedExecutionException e) {
+            LOG.trace("task dropped: the event loop has stopped", e);
+        }
+    }
+
+    /** Runs a task now if this is the loop's thread, and otherwise like {@link #executeIfRunning}. */
+    void runOnLoop(Runnable task) {
+        if (inLoop()) {
+            task.run();
+        } else {
+            executeIfRunning(task);
+        }
+    }
+
     @Override
     public Cancellable schedule(long delayMs, Runnable task) {
         Future<?> timer = netty.schedule(() -> onDue(task), delayMs, TimeUnit.MILLISECONDS);

@@ -9,7 +9,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -142,7 +141,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         if (sender.isAllWritten()) {
             action.run();
         } else {
-            onLoop(() -> sender.whenWritten(action));
+            loop.runOnLoop(() -> sender.whenWritten(action));
         }
     }
 
@@ -153,28 +152,28 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
 
     @Override
     public void pauseReading() {
-        onLoop(() -> setPaused(true));
+        loop.runOnLoop(() -> setPaused(true));
     }
 
     @Override
     public void resumeReading() {
-        onLoop(() -> setPaused(false));
+        loop.runOnLoop(() -> setPaused(false));
     }
 
     @Override
     public void raiseFrameLimit() {
-        onLoop(this::endHandshake);
+        loop.runOnLoop(this::endHandshake);
     }
 
     @Override
     public void setReadIdle(int silenceMs) {
-        onLoop(() -> readIdle.restart(silenceMs));
+        loop.runOnLoop(() -> readIdle.restart(silenceMs));
     }
 
     @Override
     public void close(String reason) {
         ending = true;
-        onLoop(() -> end(new CloseReason(Kind.LOCAL, reason)));
+        loop.runOnLoop(() -> end(new CloseReason(Kind.LOCAL, reason)));
     }
 
     @Override
@@ -182,19 +181,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         if (!ending) {
             ending = true;
             sender.send(lastFrame);
-            onLoop(() -> sayLastWords(new CloseReason(Kind.LOCAL, reason)));
-        }
-    }
-
-    private void onLoop(Runnable change) {
-        if (loop.inLoop()) {
-            change.run();
-            return;
-        }
-        try {
-            loop.execute(change);
-        } catch (RejectedExecutionException e) {
-            LOG.trace("task dropped: the event loop has stopped", e);
+            loop.runOnLoop(() -> sayLastWords(new CloseReason(Kind.LOCAL, reason)));
         }
     }
 

@@ -375,7 +375,7 @@ final class LinkTest {
     @ParameterizedTest
     @EnumSource
     void manyLinksLeaveNothingBehindOnTheirLoops(Wire wire) throws Exception {
-        int links = wire == Wire.TLS ? 50 : 1_000;
+        int links = wire == Wire.TCP || wire == Wire.IN_VM ? 1_000 : 50;
         try (Wire.Road road = listen(wire, Recorder.PATIENT, Recorder::echo)) {
             List<Recorder> handlers = new ArrayList<>();
             for (int i = 0; i < links; i++) {

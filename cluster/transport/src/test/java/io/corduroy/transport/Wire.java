@@ -1,15 +1,22 @@
 package io.corduroy.transport;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.function.Function;
 
-/** The three ways in which two handlers can be linked, for tests that must hold for each. */
+/** The ways in which two handlers can be linked, for tests that must hold for each. */
 enum Wire {
     TCP,
     TLS,
-    IN_VM;
+    IN_VM,
+    /** The only channel of a socket. */
+    FIRST_CHANNEL,
+    /** A channel of a socket that has another. */
+    LATER_CHANNEL;
 
     /** Where one side listens and the other connects. */
     interface Road extends AutoCloseable {
@@ -24,8 +31,53 @@ enum Wire {
         return switch (this) {
             case TCP -> tcp(loops, new TcpTransport<>(codec, options), acceptor);
             case TLS -> tcp(loops, new TcpTransport<>(codec, options.withTls(tls())), acceptor);
+            case FIRST_CHANNEL -> alone(new Channels(loops, options, 0, acceptor));
+            case LATER_CHANNEL -> new SharedRoad(loops, options, acceptor);
             case IN_VM -> inVm(loops, new InVmTransport<>(codec, options), acceptor);
         };
+    }
+
+    private static Road alone(Channels channels) {
+        return new Road() {
+            @Override
+            public Link<Note> connect(Loop loop, LinkHandler<Note> handler) {
+                return channels.connect(loop, channels.port(), Optional.empty(), handler);
+            }
+
+            @Override
+            public void close() {
+                channels.close();
+            }
+        };
+    }
+
+    /** Keeps one more link open, which a test does not see. */
+    private static final class SharedRoad implements Road {
+        private final Recorder near = Channels.client();
+        private final Recorder far = new Recorder((link, note) -> Channels.welcome(link));
+        private final Channels channels;
+
+        SharedRoad(Loops loops, LinkOptions options, Function<Link<Note>, LinkHandler<Note>> acceptor)
+                throws IOException {
+            channels = new Channels(loops, options, 64 << 20, link -> far.opened.isDone() ? acceptor.apply(link) : far);
+        }
+
+        @Override
+        public Link<Note> connect(Loop loop, LinkHandler<Note> handler) {
+            if (!near.opened.isDone()) {
+                channels.connect(loop, near).send(Note.of(0));
+                assertThatCode(near::next).doesNotThrowAnyException();
+            }
+            return channels.connect(loop, handler);
+        }
+
+        @Override
+        public void close() {
+            near.opened.join().close("done");
+            near.closed.join();
+            far.closed.join();
+            channels.close();
+        }
     }
 
     private static TlsOptions tls() throws Exception {

@@ -95,7 +95,8 @@ public class CorduroyConnectionFactory
                 user == null ? merged.getOrDefault("user", "") : user,
                 password == null ? merged.getOrDefault("password", "") : password,
                 domain,
-                CorduroyDestination::temporary);
+                CorduroyDestination::temporary,
+                this);
     }
 
     @Override

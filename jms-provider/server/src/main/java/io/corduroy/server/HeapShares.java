@@ -40,6 +40,11 @@ final class HeapShares {
                 Math.min(Integer.MAX_VALUE, heapBytes / HEAP_BYTES_PER_CONNECTION));
     }
 
+    /** How much input a node keeps for paused connections that share a socket with others. */
+    static long heldInputBytes(long heapBytes) {
+        return Math.min(64 * MIB, heapBytes / 64);
+    }
+
     /** How many partitions fit into a heap. */
     static long maxPartitions(long heapBytes) {
         return heapBytes / MIN_PARTITION_BYTES;

@@ -39,8 +39,8 @@ import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.Loops;
+import io.corduroy.transport.MultiplexedTransport;
 import io.corduroy.transport.TcpListener;
-import io.corduroy.transport.TcpTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -466,7 +466,12 @@ public final class Node implements AutoCloseable {
         if (!socket.getAddress().isLoopbackAddress() && !Authenticators.isEnabled(config)) {
             LOG.warn("authentication is off: any client that reaches {} has full access; set login.users", address);
         }
-        TcpListener opened = new TcpTransport<Frame>(codec, linkOptions(config)).listen(loops, socket, door::acceptTcp);
+        TcpListener opened = new MultiplexedTransport<Frame>(codec, linkOptions(config))
+                .listen(
+                        loops,
+                        socket,
+                        HeapShares.heldInputBytes(Runtime.getRuntime().maxMemory()),
+                        door::acceptTcp);
         listener = opened;
         String scheme = config.get(Settings.TLS_ENABLED) ? "corduroy+ssl" : "corduroy";
         String url = scheme + "://" + new ListenAddress(address.host(), opened.port());

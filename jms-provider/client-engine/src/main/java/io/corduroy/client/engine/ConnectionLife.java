@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.codec.FrameCheck;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +106,7 @@ final class ConnectionLife {
 
     void onWelcome(ServerFrame.Welcome welcome) {
         registry.onImage(welcome.image());
-        wire.onFrameLimit(welcome.maxFrameBytes());
+        wire.onFrameLimit(welcome.maxFrameBytes() - FrameCheck.ENVELOPE_BYTES);
         uplink.onWelcome();
         if (wire.attachments().isEmpty()) {
             uplink.onHealthy();

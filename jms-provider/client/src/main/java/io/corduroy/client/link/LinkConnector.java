@@ -5,16 +5,21 @@ import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.url.VmBrokers;
 import io.corduroy.protocol.EmbeddedNodes;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loop;
-import io.corduroy.transport.TcpTransport;
+import io.corduroy.transport.MultiplexedTransport;
+import io.corduroy.transport.TlsOptions;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /** Opens links as a URL says; an embedded node runs at least as long as this is open. */
@@ -41,20 +46,31 @@ public interface LinkConnector extends AutoCloseable {
     @Override
     void close();
 
-    static LinkConnector of(BrokerUrl url, ClientOptions options) throws JMSException {
-        return url.scheme() == BrokerUrl.Scheme.EMBEDDED ? embedded(url, options) : overTcp(url, options);
+    /** @param factory connections of equal factories may share sockets */
+    static LinkConnector of(BrokerUrl url, ClientOptions options, Object factory) throws JMSException {
+        return url.scheme() == BrokerUrl.Scheme.EMBEDDED
+                ? embedded(url, options, factory)
+                : overTcp(url, options, factory);
     }
 
-    private static LinkConnector overTcp(BrokerUrl url, ClientOptions options) throws JMSException {
+    private static boolean announcesChannels(Frame frame) {
+        return frame instanceof ServerFrame.Welcome welcome && welcome.version() >= ProtocolVersion.V2;
+    }
+
+    private static LinkConnector overTcp(BrokerUrl url, ClientOptions options, Object factory) throws JMSException {
         LinkOptions linkOptions = LinkOptions.defaults()
                 .withConnectTimeoutMs(options.connectTimeoutMs())
                 .withIdle(3 * options.heartbeatMs(), options.heartbeatMs());
         if (url.scheme() == BrokerUrl.Scheme.TLS) {
             linkOptions = linkOptions.withTls(ClientTls.of(options, System.getProperties()));
         }
-        TcpTransport<Frame> transport;
+        // A certificate is checked once per socket, so a revoked one could open further connections on a shared socket.
+        boolean shares = options.multiplex()
+                && linkOptions.tls().flatMap(TlsOptions::identity).isEmpty();
+        Optional<?> group = shares ? Optional.of(List.of(factory, linkOptions)) : Optional.empty();
+        MultiplexedTransport<Frame> transport;
         try {
-            transport = new TcpTransport<>(ProtocolCodec.ofClient(MAX_FRAME_BYTES), linkOptions);
+            transport = new MultiplexedTransport<>(ProtocolCodec.ofClient(MAX_FRAME_BYTES), linkOptions);
         } catch (IOException e) {
             throw JmsExceptions.withCause(new JMSException(e.getMessage(), "TLS"), e);
         }
@@ -64,7 +80,12 @@ public interface LinkConnector extends AutoCloseable {
                 int colon = address.lastIndexOf(':');
                 String host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
                 int port = Integer.parseInt(address.substring(colon + 1));
-                return transport.connect(loop, InetSocketAddress.createUnresolved(host, port), handler);
+                return transport.connect(
+                        loop,
+                        InetSocketAddress.createUnresolved(host, port),
+                        group,
+                        LinkConnector::announcesChannels,
+                        handler);
             }
 
             @Override
@@ -107,7 +128,7 @@ public interface LinkConnector extends AutoCloseable {
                         "NO_EMBEDDED_BROKER"));
     }
 
-    private static LinkConnector embedded(BrokerUrl url, ClientOptions options) throws JMSException {
+    private static LinkConnector embedded(BrokerUrl url, ClientOptions options, Object factory) throws JMSException {
         EmbeddedNodes.Share share = share(url);
         return new LinkConnector() {
             @Override
@@ -119,7 +140,7 @@ public interface LinkConnector extends AutoCloseable {
 
             private LinkConnector toOtherNode() {
                 try {
-                    return overTcp(url, options);
+                    return overTcp(url, options, factory);
                 } catch (JMSException e) {
                     throw new IllegalStateException("unexpected TLS failure on a plaintext connection", e);
                 }

@@ -38,7 +38,7 @@ public record ConnectionSetup(
         String user = request.user();
         String password = request.password();
         ObjectAllowList allowList = ObjectAllowList.defaults().with(options.deserialization());
-        SharedClients.Connecting connecting = () -> connect(url, options, clientId, user, password);
+        SharedClients.Connecting connecting = () -> connect(request);
         BrokerClient client;
         try {
             client = options.sharedLink()
@@ -53,18 +53,19 @@ public record ConnectionSetup(
         return connection;
     }
 
-    private static BrokerClient connect(
-            BrokerUrl url, ClientOptions options, String clientId, String user, String password) throws JMSException {
-        LinkConnector dialer = LinkConnector.of(url, options);
+    private static BrokerClient connect(ConnectionRequest request) throws JMSException {
+        BrokerUrl url = request.url();
+        ClientOptions options = request.options();
+        LinkConnector dialer = LinkConnector.of(url, options, request.factory());
         UUID random = UUID.randomUUID();
         ClientInstanceId instance =
                 new ClientInstanceId(random.getMostSignificantBits(), random.getLeastSignificantBits());
         EngineConfig config = new EngineConfig(
                 instance,
                 url.addresses(),
-                clientId,
-                user,
-                password,
+                request.clientId(),
+                request.user(),
+                request.password(),
                 options.heartbeatMs(),
                 dialer.isRemote(),
                 CorduroyMetaData.product(),

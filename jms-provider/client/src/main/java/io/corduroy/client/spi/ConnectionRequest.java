@@ -3,7 +3,11 @@ package io.corduroy.client.spi;
 import io.corduroy.client.config.BrokerUrl;
 import io.corduroy.client.config.ClientOptions;
 
-/** A factory's validated settings for one new connection. */
+/**
+ * A factory's validated settings for one new connection.
+ *
+ * @param factory identifies the factory, whose connections may share sockets
+ */
 public record ConnectionRequest(
         BrokerUrl url,
         ClientOptions options,
@@ -11,7 +15,8 @@ public record ConnectionRequest(
         String user,
         String password,
         MessagingDomain domain,
-        TemporaryFactory temporaryFactory) {
+        TemporaryFactory temporaryFactory,
+        Object factory) {
 
     /** Omits the passwords. */
     @Override

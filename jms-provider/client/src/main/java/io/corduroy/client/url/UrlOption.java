@@ -101,8 +101,13 @@ public record UrlOption(String name, String defaultValue, String description) {
             new UrlOption(
                     "sharedLink",
                     "false",
-                    "Whether connections with the same URL, options, user and client ID share their TCP "
-                            + "connections."),
+                    "Whether connections with the same URL, options, user and client ID are one client to the "
+                            + "broker."),
+            new UrlOption(
+                    "multiplex",
+                    "true",
+                    "Whether a factory's connections share TCP sockets. Connections with a client certificate "
+                            + "never do."),
             new UrlOption(
                     "keepJvmAlive",
                     "false",

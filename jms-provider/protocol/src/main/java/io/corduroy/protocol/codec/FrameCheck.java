@@ -3,6 +3,7 @@ package io.corduroy.protocol.codec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.message.TextEncoding;
 import io.corduroy.transport.FrameOutput;
+import io.corduroy.transport.MultiplexedTransport;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -10,6 +11,9 @@ import java.util.Optional;
 public final class FrameCheck {
     /** The longest frame that a server reads before it has authenticated the client. */
     public static final int MAX_HELLO_BYTES = 16 * 1024;
+
+    /** What a shared socket may add to a frame. */
+    public static final int ENVELOPE_BYTES = MultiplexedTransport.ENVELOPE_BYTES;
 
     private FrameCheck() {}
 

@@ -1,0 +1,362 @@
+package io.corduroy.transport;
+
+import io.corduroy.transport.ChannelOutput.Urgency;
+import io.corduroy.transport.CloseReason.Kind;
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A link that is one channel of a socket. Until the socket is shared, closing the link closes the socket. Afterwards each side
+ * ends a channel with a {@link Packet.Close}, and the last channel takes the socket with it.
+ */
+final class ChannelLink<F> implements Link<F> {
+    private static final Logger LOG = LoggerFactory.getLogger(ChannelLink.class);
+
+    private enum State {
+        OPENING,
+        OPEN,
+        /** The last frame is sent; the peer's Close is awaited. */
+        CLOSING,
+        CLOSED
+    }
+
+    private final HandlerCalls<F> handler;
+    private final ChannelOutput<F> output;
+    private final NettyLoop loop;
+    private final FrameCodec<F> codec;
+    private final LinkOptions options;
+    private final String address;
+
+    private volatile @Nullable Multiplexer<F> carrier;
+    private volatile boolean opened;
+    private volatile boolean ending;
+
+    // Owned by the loop.
+    private final HeldPackets<F> held = new HeldPackets<>(this::onHeld);
+    private State state = State.OPENING;
+    private int number;
+    private boolean paused;
+    private boolean inBurst;
+    private boolean handshakeDone;
+    private boolean peerClosed;
+    private @Nullable Cancellable timer;
+    private @Nullable CloseReason lastReason;
+
+    ChannelLink(
+            NettyLoop loop,
+            FrameCodec<F> codec,
+            LinkOptions options,
+            String address,
+            Function<ChannelLink<F>, HandlerCalls<F>> handler) {
+        this.loop = loop;
+        this.codec = codec;
+        this.options = options;
+        this.address = address;
+        this.output = new ChannelOutput<>(codec);
+        this.handler = handler.apply(this);
+    }
+
+    // What the owner asks, from any thread.
+
+    @Override
+    public Loop loop() {
+        return loop;
+    }
+
+    @Override
+    public String peer() {
+        Multiplexer<F> on = carrier;
+        return on == null || !opened ? address : on.socket().peer();
+    }
+
+    @Override
+    public Optional<X509Certificate> peerCertificate() {
+        Multiplexer<F> on = carrier;
+        return on == null ? Optional.empty() : on.socket().peerCertificate();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return opened && !ending;
+    }
+
+    @Override
+    public void send(F frame) {
+        send(frame, Urgency.NORMAL);
+    }
+
+    @Override
+    public void sendNow(F frame) {
+        send(frame, Urgency.NOW);
+    }
+
+    @Override
+    public void sendSoon(F frame) {
+        send(frame, Urgency.SOON);
+    }
+
+    private void send(F frame, Urgency urgency) {
+        if (!ending) {
+            output.send(frame, urgency);
+        }
+    }
+
+    @Override
+    public void whenWritten(Runnable action) {
+        output.whenWritten(loop, action);
+    }
+
+    @Override
+    public boolean isWritable() {
+        Multiplexer<F> on = carrier;
+        return !ending && (on == null || !opened || (on.socket().isWritable() && !output.isBlocked()));
+    }
+
+    @Override
+    public void pauseReading() {
+        loop.runOnLoop(() -> setPaused(true));
+    }
+
+    @Override
+    public void resumeReading() {
+        loop.runOnLoop(() -> setPaused(false));
+    }
+
+    @Override
+    public void raiseFrameLimit() {
+        loop.runOnLoop(() -> {
+            if (state == State.OPEN && carrier != null) {
+                handshakeDone = true;
+                setTimer(0, () -> {});
+                carrier.onHandshakeDone();
+            }
+        });
+    }
+
+    @Override
+    public void setReadIdle(int silenceMs) {
+        Multiplexer<F> on = carrier;
+        if (on != null) {
+            on.socket().setReadIdle(silenceMs);
+        }
+    }
+
+    @Override
+    public void close(String reason) {
+        ending = true;
+        loop.runOnLoop(() -> end(new CloseReason(Kind.LOCAL, reason)));
+    }
+
+    @Override
+    public void closeAfter(F lastFrame, String reason) {
+        if (!ending) {
+            ending = true;
+            loop.runOnLoop(() -> sendLast(lastFrame, new CloseReason(Kind.LOCAL, reason)));
+        }
+    }
+
+    // What the multiplexer tells, on the loop.
+
+    /** Assigns the link to a socket; it may move to another until it is open. */
+    void bind(Multiplexer<F> to, int channel) {
+        carrier = to;
+        number = channel;
+    }
+
+    int number() {
+        return number;
+    }
+
+    boolean isOpening() {
+        return state == State.OPENING;
+    }
+
+    /** Whether it takes no input now. */
+    boolean isPaused() {
+        return paused && state == State.OPEN;
+    }
+
+    boolean isHandshakeDone() {
+        return handshakeDone;
+    }
+
+    /** Replaces the link's one timer; 0 only cancels it. */
+    void setTimer(long delayMs, Runnable task) {
+        if (timer != null) {
+            timer.cancel();
+        }
+        timer = delayMs == 0 ? null : loop.schedule(delayMs, task);
+    }
+
+    void onOpen(Link<Packet<F>> socket) {
+        state = State.OPEN;
+        opened = true;
+        // The socket times the handshake of its first channel.
+        setTimer(
+                number == Packet.FIRST_CHANNEL ? 0 : options.handshakeTimeoutMs(),
+                () -> onFault(new CloseReason(
+                        Kind.HANDSHAKE_TIMEOUT,
+                        "the peer did not finish the handshake within " + options.handshakeTimeoutMs() + " ms")));
+        output.start(socket, number);
+        handler.onOpen();
+    }
+
+    void onPacket(Packet<F> packet) {
+        peerClosed |= packet instanceof Packet.Close<F>;
+        if (state == State.OPEN && (paused || !held.isEmpty())) {
+            held.add(packet);
+        } else {
+            handle(packet);
+        }
+    }
+
+    private void handle(Packet<F> packet) {
+        Multiplexer<F> on = carrier;
+        if (on == null) {
+            return;
+        }
+        if (packet instanceof Packet.Incoming<F> incoming) {
+            if (state == State.OPEN) {
+                handleFrame(on, incoming.bytes());
+            }
+        } else if (packet instanceof Packet.Mark<F> mark) {
+            on.onMark(this, mark);
+        } else if (packet instanceof Packet.Close<F>) {
+            endBurst();
+            end(new CloseReason(Kind.PEER, "the peer closed the link"));
+        }
+    }
+
+    private void handleFrame(Multiplexer<F> on, ByteBuffer bytes) {
+        F frame;
+        try {
+            frame = codec.decode(bytes);
+        } catch (MalformedFrameException e) {
+            onFault(new CloseReason(Kind.PROTOCOL_ERROR, TcpErrors.messageOf(e)));
+            return;
+        } catch (RuntimeException e) {
+            LOG.debug("the decoder failed", e);
+            onFault(new CloseReason(Kind.PROTOCOL_ERROR, "a frame could not be decoded: " + e));
+            return;
+        }
+        if (!handshakeDone) {
+            on.onHandshakeFrame(frame);
+        }
+        if (!inBurst) {
+            inBurst = true;
+            on.onBurst(this);
+        }
+        handler.onFrame(frame);
+    }
+
+    /** Applies a change that may let waiting frames go. */
+    void changeWindow(Consumer<ChannelOutput<F>> change) {
+        boolean blocked = output.isBlocked();
+        change.accept(output);
+        if (blocked && isWritable()) {
+            tell(HandlerCalls::onWritable);
+        }
+    }
+
+    void onSocketWritable() {
+        if (!output.isBlocked()) {
+            tell(HandlerCalls::onWritable);
+        }
+    }
+
+    void endBurst() {
+        if (inBurst) {
+            inBurst = false;
+            tell(HandlerCalls::onTurnEnd);
+        }
+    }
+
+    /** Calls the handler if the link is open. */
+    void tell(Consumer<HandlerCalls<F>> call) {
+        if (state == State.OPEN) {
+            call.accept(handler);
+        }
+    }
+
+    void onFault(CloseReason reason) {
+        if (state == State.OPEN) {
+            lastReason = reason;
+            handler.onFault(reason);
+        }
+        if (state != State.CLOSING) {
+            end(reason);
+        }
+    }
+
+    // Changes, on the loop.
+
+    private void onHeld(long changeBytes) {
+        if (carrier != null) {
+            carrier.onHeld(changeBytes);
+        }
+    }
+
+    private void setPaused(boolean pause) {
+        paused = pause;
+        if (state != State.OPEN || carrier == null) {
+            return;
+        }
+        if (!pause && !held.isEmpty()) {
+            loop.executeIfRunning(this::readHeld); // not here: the caller does not expect frames within its call
+        }
+        carrier.updateReading();
+    }
+
+    private void readHeld() {
+        while (!paused && !held.isEmpty()) {
+            handle(held.remove());
+        }
+        endBurst();
+    }
+
+    private void sendLast(F lastFrame, CloseReason reason) {
+        Multiplexer<F> on = carrier;
+        if (state != State.OPEN || on == null) {
+            end(reason);
+            return;
+        }
+        state = State.CLOSING;
+        lastReason = lastReason == null ? reason : lastReason;
+        held.clear();
+        if (!on.isShared()) {
+            on.closeAfter(new Packet.Outgoing<>(number, lastFrame), reason.text());
+            return;
+        }
+        output.send(lastFrame, Urgency.NORMAL);
+        if (peerClosed) {
+            end(reason);
+            return;
+        }
+        output.signal(new Packet.Close<>(number));
+        setTimer(options.lingerMs(), () -> end(reason));
+        on.updateReading();
+    }
+
+    /** Ends the link, from any state. */
+    void end(CloseReason reason) {
+        if (state == State.CLOSED) {
+            return;
+        }
+        state = State.CLOSED;
+        ending = true;
+        setTimer(0, () -> {});
+        output.stop();
+        held.clear();
+        CloseReason told = lastReason == null ? reason : lastReason;
+        if (carrier != null) {
+            carrier.onEnded(this, told);
+        }
+        handler.onClosed(told);
+    }
+}

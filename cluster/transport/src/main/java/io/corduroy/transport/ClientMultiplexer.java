@@ -1,0 +1,205 @@
+package io.corduroy.transport;
+
+import io.corduroy.transport.CloseReason.Kind;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+
+/**
+ * The connecting end of a multiplexed socket. Further links join it once its first handshake has shown that the server
+ * multiplexes. A link that cannot join soon, for whatever reason, gets a socket of its own.
+ */
+final class ClientMultiplexer<F> extends Multiplexer<F> {
+    private static final int JOIN_TIMEOUT_MS = 500;
+
+    /** The sockets that take further links. An entry is used on its own loop only. */
+    private static final Map<Key, ClientMultiplexer<?>> JOINABLE = new ConcurrentHashMap<>();
+
+    /** What links have in common that may share a socket. */
+    record Key(Object group, Loop loop, String address) {}
+
+    private final Optional<Key> key;
+    private final Predicate<F> announcesChannels;
+
+    /** Links that are not open yet, each with its way to get a socket of its own. */
+    private final Map<ChannelLink<F>, Runnable> joining = new LinkedHashMap<>();
+
+    private boolean announced;
+    private boolean ready;
+    private boolean retired;
+    private int lastChannel = Packet.FIRST_CHANNEL;
+
+    /** @param key empty if the socket is not to be shared */
+    ClientMultiplexer(LinkOptions options, Optional<Key> key, Predicate<F> announcesChannels) {
+        super(options);
+        this.key = key;
+        this.announcesChannels = announcesChannels;
+    }
+
+    /** Begins with a socket that is connecting, and its first link. */
+    void start(Link<Packet<F>> socket, ChannelLink<F> first) {
+        setSocket(socket);
+        add(first, Packet.FIRST_CHANNEL);
+        offer();
+    }
+
+    private void offer() {
+        if (!retired) {
+            key.ifPresent(present -> JOINABLE.putIfAbsent(present, this));
+        }
+    }
+
+    /** Lets a link join the socket of its key. If there is none, or the attempt fails, {@code connectAlone} is run. */
+    @SuppressWarnings("unchecked") // a group has one type of frame
+    static <F> void join(Key key, ChannelLink<F> link, Runnable connectAlone) {
+        ClientMultiplexer<F> present = (ClientMultiplexer<F>) JOINABLE.get(key);
+        if (present == null) {
+            connectAlone.run();
+        } else if (!present.hasRoom()) {
+            JOINABLE.remove(key);
+            connectAlone.run();
+        } else {
+            present.admit(link, connectAlone);
+        }
+    }
+
+    private boolean hasRoom() {
+        return channels().size() + (ready ? 0 : joining.size()) < MAX_CHANNELS
+                && lastChannel < Integer.MAX_VALUE - MAX_CHANNELS;
+    }
+
+    private void admit(ChannelLink<F> link, Runnable connectAlone) {
+        joining.put(link, connectAlone);
+        link.bind(this, Packet.FIRST_CHANNEL);
+        link.setTimer(JOIN_TIMEOUT_MS, () -> {
+            retire();
+            sendAway(link);
+        });
+        if (ready) {
+            requestChannel(link);
+        }
+    }
+
+    private void requestChannel(ChannelLink<F> link) {
+        add(link, ++lastChannel);
+        socket().send(new Packet.Open<>(lastChannel));
+        updateWindows(); // after the Open, which tells the server to expect marks
+    }
+
+    private void sendAway(ChannelLink<F> link) {
+        Runnable connectAlone = joining.remove(link);
+        if (connectAlone == null) {
+            return;
+        }
+        link.setTimer(0, () -> {});
+        if (remove(link)) {
+            sendClose(link.number(), "the socket is no longer used");
+            updateWindows();
+        }
+        link.changeWindow(output -> output.setLimited(false));
+        connectAlone.run();
+    }
+
+    private void sendAllAway() {
+        List.copyOf(joining.keySet()).forEach(this::sendAway);
+    }
+
+    /** Takes no further links. */
+    private void retire() {
+        retired = true;
+        key.ifPresent(present -> JOINABLE.remove(present, this));
+    }
+
+    private void updateWindows() {
+        boolean limited = channels().size() > 1;
+        List.copyOf(channels()).forEach(link -> link.changeWindow(output -> output.setLimited(limited)));
+    }
+
+    // What channels tell
+
+    @Override
+    void onHandshakeFrame(F frame) {
+        announced |= announcesChannels.test(frame);
+    }
+
+    @Override
+    void onHandshakeDone() {
+        super.onHandshakeDone();
+        if (ready) {
+            return;
+        }
+        if (announced && !retired) {
+            ready = true;
+            offer();
+            List.copyOf(joining.keySet()).forEach(this::requestChannel);
+        } else {
+            retire();
+            sendAllAway();
+        }
+    }
+
+    @Override
+    void onMark(ChannelLink<F> link, Packet.Mark<F> mark) {
+        link.changeWindow(output -> output.onHandled(mark.position()));
+    }
+
+    @Override
+    void closeAfter(Packet<F> last, String reason) {
+        retire();
+        super.closeAfter(last, reason);
+    }
+
+    /** After a failed handshake the next attempt gets a new socket, which a load balancer may lead elsewhere. */
+    @Override
+    void onEnded(ChannelLink<F> link, CloseReason reason) {
+        if (joining.remove(link) == null && !link.isHandshakeDone()) {
+            retire();
+        }
+        super.onEnded(link, reason);
+        updateWindows();
+    }
+
+    @Override
+    void closeUnused(Packet<F> close, String reason) {
+        retire();
+        socket().close(reason);
+    }
+
+    // What the socket tells
+
+    @Override
+    public void onOpen(Link<Packet<F>> socket) {
+        ChannelLink<F> first = channel(Packet.FIRST_CHANNEL);
+        if (first != null) {
+            first.onOpen(socket);
+        }
+    }
+
+    @Override
+    void onOtherPacket(Packet<F> packet) {
+        ChannelLink<F> link = channel(packet.channel());
+        if (link == null || !link.isOpening()) {
+            return; // it was sent before the server knew that the channel had ended
+        }
+        if (packet instanceof Packet.Open<F>) {
+            joining.remove(link);
+            link.onOpen(socket());
+        } else {
+            retire();
+            sendAway(link);
+        }
+    }
+
+    @Override
+    public void onClosed(Link<Packet<F>> from, CloseReason reason) {
+        retire();
+        if (reason.kind() == Kind.CONNECT_FAILED || reason.kind() == Kind.LOOP_STOPPED) {
+            List.copyOf(joining.keySet()).forEach(link -> link.end(reason));
+        }
+        sendAllAway();
+        super.onClosed(from, reason);
+    }
+}

@@ -1,0 +1,53 @@
+package io.corduroy.transport;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.function.LongConsumer;
+
+/** Copies of what has arrived for a paused channel, in order. On the loop only. */
+final class HeldPackets<F> {
+    /** The objects around a packet's bytes. */
+    private static final int OVERHEAD_BYTES = 128;
+
+    private final ArrayDeque<Packet<F>> packets = new ArrayDeque<>(0);
+    private final LongConsumer onSizeChange;
+
+    /** @param onSizeChange is told by how many bytes the copies have grown or shrunk */
+    HeldPackets(LongConsumer onSizeChange) {
+        this.onSizeChange = onSizeChange;
+    }
+
+    void add(Packet<F> packet) {
+        if (packet instanceof Packet.Incoming<F> incoming) {
+            ByteBuffer copy = ByteBuffer.allocate(incoming.bytes().remaining());
+            packets.add(new Packet.Incoming<>(
+                    packet.channel(), copy.put(incoming.bytes()).flip()));
+        } else {
+            packets.add(packet);
+        }
+        onSizeChange.accept(sizeOf(packets.getLast()));
+    }
+
+    Packet<F> remove() {
+        Packet<F> first = packets.remove();
+        onSizeChange.accept(-sizeOf(first));
+        return first;
+    }
+
+    boolean isEmpty() {
+        return packets.isEmpty();
+    }
+
+    void clear() {
+        while (!isEmpty()) {
+            remove();
+        }
+    }
+
+    private long sizeOf(Packet<F> packet) {
+        return OVERHEAD_BYTES
+                + (packet instanceof Packet.Incoming<F> incoming
+                        ? incoming.bytes().remaining()
+                        : 0L);
+    }
+}

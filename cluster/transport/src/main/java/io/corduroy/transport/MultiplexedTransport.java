@@ -1,0 +1,73 @@
+package io.corduroy.transport;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * TCP links that can share a socket, so that one write serves many of them. Each has its own handshake, flow control and end.
+ * A socket with one link carries the same bytes as one of {@link TcpTransport}. See {@code decisions/0002-multiplexing.md}.
+ *
+ * @param <F> the type of the frames, whose encoding must start with a byte below 128
+ */
+public final class MultiplexedTransport<F> {
+    /** The most bytes that multiplexing adds to a frame. They count toward the receiver's frame limit. */
+    public static final int ENVELOPE_BYTES = 6;
+
+    private final FrameCodec<F> codec;
+    private final LinkOptions options;
+    private final TcpTransport<Packet<F>> sockets;
+
+    /** @throws IOException if the files that the TLS options name cannot be read or used */
+    public MultiplexedTransport(FrameCodec<F> codec, LinkOptions options) throws IOException {
+        this.codec = codec;
+        this.options = options;
+        this.sockets = new TcpTransport<>(new PacketCodec<>(codec), options);
+    }
+
+    /**
+     * Like {@link TcpTransport#listen}. A peer may open further links on a socket after {@link Link#raiseFrameLimit}.
+     *
+     * @param maxHeldBytes how much input is kept for paused links, over all sockets. Beyond that, a paused link that gets more
+     *     input also pauses the others on its socket
+     */
+    public TcpListener listen(
+            Loops loops, InetSocketAddress address, long maxHeldBytes, Function<Link<F>, LinkHandler<F>> acceptor)
+            throws IOException {
+        AtomicLong freeHeldBytes = new AtomicLong(maxHeldBytes);
+        return sockets.listen(
+                loops, address, socket -> new ServerMultiplexer<>(codec, options, acceptor, freeHeldBytes));
+    }
+
+    /**
+     * Like {@link TcpTransport#connect}. Links of one group, loop and address share a socket.
+     *
+     * @param group links of equal groups must have equal codecs and options; empty for a socket that is not shared
+     * @param announcesChannels recognizes the frame of a handshake that shows that the server multiplexes
+     */
+    public Link<F> connect(
+            Loop loop,
+            InetSocketAddress address,
+            Optional<?> group,
+            Predicate<F> announcesChannels,
+            LinkHandler<F> handler) {
+        NettyLoop owner = NettyLoop.of(loop);
+        String peer = TcpErrors.text(address);
+        ChannelLink<F> link = new ChannelLink<>(
+                owner, codec, options, peer, made -> HandlerCalls.connecting(made, handler, made::end));
+        Optional<ClientMultiplexer.Key> key = group.map(present -> new ClientMultiplexer.Key(present, owner, peer));
+        Runnable connectAlone = () -> {
+            ClientMultiplexer<F> carrier = new ClientMultiplexer<>(options, key, announcesChannels);
+            carrier.start(sockets.connect(owner, address, carrier), link);
+        };
+        owner.execute(() -> {
+            if (link.isOpening()) {
+                key.ifPresentOrElse(present -> ClientMultiplexer.join(present, link, connectAlone), connectAlone);
+            }
+        });
+        return link;
+    }
+}

@@ -1,0 +1,188 @@
+package io.corduroy.transport;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the events of one socket to its channels. On the socket's loop only, except {@link #socket}. */
+abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits ClientMultiplexer, ServerMultiplexer {
+    static final int MAX_CHANNELS = 64;
+
+    private final Map<Integer, ChannelLink<F>> channels = new LinkedHashMap<>();
+    private final ArrayDeque<ChannelLink<F>> inBurst = new ArrayDeque<>(1);
+    private final long idleIntervalNs;
+
+    private volatile @Nullable Link<Packet<F>> socket;
+    private boolean shared;
+    private boolean closing;
+    private boolean socketPaused;
+    private long idleCallNs;
+    private int firstWriter;
+
+    Multiplexer(LinkOptions options) {
+        this.idleIntervalNs = TimeUnit.MILLISECONDS.toNanos(options.writeIdleMs());
+    }
+
+    final void setSocket(Link<Packet<F>> link) {
+        socket = link;
+    }
+
+    final Link<Packet<F>> socket() {
+        return Objects.requireNonNull(socket);
+    }
+
+    /** Whether a second channel has ever been asked for. */
+    final boolean isShared() {
+        return shared;
+    }
+
+    final Collection<ChannelLink<F>> channels() {
+        return channels.values();
+    }
+
+    final @Nullable ChannelLink<F> channel(int number) {
+        return channels.get(number);
+    }
+
+    final void add(ChannelLink<F> link, int number) {
+        link.bind(this, number);
+        channels.put(number, link);
+        shared |= number != Packet.FIRST_CHANNEL;
+    }
+
+    final boolean remove(ChannelLink<F> link) {
+        return channels.remove(link.number(), link);
+    }
+
+    // What channels tell
+
+    final void onBurst(ChannelLink<F> link) {
+        inBurst.add(link);
+    }
+
+    void onHandshakeFrame(F frame) {}
+
+    void onHandshakeDone() {
+        socket().raiseFrameLimit();
+    }
+
+    abstract void onMark(ChannelLink<F> link, Packet.Mark<F> mark);
+
+    /** The copies held for paused channels have grown or shrunk. */
+    void onHeld(long changeBytes) {}
+
+    /** A channel was paused or resumed, or has come or gone. */
+    final void updateReading() {
+        if (mustStopReading() == socketPaused) {
+            return;
+        }
+        socketPaused = !socketPaused;
+        if (socketPaused) {
+            socket().pauseReading();
+        } else {
+            socket().resumeReading();
+        }
+    }
+
+    boolean mustStopReading() {
+        for (ChannelLink<F> link : channels.values()) {
+            if (!link.isPaused()) {
+                return false;
+            }
+        }
+        return !channels.isEmpty();
+    }
+
+    void closeAfter(Packet<F> last, String reason) {
+        closing = true;
+        socket().closeAfter(last, reason);
+    }
+
+    void onEnded(ChannelLink<F> link, CloseReason reason) {
+        if (remove(link)) {
+            sendClose(link.number(), reason.text());
+        }
+    }
+
+    /** Tells the peer that a removed channel has ended. */
+    final void sendClose(int number, String reason) {
+        if (closing) {
+            return;
+        }
+        if (channels.isEmpty()) {
+            closeUnused(new Packet.Close<>(number), reason);
+        } else {
+            socket().send(new Packet.Close<>(number));
+            updateReading();
+        }
+    }
+
+    /** Closes the socket, whose last channel has ended. */
+    abstract void closeUnused(Packet<F> close, String reason);
+
+    // What the socket tells
+
+    @Override
+    public final void onFrame(Link<Packet<F>> from, Packet<F> packet) {
+        ChannelLink<F> link = channels.get(packet.channel());
+        if (link != null && !link.isOpening() && !(packet instanceof Packet.Open<F>) && accepts(packet)) {
+            link.onPacket(packet);
+        } else {
+            onOtherPacket(packet);
+        }
+    }
+
+    /** Signals mean nothing until the socket is shared. */
+    private boolean accepts(Packet<F> packet) {
+        return shared || packet instanceof Packet.Incoming<F>;
+    }
+
+    /** Handles an Open, and what is not for an open channel. */
+    abstract void onOtherPacket(Packet<F> packet);
+
+    @Override
+    public final void onTurnEnd(Link<Packet<F>> from) {
+        while (!inBurst.isEmpty()) {
+            inBurst.remove().endBurst();
+        }
+        // A socket that other channels keep busy is never idle.
+        if (shared && idleIntervalNs > 0 && from.loop().nowNs() - idleCallNs >= idleIntervalNs) {
+            onIdle(from);
+        }
+    }
+
+    @Override
+    public final void onIdle(Link<Packet<F>> from) {
+        idleCallNs = from.loop().nowNs();
+        List.copyOf(channels()).forEach(link -> link.tell(HandlerCalls::onIdle));
+    }
+
+    /** The channels take turns at being first, since the first may fill the socket again. */
+    @Override
+    public final void onWritable(Link<Packet<F>> from) {
+        List<ChannelLink<F>> order = new ArrayList<>(channels());
+        Collections.rotate(order, firstWriter++);
+        order.forEach(ChannelLink::onSocketWritable);
+    }
+
+    @Override
+    public final void onFault(Link<Packet<F>> from, CloseReason reason) {
+        ChannelLink<F> only = shared ? null : channels.get(Packet.FIRST_CHANNEL);
+        if (only != null) {
+            only.onFault(reason);
+        }
+    }
+
+    @Override
+    public void onClosed(Link<Packet<F>> from, CloseReason reason) {
+        closing = true;
+        List.copyOf(channels()).forEach(link -> link.end(reason));
+    }
+}

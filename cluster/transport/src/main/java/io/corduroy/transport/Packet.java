@@ -1,0 +1,30 @@
+package io.corduroy.transport;
+
+import java.nio.ByteBuffer;
+
+/**
+ * What a multiplexed socket carries: a frame of one channel, or a signal about a channel. {@link PacketCodec} has the layout.
+ *
+ * @param <F> the type of the channels' frames
+ */
+sealed interface Packet<F> {
+    /** The channel that a socket starts with. Its frames have no envelope. */
+    int FIRST_CHANNEL = 0;
+
+    int channel();
+
+    /** A frame to be sent. */
+    record Outgoing<F>(int channel, F frame) implements Packet<F> {}
+
+    /** A received frame, still encoded. The bytes are valid until the handler returns. */
+    record Incoming<F>(int channel, ByteBuffer bytes) implements Packet<F> {}
+
+    /** The client asks for a channel, or the server grants it. */
+    record Open<F>(int channel) implements Packet<F> {}
+
+    /** The sender has ended the channel, or refuses to open it. */
+    record Close<F>(int channel) implements Packet<F> {}
+
+    /** A position in the client's output. The server returns it once it has handled everything before it. */
+    record Mark<F>(int channel, long position) implements Packet<F> {}
+}

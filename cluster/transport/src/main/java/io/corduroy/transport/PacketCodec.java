@@ -1,0 +1,84 @@
+package io.corduroy.transport;
+
+import java.nio.ByteBuffer;
+
+/**
+ * Encodes the packets of a multiplexed socket. Numbers are varints.
+ *
+ * <pre>
+ *  frame of channel 0    the frame, whose first byte must not be one of those below
+ *  frame of another      128, channel, the frame
+ *  Open                  129, channel
+ *  Close                 130, channel
+ *  Mark                  131, channel, position
+ * </pre>
+ */
+record PacketCodec<F>(FrameCodec<F> frames) implements FrameCodec<Packet<F>> {
+    private static final int FRAME = 128;
+    private static final int OPEN = 129;
+    private static final int CLOSE = 130;
+    private static final int MARK = 131;
+
+    private static final int SIGNAL_BYTES = 16;
+
+    @Override
+    public int maxFrameBytes() {
+        return frames.maxFrameBytes();
+    }
+
+    @Override
+    public int maxSentFrameBytes() {
+        return frames.maxSentFrameBytes() + MultiplexedTransport.ENVELOPE_BYTES;
+    }
+
+    @Override
+    public void encode(Packet<F> packet, FrameOutput out) {
+        if (packet instanceof Packet.Outgoing<F> outgoing) {
+            if (outgoing.channel() != Packet.FIRST_CHANNEL) {
+                writeHead(FRAME, packet, out);
+            }
+            frames.encode(outgoing.frame(), out);
+        } else if (packet instanceof Packet.Mark<F> mark) {
+            writeHead(MARK, packet, out);
+            out.writeVarint(mark.position());
+        } else if (packet instanceof Packet.Open<F>) {
+            writeHead(OPEN, packet, out);
+        } else if (packet instanceof Packet.Close<F>) {
+            writeHead(CLOSE, packet, out);
+        } else {
+            throw new IllegalArgumentException("a received frame cannot be sent");
+        }
+    }
+
+    private static void writeHead(int type, Packet<?> packet, FrameOutput out) {
+        out.writeByte(type);
+        out.writeVarint(packet.channel());
+    }
+
+    @Override
+    public Packet<F> decode(ByteBuffer bytes) throws MalformedFrameException {
+        int type = bytes.get(bytes.position()) & 0xff;
+        if (type < FRAME || type > MARK) {
+            return new Packet.Incoming<>(Packet.FIRST_CHANNEL, bytes);
+        }
+        bytes.position(bytes.position() + 1);
+        int channel = FrameInput.readVarint(bytes, Integer.MAX_VALUE);
+        if (type == FRAME) {
+            return new Packet.Incoming<>(channel, bytes);
+        }
+        Packet<F> signal = switch (type) {
+            case OPEN -> new Packet.Open<>(channel);
+            case CLOSE -> new Packet.Close<>(channel);
+            default -> new Packet.Mark<>(channel, FrameInput.readVarint(bytes));
+        };
+        if (bytes.hasRemaining()) {
+            throw new MalformedFrameException("frame type " + type + ": " + bytes.remaining() + " bytes are left over");
+        }
+        return signal;
+    }
+
+    @Override
+    public int sizeOf(Packet<F> packet) {
+        return packet instanceof Packet.Outgoing<F> outgoing ? frames.sizeOf(outgoing.frame()) : SIGNAL_BYTES;
+    }
+}

@@ -1,0 +1,110 @@
+package io.corduroy.transport;
+
+import io.corduroy.transport.CloseReason.Kind;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/** The accepting end of a multiplexed socket. */
+final class ServerMultiplexer<F> extends Multiplexer<F> {
+    private final FrameCodec<F> codec;
+    private final LinkOptions options;
+    private final Function<Link<F>, LinkHandler<F>> acceptor;
+    private final AtomicLong freeHeldBytes;
+
+    private boolean authenticated;
+    private int lastChannel = Packet.FIRST_CHANNEL;
+    private long heldBytes;
+    private boolean overBudget;
+
+    /** @param freeHeldBytes what all sockets of the listener may still hold for paused channels */
+    ServerMultiplexer(
+            FrameCodec<F> codec,
+            LinkOptions options,
+            Function<Link<F>, LinkHandler<F>> acceptor,
+            AtomicLong freeHeldBytes) {
+        super(options);
+        this.codec = codec;
+        this.options = options;
+        this.acceptor = acceptor;
+        this.freeHeldBytes = freeHeldBytes;
+    }
+
+    @Override
+    public void onOpen(Link<Packet<F>> socket) {
+        setSocket(socket);
+        accept(Packet.FIRST_CHANNEL);
+    }
+
+    private void accept(int number) {
+        ChannelLink<F> link = new ChannelLink<>(
+                NettyLoop.of(socket().loop()),
+                codec,
+                options,
+                socket().peer(),
+                made -> HandlerCalls.accepting(made, acceptor, made::end));
+        add(link, number);
+        link.onOpen(socket());
+    }
+
+    @Override
+    void onHandshakeDone() {
+        authenticated = true;
+        super.onHandshakeDone();
+    }
+
+    @Override
+    void onOtherPacket(Packet<F> packet) {
+        int number = packet.channel();
+        if (packet instanceof Packet.Open<F> && authenticated && number > lastChannel) {
+            lastChannel = number;
+            if (channels().size() < MAX_CHANNELS) {
+                socket().send(packet);
+                accept(number);
+            } else {
+                socket().send(new Packet.Close<>(number));
+            }
+        } else if (packet instanceof Packet.Open<F> || number > lastChannel || !isShared()) {
+            reject("unexpected frame for channel " + number);
+        }
+        // Otherwise it was sent before the client knew that the channel had ended.
+    }
+
+    private void reject(String problem) {
+        CloseReason reason = new CloseReason(Kind.PROTOCOL_ERROR, problem);
+        if (isShared()) {
+            socket().close(problem);
+        } else {
+            onFault(socket(), reason);
+        }
+    }
+
+    @Override
+    void onMark(ChannelLink<F> link, Packet.Mark<F> mark) {
+        socket().send(mark);
+    }
+
+    /** Beyond the budget, the socket is not read until its own channels have taken what it holds. */
+    @Override
+    void onHeld(long changeBytes) {
+        heldBytes += changeBytes;
+        boolean exhausted = freeHeldBytes.addAndGet(-changeBytes) < 0 && changeBytes > 0;
+        if (overBudget ? heldBytes == 0 : exhausted) {
+            overBudget = !overBudget;
+            updateReading();
+        }
+    }
+
+    @Override
+    boolean mustStopReading() {
+        return overBudget || super.mustStopReading();
+    }
+
+    @Override
+    void closeUnused(Packet<F> close, String reason) {
+        if (isShared()) {
+            closeAfter(close, reason); // the last frames of its channels may not be written yet
+        } else {
+            socket().close(reason);
+        }
+    }
+}

@@ -1,0 +1,368 @@
+package io.corduroy.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.transport.CloseReason.Kind;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What is special about links that share a socket. {@link LinkTest} has what holds for every link. */
+@Timeout(60)
+final class MultiplexingTest {
+    private static final String HELLO = "hello";
+    private static final String HELLO_HEX = "00000007" + "0001" + "68656c6c6f";
+    private static final String WELCOME_HEX = "00000009" + "0007" + "77656c636f6d65";
+
+    private final Loops here = Loops.startForDirectWrites("here", 1);
+    private final Loops there = Loops.start("there", 1);
+    private final AtomicLong lastId = new AtomicLong();
+    private final Map<Long, CompletableFuture<Recorder>> accepted = new ConcurrentHashMap<>();
+    private volatile Note welcome = Channels.WELCOME;
+
+    /** Both ends of a link. */
+    private record Pair(Recorder client, Recorder server) {
+        String socket() throws Exception {
+            return server.link().peer();
+        }
+
+        void assertWorks() throws Exception {
+            client.link().sendNow(Note.of(1, "ping"));
+            assertThat(server.next().text()).isEqualTo("ping");
+            server.link().send(Note.of(2, "pong"));
+            assertThat(client.next().text()).isEqualTo("pong");
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        here.close();
+        there.close();
+    }
+
+    private Channels listen() throws IOException {
+        return listen(Recorder.PATIENT, 64 << 20);
+    }
+
+    private Channels listen(LinkOptions options, long maxHeldBytes) throws IOException {
+        return new Channels(there, options, maxHeldBytes, unused -> {
+            CompletableFuture<Recorder> self = new CompletableFuture<>();
+            self.complete(new Recorder((link, note) -> {
+                if (note.payload().remaining() == HELLO.length() && note.text().equals(HELLO)) {
+                    link.raiseFrameLimit();
+                    link.send(welcome);
+                    serverOf(note.number()).complete(self.join());
+                }
+            }));
+            return self.join();
+        });
+    }
+
+    private CompletableFuture<Recorder> serverOf(long id) {
+        return accepted.computeIfAbsent(id, unused -> new CompletableFuture<>());
+    }
+
+    private Pair open(Channels channels) throws Exception {
+        return open(channels, Optional.of(channels), 1).get(0);
+    }
+
+    /** Opens links at the same time. */
+    private List<Pair> open(Channels channels, Optional<?> group, int count) throws Exception {
+        long firstId = lastId.getAndAdd(count);
+        List<Recorder> clients = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            clients.add(Channels.client());
+            channels.connect(here.next(), channels.port(), group, clients.get(i))
+                    .send(Note.of(firstId + i, HELLO));
+        }
+        List<Pair> pairs = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Pair pair = new Pair(clients.get(i), serverOf(firstId + i).get(Recorder.TIMEOUT_S, TimeUnit.SECONDS));
+            assertThat(pair.server.next().text()).isEqualTo(HELLO);
+            assertThat(pair.client.next()).isEqualTo(welcome);
+            pairs.add(pair);
+        }
+        return pairs;
+    }
+
+    private static long socketCount(List<Pair> pairs) {
+        return pairs.stream()
+                .map(pair -> pair.server.opened.join().peer())
+                .distinct()
+                .count();
+    }
+
+    private static void settle(Loop loop) throws Exception {
+        CompletableFuture.runAsync(() -> {}, loop).get(Recorder.TIMEOUT_S, TimeUnit.SECONDS);
+    }
+
+    private static void pause(Pair pair) throws Exception {
+        pair.server.link().pauseReading();
+        settle(pair.server.link().loop());
+    }
+
+    @Test
+    void linksThatConnectTogetherShareASocket() throws Exception {
+        try (Channels channels = listen()) {
+            open(channels, Optional.empty(), 1); // loads the classes, which could outlast a link's patience
+            List<Pair> pairs = open(channels, Optional.of("group"), 10);
+
+            assertThat(socketCount(pairs)).isOne();
+            for (Pair pair : pairs) {
+                pair.assertWorks();
+            }
+        }
+    }
+
+    @Test
+    void aFullSocketIsFollowedByAnother() throws Exception {
+        try (Channels channels = listen()) {
+            List<Pair> pairs = new ArrayList<>();
+            for (int i = 0; i < Multiplexer.MAX_CHANNELS + 2; i++) {
+                pairs.add(open(channels));
+            }
+
+            assertThat(socketCount(pairs.subList(0, Multiplexer.MAX_CHANNELS))).isOne();
+            assertThat(socketCount(pairs)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void linksOfDifferentGroupsOrOfNoneDoNotShare() throws Exception {
+        try (Channels channels = listen()) {
+            List<Pair> pairs = new ArrayList<>(open(channels, Optional.empty(), 2));
+            pairs.addAll(open(channels, Optional.of("a"), 1));
+            pairs.addAll(open(channels, Optional.of("b"), 1));
+
+            assertThat(socketCount(pairs)).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void aServerThatDoesNotAnnounceChannelsGetsASocketPerLink() throws Exception {
+        welcome = Note.of(7, "an older welcome");
+        try (Channels channels = listen()) {
+            List<Pair> pairs = new ArrayList<>(open(channels, Optional.of(channels), 3));
+            pairs.add(open(channels));
+
+            assertThat(socketCount(pairs)).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void theSocketOutlivesItsFirstLinkAndEndsWithItsLast() throws Exception {
+        try (Channels channels = listen()) {
+            Pair first = open(channels);
+            Pair second = open(channels);
+
+            first.client.link().close("done");
+            assertThat(first.server.reason().kind()).isEqualTo(Kind.PEER);
+            Pair third = open(channels);
+            assertThat(third.socket()).isEqualTo(second.socket());
+            second.server.link().closeAfter(Note.of(3, "goodbye"), "done");
+            assertThat(second.client.next().text()).isEqualTo("goodbye");
+            assertThat(second.client.reason().kind()).isEqualTo(Kind.PEER);
+            third.assertWorks();
+            third.client.link().closeAfter(Note.of(4), "done");
+            third.client.reason();
+
+            NettyLoop loop = (NettyLoop) here.next();
+            assertThat(CompletableFuture.supplyAsync(loop::linkCount, loop).get())
+                    .isZero();
+            assertThat(loop.timerCount()).isZero();
+        }
+    }
+
+    @Test
+    void aPausedLinkHoldsOneWindowAndDoesNotStopItsNeighbor() throws Exception {
+        try (Channels channels = listen(Recorder.PATIENT, 2L * ChannelOutput.WINDOW_BYTES)) {
+            Pair paused = open(channels);
+            Pair neighbor = open(channels);
+            pause(paused);
+            int count = 1_000;
+            for (int i = 0; i < count; i++) {
+                paused.client.link().send(Note.ofBytes(i, 10_000));
+            }
+            CompletableFuture<Boolean> written = new CompletableFuture<>();
+            paused.client.link().whenWritten(() -> written.complete(true));
+
+            neighbor.assertWorks();
+            assertThat(paused.server.notes).isEmpty();
+            assertThat(paused.client.link().isWritable()).isFalse();
+            assertThat(written).isNotDone();
+
+            paused.server.link().resumeReading();
+            for (int i = 0; i < count; i++) {
+                assertThat(paused.server.next()).isEqualTo(Note.ofBytes(i, 10_000));
+            }
+            assertThat(written.get(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    @Test
+    void beyondTheBudgetThePausedLinkStopsItsSocketAndANewLinkTakesAnother() throws Exception {
+        try (Channels channels = listen(Recorder.PATIENT, 50_000)) {
+            Pair paused = open(channels);
+            Pair neighbor = open(channels);
+            pause(paused);
+            for (int i = 0; i < 20; i++) {
+                paused.client.link().send(Note.ofBytes(i, 10_000));
+            }
+            neighbor.client.link().send(Note.of(1, "behind them"));
+
+            assertThat(open(channels).socket()).isNotEqualTo(paused.socket());
+            assertThat(neighbor.server.notes).isEmpty();
+
+            paused.server.link().resumeReading();
+            assertThat(neighbor.server.next().text()).isEqualTo("behind them");
+            for (int i = 0; i < 20; i++) {
+                assertThat(paused.server.next()).isEqualTo(Note.ofBytes(i, 10_000));
+            }
+        }
+    }
+
+    @Test
+    void aPausedLinkGetsItsFramesBeforeItsEnd() throws Exception {
+        try (Channels channels = listen(Recorder.PATIENT.withLingerMs(600_000), 1 << 20)) {
+            Pair paused = open(channels);
+            Pair neighbor = open(channels);
+            pause(paused);
+            paused.client.link().closeAfter(Note.of(1, "last"), "done");
+            settle(here.next());
+            neighbor.assertWorks();
+            assertThat(paused.client.closed).isNotDone();
+
+            paused.server.link().resumeReading();
+
+            assertThat(paused.server.next().text()).isEqualTo("last");
+            assertThat(paused.server.reason().kind()).isEqualTo(Kind.PEER);
+            assertThat(paused.client.reason()).isEqualTo(new CloseReason(Kind.LOCAL, "done"));
+        }
+    }
+
+    @Test
+    void aMalformedFrameEndsOnlyItsLink() throws Exception {
+        try (Channels channels = listen()) {
+            Pair neighbor = open(channels);
+            Pair broken = open(channels);
+
+            broken.client.link().send(Note.of(Note.POISON));
+
+            assertThat(broken.client.next().text()).contains("could not be decoded");
+            assertThat(broken.server.reason().kind()).isEqualTo(Kind.PROTOCOL_ERROR);
+            neighbor.assertWorks();
+        }
+    }
+
+    @Test
+    void aLinkThatNeverFinishesItsHandshakeIsClosed() throws Exception {
+        try (Channels channels = listen(Recorder.PATIENT.withHandshake(1_500, 1_000), 1 << 20);
+                Socket socket = welcomed(channels)) {
+            write(socket, "00000002" + "8101");
+            assertThat(read(socket)).isEqualTo("8101");
+
+            assertThat(read(socket)).as("the reason").startsWith("8001" + "0063");
+            assertThat(read(socket)).isEqualTo("8201");
+        }
+    }
+
+    @Test
+    void waitingLinksFailWithTheSocketThatCannotConnect() throws Exception {
+        Channels channels = listen();
+        channels.close();
+        List<Recorder> clients = List.of(new Recorder(), new Recorder(), new Recorder());
+
+        clients.forEach(client -> channels.connect(here.next(), client));
+
+        for (Recorder client : clients) {
+            assertThat(client.reason().kind()).isEqualTo(Kind.CONNECT_FAILED);
+        }
+    }
+
+    @Test
+    void theBytesOnTheWireAreFixed() throws Exception {
+        try (Channels channels = listen();
+                Socket socket = welcomed(channels)) {
+            write(socket, "00000003" + "81ac02"); // Open 300
+            assertThat(read(socket)).isEqualTo("81ac02");
+            write(socket, "0000000a" + "80ac02" + HELLO_HEX.substring(8));
+            assertThat(read(socket)).isEqualTo("80ac02" + WELCOME_HEX.substring(8));
+            write(socket, "00000004" + "83ac0205"); // Mark 5
+            assertThat(read(socket)).isEqualTo("83ac0205");
+            write(socket, "00000003" + "82ac02"); // Close
+            assertThat(read(socket)).isEqualTo("82ac02");
+        }
+    }
+
+    @Test
+    void theServerRefusesMoreChannelsThanItsLimit() throws Exception {
+        try (Channels channels = listen();
+                Socket socket = welcomed(channels)) {
+            for (int channel = 1; channel <= Multiplexer.MAX_CHANNELS; channel++) {
+                String number = HexFormat.of().toHexDigits((byte) channel);
+                write(socket, "00000002" + "81" + number);
+                assertThat(read(socket)).isEqualTo((channel < Multiplexer.MAX_CHANNELS ? "81" : "82") + number);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"000000028101", "000000028200", "00000003830005", "0000000480010001", "00000003810100"})
+    void aClientThatIsNotWelcomedCannotUseChannels(String hex) throws Exception {
+        try (Channels channels = listen();
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), channels.port())) {
+            write(socket, hex);
+
+            assertThat(read(socket)).as("the reason").startsWith("0063");
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"000000028101", "0000000480020001"})
+    void aReusedOrUnknownChannelClosesTheSocket(String hex) throws Exception {
+        try (Channels channels = listen();
+                Socket socket = welcomed(channels)) {
+            write(socket, "00000002" + "8101");
+            read(socket);
+
+            write(socket, hex);
+
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+            assertThat(Objects.requireNonNull(accepted.get(1L)).get().reason().text())
+                    .contains("unexpected frame for channel");
+        }
+    }
+
+    private static Socket welcomed(Channels channels) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), channels.port());
+        write(socket, HELLO_HEX);
+        assertThat(read(socket)).isEqualTo(WELCOME_HEX.substring(8));
+        return socket;
+    }
+
+    private static void write(Socket socket, String hex) throws IOException {
+        socket.getOutputStream().write(HexFormat.of().parseHex(hex));
+    }
+
+    private static String read(Socket socket) throws IOException {
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        return HexFormat.of().formatHex(in.readNBytes(in.readInt()));
+    }
+}
