@@ -1,7 +1,5 @@
 package io.corduroy.transport;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
@@ -18,7 +16,8 @@ final class DirectWriter {
     static final int MAX_FRAME_BYTES = FrameBatch.COPIED_PAYLOAD_BYTES - 1;
 
     private final SocketChannel socket;
-    private final ByteBuf buffer = Unpooled.buffer();
+    private final FrameBatch batch = new FrameBatch();
+    private int writtenBytes;
 
     /** Netty's channel, with access to the JDK's. */
     static final class JdkChannel extends NioSocketChannel {
@@ -40,16 +39,18 @@ final class DirectWriter {
 
     /** Returns whether the socket took the whole frame; if not, it took {@link #writtenBytes}. */
     <F> boolean write(FrameCodec<F> codec, F frame) {
+        writtenBytes = 0;
         try {
-            new FrameBatch(buffer.clear()).add(codec, frame);
-            buffer.skipBytes(socket.write(buffer.nioBuffer()));
-            return !buffer.isReadable();
+            batch.clear();
+            batch.add(codec, frame);
+            writtenBytes = socket.write(batch.fields());
+            return writtenBytes == batch.sizeBytes();
         } catch (IOException | RuntimeException e) {
             return false; // the loop repeats the attempt, and closes the link with the reason
         }
     }
 
     int writtenBytes() {
-        return buffer.readerIndex();
+        return writtenBytes;
     }
 }

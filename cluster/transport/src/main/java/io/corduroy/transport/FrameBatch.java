@@ -2,57 +2,39 @@ package io.corduroy.transport;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * Frames encoded one after another into one buffer, with large payloads between its parts by reference:
+ * Frames encoded one after another into one array, with large payloads between its parts by reference:
  *
  * <pre>
  *  fields:    [len][frame 1][len][frame 2, first part][last part][len][frame 3]
  *  payloads:                                         ^ a buffer of the sender, not copied
  * </pre>
  *
- * so that all of it goes to the socket in one gathering write.
+ * so that all of it goes to the socket in one gathering write. The array is reused; copying it once costs less than writing
+ * each field to a Netty buffer.
  */
 final class FrameBatch implements FrameOutput {
-
     /** Below this, copying costs less than one more piece in a gathering write: decisions/0001-netty.md has the figures. */
     static final int COPIED_PAYLOAD_BYTES = 8 * 1024;
 
     /** Netty copies each piece into a direct buffer, and pools only small ones. */
     private static final int PIECE_BYTES = 64 * 1024;
 
-    private static final int LEAST_FIELDS_BYTES = 512;
-    private static final int MOST_FIELDS_BYTES = 64 * 1024;
+    private static final int FIRST_BYTES = 128;
+    private static final int MAX_KEPT_BYTES = 512 * 1024;
 
     private record Payload(ByteBuffer bytes, int fieldsBefore) {}
 
-    private final ByteBuf fields;
     private final List<Payload> payloads = new ArrayList<>(0);
+    private byte[] fields = new byte[FIRST_BYTES];
+    private int end;
     private long payloadBytes;
-
-    /** Single bytes are collected here, since each write to Netty's buffer costs several checks. */
-    private long stagedBytes;
-
-    private int stagedCount;
-
-    /** For about so many bytes of frames; it grows. */
-    FrameBatch(ByteBufAllocator allocator, long expectedBytes) {
-        this(allocator.directBuffer((int) Math.max(LEAST_FIELDS_BYTES, Math.min(MOST_FIELDS_BYTES, expectedBytes))));
-    }
-
-    FrameBatch(ByteBuf fields) {
-        this.fields = fields;
-    }
-
-    /** Leaves out the start of the first frame, which is already written. */
-    void skip(int bytes) {
-        fields.skipBytes(bytes);
-    }
 
     /**
      * Encodes one frame, whole or not at all.
@@ -60,23 +42,20 @@ final class FrameBatch implements FrameOutput {
      * @throws IllegalArgumentException if it is empty or longer than the codec allows
      */
     <F> void add(FrameCodec<F> codec, F frame) {
-        int start = fields.writerIndex();
+        int start = end;
         int payloadsBefore = payloads.size();
         long payloadBytesBefore = payloadBytes;
         boolean whole = false;
         try {
-            fields.writeInt(0);
+            writeInt(0);
             codec.encode(frame, this);
-            unstage();
-            long length = fields.writerIndex() - start - Integer.BYTES + payloadBytes - payloadBytesBefore;
+            long length = end - start - Integer.BYTES + payloadBytes - payloadBytesBefore;
             checkLength(length, codec.maxSentFrameBytes());
-            fields.setInt(start, (int) length);
+            put(start, length, Integer.BYTES);
             whole = true;
         } finally {
             if (!whole) {
-                stagedBytes = 0;
-                stagedCount = 0;
-                fields.writerIndex(start);
+                end = start;
                 payloads.subList(payloadsBefore, payloads.size()).clear();
                 payloadBytes = payloadBytesBefore;
             }
@@ -91,95 +70,114 @@ final class FrameBatch implements FrameOutput {
     }
 
     long sizeBytes() {
-        return fields.writerIndex() + payloadBytes;
+        return end + payloadBytes;
     }
 
-    /** The pieces in order, to be released by whoever writes them; the batch is used up. */
-    List<ByteBuf> pieces() {
-        if (payloads.isEmpty()) {
-            return List.of(fields);
+    /** The whole batch if it refers to no payload; valid until the next change. */
+    ByteBuffer fields() {
+        return ByteBuffer.wrap(fields, 0, end);
+    }
+
+    /**
+     * Empties the batch and returns its pieces in order, to be released by whoever writes them.
+     *
+     * @param writtenBytes how much of the first frame is already written and left out
+     */
+    List<ByteBuf> take(ByteBufAllocator allocator, int writtenBytes) {
+        try {
+            ByteBuf copy = allocator.directBuffer(end).writeBytes(fields, 0, end);
+            return payloads.isEmpty() ? List.of(copy.skipBytes(writtenBytes)) : split(copy.skipBytes(writtenBytes));
+        } finally {
+            clear();
         }
+    }
+
+    private List<ByteBuf> split(ByteBuf copy) {
         List<ByteBuf> pieces = new ArrayList<>(2 * payloads.size() + 1);
         for (Payload payload : payloads) {
-            addFields(pieces, payload.fieldsBefore());
+            addFields(pieces, copy, payload.fieldsBefore());
             ByteBuffer bytes = payload.bytes();
             for (int at = bytes.position(); at < bytes.limit(); at += PIECE_BYTES) {
                 pieces.add(Unpooled.wrappedBuffer(bytes.slice(at, Math.min(PIECE_BYTES, bytes.limit() - at))));
             }
         }
-        addFields(pieces, fields.writerIndex());
-        fields.release();
+        addFields(pieces, copy, end);
+        copy.release();
         return pieces;
     }
 
-    private void addFields(List<ByteBuf> pieces, int end) {
-        if (end > fields.readerIndex()) {
-            pieces.add(fields.readRetainedSlice(end - fields.readerIndex()));
+    private static void addFields(List<ByteBuf> pieces, ByteBuf copy, int upTo) {
+        if (upTo > copy.readerIndex()) {
+            pieces.add(copy.readRetainedSlice(upTo - copy.readerIndex()));
         }
     }
 
-    void release() {
-        fields.release();
+    void clear() {
+        end = 0;
+        payloads.clear();
+        payloadBytes = 0;
+        if (fields.length > MAX_KEPT_BYTES) {
+            fields = new byte[FIRST_BYTES];
+        }
+    }
+
+    /** Appends room for some bytes and returns where it starts. May replace the array. */
+    private int extend(int bytes) {
+        int start = end;
+        if (bytes > fields.length - start) {
+            grow(bytes);
+        }
+        end = start + bytes;
+        return start;
+    }
+
+    private void grow(int bytes) {
+        fields = Arrays.copyOf(fields, Math.max(Math.addExact(end, bytes), 2 * fields.length));
+    }
+
+    /** Big-endian. */
+    private void put(int at, long value, int bytes) {
+        for (int i = 0; i < bytes; i++) {
+            fields[at + i] = (byte) (value >>> (Byte.SIZE * (bytes - 1 - i)));
+        }
     }
 
     @Override
     public void writePayload(ByteBuffer payload) {
-        unstage();
-        if (payload.remaining() >= COPIED_PAYLOAD_BYTES) {
-            payloads.add(new Payload(payload, fields.writerIndex()));
-            payloadBytes += payload.remaining();
-        } else if (payload.hasArray()) {
-            fields.writeBytes(payload.array(), payload.arrayOffset() + payload.position(), payload.remaining());
+        int length = payload.remaining();
+        if (length >= COPIED_PAYLOAD_BYTES) {
+            payloads.add(new Payload(payload, end));
+            payloadBytes += length;
         } else {
-            fields.writeBytes(payload.duplicate());
+            int at = extend(length);
+            payload.get(payload.position(), fields, at, length);
         }
     }
 
     @Override
     public void writeByte(int value) {
-        stagedBytes |= (value & 0xffL) << (Byte.SIZE * stagedCount);
-        if (++stagedCount == Long.BYTES) {
-            unstage();
-        }
-    }
-
-    private void unstage() {
-        if (stagedCount > 0) {
-            int end = fields.writerIndex() + stagedCount;
-            fields.writeLongLE(stagedBytes).writerIndex(end);
-            stagedBytes = 0;
-            stagedCount = 0;
-        }
+        int at = extend(1);
+        fields[at] = (byte) value;
     }
 
     @Override
     public void writeShort(int value) {
-        unstage();
-        fields.writeShort(value);
+        put(extend(Short.BYTES), value, Short.BYTES);
     }
 
     @Override
     public void writeInt(int value) {
-        unstage();
-        fields.writeInt(value);
+        put(extend(Integer.BYTES), value, Integer.BYTES);
     }
 
     @Override
     public void writeLong(long value) {
-        unstage();
-        fields.writeLong(value);
+        put(extend(Long.BYTES), value, Long.BYTES);
     }
 
     @Override
     public void writeBytes(byte[] source, int offset, int length) {
-        unstage();
-        fields.writeBytes(source, offset, length);
-    }
-
-    @Override
-    public void writeString(String value) {
-        writeVarint(ByteBufUtil.utf8Bytes(value));
-        unstage();
-        ByteBufUtil.writeUtf8(fields, value);
+        int at = extend(length);
+        System.arraycopy(source, offset, fields, at, length);
     }
 }

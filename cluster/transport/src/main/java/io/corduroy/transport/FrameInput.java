@@ -15,8 +15,17 @@ public final class FrameInput {
      * @throws MalformedFrameException if the buffer ends within it, or it has more than 64 bits
      */
     public static long readVarint(ByteBuffer in) throws MalformedFrameException {
-        long value = 0;
-        for (int shift = 0; shift < 64; shift += 7) {
+        if (!in.hasRemaining()) {
+            throw new MalformedFrameException("the frame ends within a number");
+        }
+        byte first = in.get();
+        return first >= 0 ? first : readRest(in, first & 0x7f);
+    }
+
+    /** Apart from the first byte, which is usually the only one, so that callers stay small when compiled. */
+    private static long readRest(ByteBuffer in, long lowest) throws MalformedFrameException {
+        long value = lowest;
+        for (int shift = 7; shift < 64; shift += 7) {
             if (!in.hasRemaining()) {
                 throw new MalformedFrameException("the frame ends within a number");
             }

@@ -30,6 +30,7 @@ final class NettyLoop implements Loop {
     private final ArrayDeque<Runnable> atEndOfTurn = new ArrayDeque<>();
     private final ArrayDeque<Runnable> flushes = new ArrayDeque<>();
     private final Set<OwnedLink> links = new LinkedHashSet<>();
+    private final FrameBatch batch = new FrameBatch();
     private boolean endOfTurnAsked;
 
     /** What a loop closes before it stops. */
@@ -115,6 +116,11 @@ final class NettyLoop implements Loop {
     void flushAtEndOfTurn(Runnable flush) {
         flushes.add(flush);
         askForEndOfTurn();
+    }
+
+    /** Where this loop's links encode their frames; empty between uses. On the loop's thread only. */
+    FrameBatch batch() {
+        return batch;
     }
 
     /** Timers that are neither due, done nor cancelled. */

@@ -207,7 +207,8 @@ final class TcpSender<F> {
     }
 
     private void writeBatch(ChannelHandlerContext socket) {
-        FrameBatch batch = new FrameBatch(socket.alloc(), queue.queuedBytes());
+        FrameBatch batch = loop.batch();
+        batch.clear(); // an Error may have left another link's frames
         long queuedBytes = 0;
         try {
             while (batch.sizeBytes() < BATCH_BYTES) {
@@ -219,7 +220,7 @@ final class TcpSender<F> {
                 batch.add(codec, entry.take());
             }
         } catch (RuntimeException e) {
-            batch.release();
+            batch.clear();
             LOG.error(
                     "a frame could not be encoded, the link is closed: peer={}",
                     socket.channel().remoteAddress(),
@@ -228,11 +229,11 @@ final class TcpSender<F> {
                     CloseReason.Kind.HANDLER_ERROR, "an outgoing frame could not be encoded: " + e.getMessage()));
             return;
         }
-        if (headWrittenBytes > 0) {
-            batch.skip(headWrittenBytes);
+        int written = headWrittenBytes;
+        if (written > 0) {
             headWrittenBytes = 0;
         }
-        write(socket, batch.pieces(), queuedBytes);
+        write(socket, batch.take(socket.alloc(), written), queuedBytes);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the last piece's outcome is that of all

@@ -112,9 +112,9 @@ class FieldsPropertyTest {
 
     /** What a codec writes, without the frame's length. */
     private static ByteBuffer written(Consumer<FrameOutput> fields) {
-        FrameBatch batch = new FrameBatch(UnpooledByteBufAllocator.DEFAULT, 100);
+        FrameBatch batch = new FrameBatch();
         batch.add(new FieldsCodec(), fields);
-        ByteBuf wire = batch.pieces().get(0);
+        ByteBuf wire = batch.take(UnpooledByteBufAllocator.DEFAULT, 0).get(0);
         ByteBuffer copy = ByteBuffer.allocate(wire.readableBytes() - Integer.BYTES - 1);
         wire.skipBytes(Integer.BYTES).readBytes(copy).release();
         return copy.flip();

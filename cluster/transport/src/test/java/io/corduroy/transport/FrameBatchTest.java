@@ -17,7 +17,7 @@ final class FrameBatchTest {
     private static final FrameCodec<Note> CODEC = new Note.Codec(100_000);
 
     private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
-    private final FrameBatch batch = new FrameBatch(allocator, 100);
+    private final FrameBatch batch = new FrameBatch();
 
     @AfterEach
     void leavesNoMemoryBehind() {
@@ -28,7 +28,7 @@ final class FrameBatchTest {
     void smallFramesShareOneBuffer() {
         batch.add(CODEC, Note.of(1, "one"));
         batch.add(CODEC, Note.of(2, "two"));
-        List<ByteBuf> pieces = batch.pieces();
+        List<ByteBuf> pieces = batch.take(allocator, 0);
 
         assertThat(pieces).hasSize(1);
         assertThat(bytes(pieces)).containsExactly(0, 0, 0, 4, 1, 'o', 'n', 'e', 0, 0, 0, 4, 2, 't', 'w', 'o');
@@ -41,7 +41,7 @@ final class FrameBatchTest {
         batch.add(CODEC, large);
         batch.add(CODEC, Note.of(3, "three"));
         assertThat(batch.sizeBytes()).isEqualTo(8 + 20_005 + 10);
-        List<ByteBuf> pieces = batch.pieces();
+        List<ByteBuf> pieces = batch.take(allocator, 0);
 
         assertThat(pieces).hasSize(3);
         large.payload().put(19_999, (byte) 77); // forbidden to senders, and the way to see whose bytes these are
@@ -61,7 +61,8 @@ final class FrameBatchTest {
                 .hasMessage("a frame to send has 100001 bytes, at least 1 and at most 100000 are allowed");
         batch.add(CODEC, Note.of(3, "two"));
 
-        assertThat(bytes(batch.pieces())).containsExactly(0, 0, 0, 4, 1, 'o', 'n', 'e', 0, 0, 0, 4, 3, 't', 'w', 'o');
+        assertThat(bytes(batch.take(allocator, 0)))
+                .containsExactly(0, 0, 0, 4, 1, 'o', 'n', 'e', 0, 0, 0, 4, 3, 't', 'w', 'o');
     }
 
     private static byte[] bytes(List<ByteBuf> pieces) {

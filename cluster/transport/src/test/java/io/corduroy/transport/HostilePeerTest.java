@@ -236,9 +236,10 @@ final class HostilePeerTest {
     }
 
     private static byte[] frame(Note note) {
-        FrameBatch batch = new FrameBatch(UnpooledByteBufAllocator.DEFAULT, 100);
+        FrameBatch batch = new FrameBatch();
         batch.add(new Note.Codec(MAX), note);
-        ByteBuf all = Unpooled.wrappedBuffer(batch.pieces().toArray(ByteBuf[]::new));
+        ByteBuf all = Unpooled.wrappedBuffer(
+                batch.take(UnpooledByteBufAllocator.DEFAULT, 0).toArray(ByteBuf[]::new));
         byte[] bytes = new byte[all.readableBytes()];
         all.readBytes(bytes).release();
         return bytes;

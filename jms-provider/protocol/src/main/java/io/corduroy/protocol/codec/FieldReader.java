@@ -317,6 +317,9 @@ final class FieldReader {
     }
 
     private String text(String field, int lengthBytes) throws MalformedFrameException {
+        if (lengthBytes == 0) {
+            return "";
+        }
         require(field, lengthBytes);
         try {
             String text = TextEncoding.decode(in.slice(in.position(), lengthBytes));

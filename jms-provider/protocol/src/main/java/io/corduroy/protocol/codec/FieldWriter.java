@@ -78,6 +78,9 @@ final class FieldWriter {
     }
 
     FieldWriter string(String field, String text, int maxBytes) {
+        if (text.isEmpty()) {
+            return octet(0);
+        }
         byte[] bytes = TextEncoding.encode(text);
         if (bytes.length > maxBytes) {
             throw new IllegalArgumentException(
