@@ -20,6 +20,7 @@ import io.corduroy.client.message.CorduroyMessage;
 import io.corduroy.client.message.ForeignMessages;
 import io.corduroy.client.message.ProviderHeaders;
 import io.corduroy.client.routing.NameResolver;
+import io.corduroy.client.send.BlockingSends;
 import io.corduroy.client.send.ScheduleProperties;
 import io.corduroy.client.send.SendCompletions;
 import io.corduroy.client.send.SendWindow;
@@ -245,16 +246,27 @@ public final class SessionSends {
                     pieceCount,
                     encoded);
             window.acquire(encoded.remaining()); // last: nothing may throw between this and the post that releases it
-            core.post(new Posted(
+            Posted posted = new Posted(
                     request,
                     name,
                     waits ? reply : null,
-                    listener == null ? null : completions.expect(listener, message)));
+                    listener == null ? null : completions.expect(listener, message));
+            if (waits && BlockingSends.isNoneWaiting()) {
+                core.runOrPost(posted);
+            } else {
+                core.post(posted);
+            }
         } finally {
             sendLock.unlock();
         }
         if (waits) {
-            ProducerIdentity told = awaitConfirmation(reply);
+            ProducerIdentity told;
+            BlockingSends.begin();
+            try {
+                told = awaitConfirmation(reply);
+            } finally {
+                BlockingSends.end();
+            }
             if (!terms.persistent()) {
                 routes.onAccepted(destination.destinationName());
             }
