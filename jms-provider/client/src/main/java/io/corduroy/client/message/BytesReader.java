@@ -5,17 +5,22 @@ import jakarta.jms.MessageEOFException;
 import jakarta.jms.MessageFormatException;
 import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UTFDataFormatException;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the primitive values of a bytes body. A read that fails leaves the position where it was. */
 final class BytesReader implements Closeable {
     private static final int MAX_UTF_BYTES = 2 + 0xffff;
 
-    private final DataInputStream in;
+    private final InputStream in;
     private final long lengthBytes;
     private long position;
+
+    /** Reads from {@link #in} without buffering. Created on first use, since it allocates three arrays. */
+    private @Nullable DataInputStream values;
 
     /**
      * Reads from a stream at its beginning.
@@ -23,7 +28,7 @@ final class BytesReader implements Closeable {
      * @param in supports marks
      */
     BytesReader(InputStream in, long lengthBytes) {
-        this.in = new DataInputStream(in);
+        this.in = in;
         this.lengthBytes = lengthBytes;
     }
 
@@ -36,7 +41,7 @@ final class BytesReader implements Closeable {
     <T> T read(int sizeBytes, Read<T> read) throws JMSException {
         require(sizeBytes);
         try {
-            T value = read.from(in);
+            T value = read.from(values());
             position += sizeBytes;
             return value;
         } catch (IOException e) {
@@ -48,10 +53,10 @@ final class BytesReader implements Closeable {
         require(2);
         in.mark(MAX_UTF_BYTES);
         try {
-            int sizeBytes = 2 + in.readUnsignedShort();
+            int sizeBytes = 2 + values().readUnsignedShort();
             in.reset();
             require(sizeBytes);
-            String text = in.readUTF();
+            String text = values().readUTF();
             position += sizeBytes;
             return text;
         } catch (UTFDataFormatException e) {
@@ -72,12 +77,21 @@ final class BytesReader implements Closeable {
         }
         int count = (int) Math.min(length, lengthBytes - position);
         try {
-            in.readFully(target, 0, count);
+            if (in.readNBytes(target, 0, count) < count) {
+                throw new EOFException();
+            }
         } catch (IOException e) {
             throw unreadable(e);
         }
         position += count;
         return count;
+    }
+
+    private DataInputStream values() {
+        if (values == null) {
+            values = new DataInputStream(in);
+        }
+        return values;
     }
 
     private void backToMark() throws JMSException {

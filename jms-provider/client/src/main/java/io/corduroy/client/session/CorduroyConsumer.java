@@ -115,6 +115,25 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         }
     }
 
+    /**
+     * Like {@link #onTaken}, for a message that was read by offset. The engine has already fetched the next ones, so the calling
+     * thread gets them itself if it can. Call without the session's lock.
+     */
+    void onRead() {
+        int count;
+        synchronized (deliveries.lock) {
+            if (taken + 1 < Math.max(1, prefetch / 2)) {
+                if (++taken == 1) {
+                    deliveries.onPutOff(this);
+                }
+                return;
+            }
+            count = taken + 1;
+            taken = 0;
+        }
+        core.runOrPost(engine -> engine.taken(id, count));
+    }
+
     private void postTaken() {
         int count = taken;
         taken = 0;

@@ -391,8 +391,12 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                 return false;
             }
             fence.onWork();
-            seen.remember(consumer.id(), delivery);
             automatic = seen.isAutomatic();
+            if (automatic) {
+                seen.rememberWhileListening(delivery);
+            } else {
+                seen.remember(consumer.id(), delivery);
+            }
         }
         if (!automatic) {
             consumer.onTaken();

@@ -36,8 +36,8 @@ final class UnacknowledgedMessages {
     private final boolean ackSync;
     private volatile boolean inBranch;
 
-    /** An emptied set, reused so that a listener costs none per message. Guarded by the gate's lock. */
-    private @Nullable LaneRangeSet spare;
+    /** The message in a listener that acknowledges by returning. Guarded by the gate's lock. */
+    private @Nullable Delivery listened;
 
     private final Map<Integer, LaneRangeSet> seen = new LinkedHashMap<>(); // guarded by the gate's lock
 
@@ -74,7 +74,21 @@ final class UnacknowledgedMessages {
 
     void remember(int consumerId, Delivery delivery) {
         synchronized (gate.lock) {
-            seen.computeIfAbsent(consumerId, id -> emptySet()).add(delivery.lane(), delivery.sequence());
+            seen.computeIfAbsent(consumerId, id -> new LaneRangeSet()).add(delivery.lane(), delivery.sequence());
+        }
+    }
+
+    /** Remembers a message until {@link #onListened}. With the gate's lock held. */
+    void rememberWhileListening(Delivery delivery) {
+        listened = delivery;
+    }
+
+    /** Returns false if the listener has given its message back. */
+    private boolean forgetListened() {
+        synchronized (gate.lock) {
+            boolean remembered = listened != null;
+            listened = null;
+            return remembered;
         }
     }
 
@@ -88,7 +102,6 @@ final class UnacknowledgedMessages {
             ranges.remove(delivery.range());
             if (ranges.isEmpty()) {
                 seen.remove(consumerId);
-                spare = ranges;
             }
             return true;
         }
@@ -97,17 +110,15 @@ final class UnacknowledgedMessages {
     /** Forgets all, and returns it by consumer. */
     Map<Integer, List<LaneRange>> takeAll() {
         synchronized (gate.lock) {
+            if (listened != null) {
+                remember(listened.consumerId(), listened);
+                listened = null;
+            }
             Map<Integer, List<LaneRange>> taken = new LinkedHashMap<>();
             seen.forEach((consumerId, ranges) -> taken.put(consumerId, ranges.toList()));
             seen.clear();
             return taken;
         }
-    }
-
-    private LaneRangeSet emptySet() {
-        LaneRangeSet set = spare == null ? new LaneRangeSet() : spare;
-        spare = null;
-        return set;
     }
 
     // Acknowledging
@@ -136,11 +147,9 @@ final class UnacknowledgedMessages {
     /** A listener that acknowledges by returning was called with a message. */
     void onListened(CorduroyConsumer consumer, Delivery delivery, boolean returned) {
         if (returned && delivery.readByOffset()) {
-            synchronized (gate.lock) {
-                forget(consumer.id(), delivery);
-                consumer.onTaken();
-            }
-        } else if (returned && !forget(consumer.id(), delivery)) {
+            forgetListened();
+            consumer.onRead();
+        } else if (returned && !forgetListened()) {
             consumer.onTaken(); // the listener has called recover: the message has gone back
         } else if (returned) {
             acknowledge(consumer, delivery);
