@@ -67,6 +67,7 @@ record Contender(
                     (index, ports, data, durability) ->
                             corduroy(data, ports.get(0), durability, SecuredSetup.settings(data, ports.get(0)))),
             corduroy(STREAMS, "", "destinations.defaults.stream=true"),
+            corduroy("corduroy-unshared", "?multiplex=false"),
             corduroy("corduroy-lz4", "?compression=lz4"),
             corduroy("corduroy-zstd", "?compression=zstd"),
             corduroy("corduroy-1-of-4", "", "node.partitions=4"),
@@ -74,7 +75,7 @@ record Contender(
             artemis("artemis-nio", "NIO"),
             artemis("artemis-aio", "ASYNCIO"),
             corduroyCluster("corduroy-cluster", ""),
-            corduroyCluster("corduroy-cluster-shared", "?sharedLink=true"),
+            corduroyCluster("corduroy-cluster-unshared", "?multiplex=false"),
             artemisPair(),
             new Contender(
                     "classic",
