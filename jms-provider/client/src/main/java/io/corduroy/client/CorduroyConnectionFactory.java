@@ -240,14 +240,14 @@ public class CorduroyConnectionFactory
         setOption("sendWindow", Integer.toString(messages));
     }
 
-    /** Returns whether identically configured connections share their TCP connections. */
+    /** Returns whether identically configured connections are one client to the broker. */
     public boolean isSharedLink() {
         return BooleanText.require("sharedLink", getOption("sharedLink"));
     }
 
     /**
-     * Sets whether connections with the same URL, options, user and client ID share their TCP connections (default
-     * false). This suits pools. The broker sees one client, so the connections fail together, {@code noLocal}
+     * Sets whether connections with the same URL, options, user and client ID are one client to the broker (default
+     * false). This suits pools. The connections then fail together, {@code noLocal}
      * requires a client ID, and the client ID can be set only on the factory.
      */
     public void setSharedLink(boolean sharedLink) {

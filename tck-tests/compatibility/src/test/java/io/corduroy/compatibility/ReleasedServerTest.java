@@ -3,10 +3,12 @@ package io.corduroy.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.BrokerProcess;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.Queue;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -56,6 +58,28 @@ final class ReleasedServerTest {
 
             inCheckpoint.check(released, restored.url());
             inLog.check(current, restored.url());
+        }
+    }
+
+    @Test
+    void severalConnectionsOfOneFactoryWorkWithAServerThatDoesNotMultiplex() throws Exception {
+        try (BrokerProcess server = Build.released().server(directory.resolve("data"))) {
+            server.start();
+            ConnectionFactory factory = current.client(server.url() + "?reconnectTimeoutMs=0");
+            List<JMSContext> contexts = new ArrayList<>();
+            try {
+                for (int i = 0; i < 8; i++) {
+                    contexts.add(factory.createContext());
+                }
+                for (JMSContext context : contexts) {
+                    Queue queue = context.createTemporaryQueue();
+                    context.createProducer().send(queue, "hello");
+                    assertThat(context.createConsumer(queue).receiveBody(String.class, 60_000))
+                            .isEqualTo("hello");
+                }
+            } finally {
+                contexts.forEach(JMSContext::close);
+            }
         }
     }
 

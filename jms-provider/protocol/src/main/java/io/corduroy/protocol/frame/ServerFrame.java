@@ -103,7 +103,7 @@ public sealed interface ServerFrame extends Frame {
      * @param userIdRequired whether each message of a user has to say JMSXUserID; false if there is no user
      * @param timeMs the server's clock in milliseconds since 1970, 0 if not given; from protocol version 2
      * @param maxUnconfirmed how many sends of a session may be unconfirmed; above {@link #BASE_MAX_UNCONFIRMED} from protocol
-     *     version 2
+     *     version 2 and cluster level 2
      */
     record Welcome(
             int version,
