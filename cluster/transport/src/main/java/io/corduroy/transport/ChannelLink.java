@@ -119,6 +119,12 @@ final class ChannelLink<F> implements Link<F> {
     }
 
     @Override
+    public boolean isCrowded() {
+        Multiplexer<F> on = carrier;
+        return on != null && on.isCongested() && output.isLimited();
+    }
+
+    @Override
     public void pauseReading() {
         loop.runOnLoop(() -> setPaused(true));
     }
@@ -194,7 +200,7 @@ final class ChannelLink<F> implements Link<F> {
         timer = delayMs == 0 ? null : loop.schedule(delayMs, task);
     }
 
-    void onOpen(Link<Packet<F>> socket) {
+    void onOpen(Multiplexer<F> on) {
         state = State.OPEN;
         opened = true;
         // The socket times the handshake of its first channel.
@@ -203,7 +209,7 @@ final class ChannelLink<F> implements Link<F> {
                 () -> onFault(new CloseReason(
                         Kind.HANDSHAKE_TIMEOUT,
                         "the peer did not finish the handshake within " + options.handshakeTimeoutMs() + " ms")));
-        output.start(socket, number);
+        output.start(on.socket(), number, on.blockedChannels);
         handler.onOpen();
     }
 

@@ -1,6 +1,7 @@
 package io.corduroy.transport;
 
 import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,8 @@ final class ChannelOutput<F> {
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>(0);
 
     private @Nullable Link<Packet<F>> socket;
+    private @Nullable AtomicInteger blockedChannels;
+    private boolean countedAsBlocked;
     private int channel;
     private boolean limited;
     private boolean stopped;
@@ -35,10 +38,15 @@ final class ChannelOutput<F> {
         this.codec = codec;
     }
 
-    synchronized void start(Link<Packet<F>> open, int number) {
+    synchronized void start(Link<Packet<F>> open, int number, AtomicInteger blockedOnSocket) {
+        blockedChannels = blockedOnSocket;
         socket = open;
         channel = number;
         runWaiting();
+    }
+
+    synchronized boolean isLimited() {
+        return limited;
     }
 
     /** Whether the window applies. */
@@ -52,6 +60,7 @@ final class ChannelOutput<F> {
             write(frame, urgency);
         } else {
             waiting.add(() -> write(frame, Urgency.NORMAL));
+            countBlocked();
         }
     }
 
@@ -112,6 +121,14 @@ final class ChannelOutput<F> {
     private void runWaiting() {
         while (!waiting.isEmpty() && hasRoom()) {
             waiting.remove().run();
+        }
+        countBlocked();
+    }
+
+    private void countBlocked() {
+        if (blockedChannels != null && countedAsBlocked == waiting.isEmpty()) {
+            countedAsBlocked = !countedAsBlocked;
+            blockedChannels.addAndGet(countedAsBlocked ? 1 : -1);
         }
     }
 

@@ -174,7 +174,7 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
     public void onOpen(Link<Packet<F>> socket) {
         ChannelLink<F> first = channel(Packet.FIRST_CHANNEL);
         if (first != null) {
-            first.onOpen(socket);
+            first.onOpen(this);
         }
     }
 
@@ -186,7 +186,7 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
         }
         if (packet instanceof Packet.Open<F>) {
             joining.remove(link);
-            link.onOpen(socket());
+            link.onOpen(this);
         } else {
             retire();
             sendAway(link);

@@ -67,6 +67,11 @@ public interface Link<F> {
      */
     boolean isWritable();
 
+    /** Whether the link shares its socket, and some link on it sends faster than the network or the peer takes. */
+    default boolean isCrowded() {
+        return false;
+    }
+
     /**
      * Stops calling {@code onFrame} and stops reading the socket, so that the peer's sends pile up at the peer. On the loop it
      * takes effect at once, even within a burst of frames. Meanwhile the peer's silence is not held against it.

@@ -9,11 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** Passes the events of one socket to its channels. On the socket's loop only, except {@link #socket}. */
+/** Passes the events of one socket to its channels. On the socket's loop only, except where noted. */
 abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits ClientMultiplexer, ServerMultiplexer {
     static final int MAX_CHANNELS = 64;
+
+    /** How many channels wait for their window. */
+    final AtomicInteger blockedChannels = new AtomicInteger();
 
     private final Map<Integer, ChannelLink<F>> channels = new LinkedHashMap<>();
     private final ArrayDeque<ChannelLink<F>> inBurst = new ArrayDeque<>(1);
@@ -34,6 +38,12 @@ abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits C
         socket = link;
     }
 
+    /** Any thread. */
+    final boolean isCongested() {
+        return blockedChannels.get() > 0 || (socket instanceof TcpLink<?> tcp && tcp.isCongested());
+    }
+
+    /** Any thread. */
     final Link<Packet<F>> socket() {
         return Objects.requireNonNull(socket);
     }

@@ -43,7 +43,7 @@ final class ServerMultiplexer<F> extends Multiplexer<F> {
                 socket().peer(),
                 made -> HandlerCalls.accepting(made, acceptor, made::end));
         add(link, number);
-        link.onOpen(socket());
+        link.onOpen(this);
     }
 
     @Override

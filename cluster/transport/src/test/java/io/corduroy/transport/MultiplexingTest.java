@@ -206,12 +206,15 @@ final class MultiplexingTest {
             assertThat(paused.server.notes).isEmpty();
             assertThat(paused.client.link().isWritable()).isFalse();
             assertThat(written).isNotDone();
+            assertThat(neighbor.client.link().isCrowded()).isTrue();
 
             paused.server.link().resumeReading();
             for (int i = 0; i < count; i++) {
                 assertThat(paused.server.next()).isEqualTo(Note.ofBytes(i, 10_000));
             }
             assertThat(written.get(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+            settle(here.next());
+            assertThat(neighbor.client.link().isCrowded()).isFalse();
         }
     }
 

@@ -65,7 +65,7 @@ final class ReleasedServerTest {
     void severalConnectionsOfOneFactoryWorkWithAServerThatDoesNotMultiplex() throws Exception {
         try (BrokerProcess server = Build.released().server(directory.resolve("data"))) {
             server.start();
-            ConnectionFactory factory = current.client(server.url() + "?reconnectTimeoutMs=0");
+            ConnectionFactory factory = current.client(server.url());
             List<JMSContext> contexts = new ArrayList<>();
             try {
                 for (int i = 0; i < 8; i++) {
@@ -77,6 +77,7 @@ final class ReleasedServerTest {
                     assertThat(context.createConsumer(queue).receiveBody(String.class, 60_000))
                             .isEqualTo("hello");
                 }
+                assertThat(Files.readString(server.log())).doesNotContain("connection lost");
             } finally {
                 contexts.forEach(JMSContext::close);
             }

@@ -9,24 +9,35 @@ import io.corduroy.client.CorduroyQueue;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Connection;
+import jakarta.jms.DeliveryMode;
 import jakarta.jms.InvalidClientIDException;
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
+import jakarta.jms.Topic;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A factory's connections share sockets and still behave as separate connections. */
 @Timeout(60)
 class MultiplexingTest {
     /** Several for each of the client's event loops, which have a socket each. */
     private static final int CONNECTIONS = 16;
+
+    /** More than a consumer prefetches at first. */
+    private static final int BATCH = 100;
 
     private final Broker broker = Broker.reached(Broker.Reach.TCP);
     private final CorduroyConnectionFactory factory = new CorduroyConnectionFactory(broker.factory.getUrl());
@@ -37,10 +48,14 @@ class MultiplexingTest {
 
     @AfterEach
     void stop() throws Exception {
+        closeAll();
+        broker.close();
+    }
+
+    private void closeAll() throws JMSException {
         for (Connection connection : connections) {
             connection.close();
         }
-        broker.close();
     }
 
     private void connectAll() throws JMSException {
@@ -80,6 +95,14 @@ class MultiplexingTest {
     }
 
     @Test
+    void aConnectionThatMayNotReconnectHasItsOwnSocket() throws JMSException {
+        factory.setReconnectTimeoutMs(0);
+        connectAll();
+
+        assertThat(addresses()).hasSize(CONNECTIONS).doesNotHaveDuplicates();
+    }
+
+    @Test
     void aRejectedConnectionDoesNotDisturbTheOthers() throws JMSException {
         connectAll();
         List<String> before = addresses();
@@ -89,6 +112,80 @@ class MultiplexingTest {
         }
 
         assertThat(addresses()).containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {DeliveryMode.PERSISTENT, DeliveryMode.NON_PERSISTENT})
+    void aConsumerLeavesASaturatedSocketAndGetsEachMessageOnceInOrder(int deliveryMode) throws Exception {
+        try (SlowUplink uplink = new SlowUplink(URI.create(factory.getUrl()).getPort())) {
+            factory.setUrl(uplink.url());
+            connectAll();
+            Connection direct = broker.connect();
+            Session sending = direct.createSession();
+            Connection consuming = connections.get(0);
+            String shared = addressOf(direct, "client-0");
+            AtomicBoolean stop = new AtomicBoolean();
+            List<Thread> floods = new ArrayList<>();
+            for (int i = 1; i < CONNECTIONS; i++) {
+                if (addressOf(direct, "client-" + i).equals(shared) && floods.isEmpty()) {
+                    floods.add(flood(connections.get(i), stop));
+                }
+            }
+            Session receiving = consuming.createSession();
+            Topic topic = receiving.createTopic("prices");
+            MessageConsumer consumer = receiving.createConsumer(queue);
+            MessageConsumer subscriber = receiving.createConsumer(topic);
+            consuming.start();
+            MessageProducer producer = sending.createProducer(null);
+            producer.setDeliveryMode(deliveryMode);
+            for (int round = 0; addressOf(direct, "client-0").equals(shared); round++) {
+                for (int i = 0; i < BATCH; i++) {
+                    producer.send(queue, sending.createTextMessage(round + "/" + i));
+                    producer.send(topic, sending.createTextMessage(round + "/" + i));
+                }
+                for (int i = 0; i < BATCH; i++) {
+                    for (Message message : List.of(consumer.receive(), subscriber.receive())) {
+                        assertThat(message.getBody(String.class)).isEqualTo(round + "/" + i);
+                        assertThat(message.getJMSRedelivered()).isFalse();
+                    }
+                }
+            }
+            stop.set(true);
+            for (Thread flood : floods) {
+                flood.join();
+            }
+            assertThat(consumer.receiveNoWait()).isNull();
+            closeAll();
+        }
+    }
+
+    /** Empty while the connection is reconnecting. */
+    private static String addressOf(Connection admin, String clientId) throws JMSException {
+        return ((AdminConnection) admin)
+                .administer(AdminVerb.CONNECTION_LIST, Map.of()).stream()
+                        .filter(row -> clientId.equals(row.get(AdminColumn.CLIENT_ID.key())))
+                        .map(row -> row.getOrDefault(AdminColumn.PEER.key(), ""))
+                        .findFirst()
+                        .orElse("");
+    }
+
+    private static Thread flood(Connection connection, AtomicBoolean stop) throws JMSException {
+        Session session = connection.createSession();
+        MessageProducer producer = session.createProducer(session.createTopic("unheard"));
+        producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+        Message message = session.createTextMessage("x".repeat(900_000));
+        Thread thread = new Thread(() -> {
+            try {
+                while (!stop.get()) {
+                    producer.send(message);
+                }
+            } catch (JMSException e) {
+                throw new IllegalStateException(e);
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
     }
 
     @Test

@@ -52,6 +52,7 @@ public final class ConnectionCore implements EngineOutbox {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionCore.class);
 
     private static final long GOODBYE_TIMEOUT_MS = 3_000;
+    private static final String LEAVING_SHARED_SOCKET = "moving from a congested shared socket to its own";
 
     /** What the connection is told, on the loop. */
     public interface Observer {
@@ -84,7 +85,7 @@ public final class ConnectionCore implements EngineOutbox {
     // Guarded by the executor's lock
     private final Map<Integer, EngineLink> links = new HashMap<>();
     private Optional<Cancellable> timer = Optional.empty();
-    private final AcknowledgmentWrites acknowledgmentWrites = new AcknowledgmentWrites();
+    private final AcknowledgmentWrites acknowledgmentWrites = new AcknowledgmentWrites(this::leaveSharedSocket);
     private boolean closing;
 
     public ConnectionCore(LinkConnector dialer, Loop loop, EngineConfig config, Observer observer) {
@@ -276,6 +277,16 @@ public final class ConnectionCore implements EngineOutbox {
     /** Runs an action when the acknowledgments made so far for a partition have been written to the socket. */
     public void whenAcknowledgmentsWritten(int partition, Runnable action) {
         acknowledgmentWrites.await(partition, action);
+    }
+
+    /** Behind bulk data, acknowledgments are written slowly and stay long in the socket's buffer. The engine resumes. */
+    private void leaveSharedSocket(Link<?> crowded) {
+        dialer.stopSharing();
+        loop.execute(() -> {
+            if (crowded.isOpen()) {
+                crowded.close(LEAVING_SHARED_SOCKET);
+            }
+        });
     }
 
     private void onTurnEnd() {
@@ -474,7 +485,11 @@ public final class ConnectionCore implements EngineOutbox {
     @Override
     public void onInterrupted(String why) {
         status.onInterrupted();
-        LOG.warn("lost the connection to the broker, reconnecting: {}", why);
+        if (why.endsWith(LEAVING_SHARED_SOCKET)) {
+            LOG.info("reconnecting: {}", why);
+        } else {
+            LOG.warn("lost the connection to the broker, reconnecting: {}", why);
+        }
     }
 
     @Override

@@ -28,6 +28,9 @@ public interface LinkConnector extends AutoCloseable {
     /** The longest frame that a broker may send: a message that does not go in pieces, and its headers. */
     int MAX_FRAME_BYTES = 64 << 20;
 
+    /** A connection may have to leave a shared socket, so it shares only if it has this long to reconnect. */
+    long MIN_SHARING_RECONNECT_MS = 5_000;
+
     Link<Frame> dial(Loop loop, String address, LinkHandler<Frame> handler);
 
     /** Whether the broker stops and starts independently of its clients, which then reconnect and resume their sessions. */
@@ -37,6 +40,9 @@ public interface LinkConnector extends AutoCloseable {
     default boolean writesDirectly() {
         return false;
     }
+
+    /** Gives later links sockets of their own. */
+    default void stopSharing() {}
 
     /** Milliseconds since the epoch. Clients of an embedded broker use its clock, which tests can advance. */
     default long wallClockMs() {
@@ -48,9 +54,7 @@ public interface LinkConnector extends AutoCloseable {
 
     /** @param factory connections of equal factories may share sockets */
     static LinkConnector of(BrokerUrl url, ClientOptions options, Object factory) throws JMSException {
-        return url.scheme() == BrokerUrl.Scheme.EMBEDDED
-                ? embedded(url, options, factory)
-                : overTcp(url, options, factory);
+        return url.scheme() == BrokerUrl.Scheme.EMBEDDED ? embedded(url, options) : overTcp(url, options, factory);
     }
 
     private static boolean announcesChannels(Frame frame) {
@@ -66,8 +70,9 @@ public interface LinkConnector extends AutoCloseable {
         }
         // A certificate is checked once per socket, so a revoked one could open further connections on a shared socket.
         boolean shares = options.multiplex()
-                && linkOptions.tls().flatMap(TlsOptions::identity).isEmpty();
-        Optional<?> group = shares ? Optional.of(List.of(factory, linkOptions)) : Optional.empty();
+                && linkOptions.tls().flatMap(TlsOptions::identity).isEmpty()
+                && (options.reconnectTimeoutMs() < 0 || options.reconnectTimeoutMs() >= MIN_SHARING_RECONNECT_MS);
+        Optional<?> firstGroup = shares ? Optional.of(List.of(factory, linkOptions)) : Optional.empty();
         MultiplexedTransport<Frame> transport;
         try {
             transport = new MultiplexedTransport<>(ProtocolCodec.ofClient(MAX_FRAME_BYTES), linkOptions);
@@ -75,6 +80,13 @@ public interface LinkConnector extends AutoCloseable {
             throw JmsExceptions.withCause(new JMSException(e.getMessage(), "TLS"), e);
         }
         return new LinkConnector() {
+            private volatile Optional<?> group = firstGroup;
+
+            @Override
+            public void stopSharing() {
+                group = Optional.empty();
+            }
+
             @Override
             public Link<Frame> dial(Loop loop, String address, LinkHandler<Frame> handler) {
                 int colon = address.lastIndexOf(':');
@@ -128,7 +140,7 @@ public interface LinkConnector extends AutoCloseable {
                         "NO_EMBEDDED_BROKER"));
     }
 
-    private static LinkConnector embedded(BrokerUrl url, ClientOptions options, Object factory) throws JMSException {
+    private static LinkConnector embedded(BrokerUrl url, ClientOptions options) throws JMSException {
         EmbeddedNodes.Share share = share(url);
         return new LinkConnector() {
             @Override
@@ -140,7 +152,7 @@ public interface LinkConnector extends AutoCloseable {
 
             private LinkConnector toOtherNode() {
                 try {
-                    return overTcp(url, options, factory);
+                    return overTcp(url, options, new Object());
                 } catch (JMSException e) {
                     throw new IllegalStateException("unexpected TLS failure on a plaintext connection", e);
                 }

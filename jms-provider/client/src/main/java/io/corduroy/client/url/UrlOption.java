@@ -106,8 +106,8 @@ public record UrlOption(String name, String defaultValue, String description) {
             new UrlOption(
                     "multiplex",
                     "true",
-                    "Whether a factory's connections share TCP sockets. Connections with a client certificate "
-                            + "never do."),
+                    "Whether a factory's connections share TCP sockets. It has no effect with a client "
+                            + "certificate, or with a reconnectTimeoutMs from 0 to 4999."),
             new UrlOption(
                     "keepJvmAlive",
                     "false",

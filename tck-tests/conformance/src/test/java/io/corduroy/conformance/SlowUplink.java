@@ -1,0 +1,72 @@
+package io.corduroy.conformance;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** A loopback relay that passes at most 16 KiB per millisecond from each client to the server. */
+final class SlowUplink implements AutoCloseable {
+    private static final int CHUNK_BYTES = 16 << 10;
+
+    private final ServerSocket listener = new ServerSocket();
+    private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+
+    SlowUplink(int serverPort) throws IOException {
+        listener.setReceiveBufferSize(CHUNK_BYTES);
+        listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        start(() -> accept(serverPort));
+    }
+
+    String url() {
+        return "corduroy://127.0.0.1:" + listener.getLocalPort();
+    }
+
+    private void accept(int serverPort) {
+        try {
+            while (true) {
+                Socket client = listener.accept();
+                Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort);
+                client.setTcpNoDelay(true);
+                server.setTcpNoDelay(true);
+                sockets.addAll(List.of(client, server));
+                start(() -> pass(client, server, TimeUnit.MILLISECONDS.toNanos(1)));
+                start(() -> pass(server, client, 0));
+            }
+        } catch (IOException e) {
+            // closed
+        }
+    }
+
+    private static void pass(Socket from, Socket to, long pauseNs) {
+        byte[] chunk = new byte[CHUNK_BYTES];
+        try (from;
+                to) {
+            for (int count; (count = from.getInputStream().read(chunk)) >= 0; ) {
+                to.getOutputStream().write(chunk, 0, count);
+                LockSupport.parkNanos(pauseNs);
+            }
+        } catch (IOException e) {
+            // one side has closed
+        }
+    }
+
+    private static void start(Runnable task) {
+        Thread thread = new Thread(task, "slow-uplink");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+    }
+}
