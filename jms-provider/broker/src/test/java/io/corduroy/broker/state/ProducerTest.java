@@ -53,7 +53,7 @@ class ProducerTest {
 
         // Old gaps are dropped once per 512 new ones.
         for (int i = 0; i <= 512; i++) {
-            producer.accept(farAhead + 2 * i);
+            producer.accept(farAhead + 2L * i);
         }
 
         assertThat(producer.gapCount()).isEqualTo(513);

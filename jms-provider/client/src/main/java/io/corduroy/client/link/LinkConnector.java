@@ -52,7 +52,7 @@ public interface LinkConnector extends AutoCloseable {
     @Override
     void close();
 
-    /** @param factory connections of equal factories may share sockets */
+    /** Connections of equal factories may share sockets. */
     static LinkConnector of(BrokerUrl url, ClientOptions options, Object factory) throws JMSException {
         return url.scheme() == BrokerUrl.Scheme.EMBEDDED ? embedded(url, options) : overTcp(url, options, factory);
     }
