@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /**
  * The connecting end of a multiplexed socket. Further links join it once its first handshake has shown that the server
- * multiplexes. A link that cannot join soon, for whatever reason, gets a socket of its own.
+ * multiplexes. A link gets its own socket if that handshake fails, or if the server does not grant a channel soon.
  */
 final class ClientMultiplexer<F> extends Multiplexer<F> {
     private static final int JOIN_TIMEOUT_MS = 500;
@@ -74,16 +74,16 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
     private void admit(ChannelLink<F> link, Runnable connectAlone) {
         joining.put(link, connectAlone);
         link.bind(this, Packet.FIRST_CHANNEL);
-        link.setTimer(JOIN_TIMEOUT_MS, () -> {
-            retire();
-            sendAway(link);
-        });
         if (ready) {
             requestChannel(link);
         }
     }
 
     private void requestChannel(ChannelLink<F> link) {
+        link.setTimer(JOIN_TIMEOUT_MS, () -> {
+            retire();
+            sendAway(link);
+        });
         add(link, ++lastChannel);
         socket().send(new Packet.Open<>(lastChannel));
         updateWindows(); // after the Open, which tells the server to expect marks

@@ -33,6 +33,7 @@ final class MultiplexingTest {
     private final Loops here = Loops.startForDirectWrites("here", 1);
     private final Loops there = Loops.start("there", 1);
     private final AtomicLong lastId = new AtomicLong();
+    private final AtomicLong nextLoginMs = new AtomicLong();
     private final Map<Long, CompletableFuture<Recorder>> accepted = new ConcurrentHashMap<>();
     private volatile Note welcome = Channels.WELCOME;
 
@@ -65,9 +66,11 @@ final class MultiplexingTest {
             CompletableFuture<Recorder> self = new CompletableFuture<>();
             self.complete(new Recorder((link, note) -> {
                 if (note.payload().remaining() == HELLO.length() && note.text().equals(HELLO)) {
-                    link.raiseFrameLimit();
-                    link.send(welcome);
-                    serverOf(note.number()).complete(self.join());
+                    link.loop().schedule(nextLoginMs.getAndSet(0), () -> {
+                        link.raiseFrameLimit();
+                        link.send(welcome);
+                        serverOf(note.number()).complete(self.join());
+                    });
                 }
             }));
             return self.join();
@@ -117,10 +120,11 @@ final class MultiplexingTest {
         settle(pair.server.link().loop());
     }
 
-    @Test
-    void linksThatConnectTogetherShareASocket() throws Exception {
+    @ParameterizedTest
+    @ValueSource(longs = {0, 800})
+    void linksThatConnectTogetherShareASocketHoweverSlowTheFirstLoginIs(long loginMs) throws Exception {
         try (Channels channels = listen()) {
-            open(channels, Optional.empty(), 1); // loads the classes, which could outlast a link's patience
+            nextLoginMs.set(loginMs);
             List<Pair> pairs = open(channels, Optional.of("group"), 10);
 
             assertThat(socketCount(pairs)).isOne();

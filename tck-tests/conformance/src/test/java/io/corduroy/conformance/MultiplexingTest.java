@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyQueue;
+import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import jakarta.jms.Connection;
@@ -23,6 +24,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -114,6 +116,21 @@ class MultiplexingTest {
         assertThat(addresses()).containsExactlyInAnyOrderElementsOf(before);
     }
 
+    @Test
+    void anOperatorClosesOneConnectionAndNotItsSocket() throws Exception {
+        connectAll();
+        List<String> before = addresses();
+        CompletableFuture<JMSException> failure = new CompletableFuture<>();
+        connections.get(5).setExceptionListener(failure::complete);
+        AdminConnection admin = (AdminConnection) connections.get(0);
+        String id = columnOf(admin, "client-5", AdminColumn.CONNECTION);
+
+        admin.administer(AdminVerb.CONNECTION_CLOSE, Map.of(AdminArgument.CONNECTION.key(), id));
+
+        assertThat(failure.get()).hasMessageContaining("closed by an administrator");
+        assertThat(addresses()).hasSizeGreaterThanOrEqualTo(CONNECTIONS - 1).isSubsetOf(before);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {DeliveryMode.PERSISTENT, DeliveryMode.NON_PERSISTENT})
     void aConsumerLeavesASaturatedSocketAndGetsEachMessageOnceInOrder(int deliveryMode) throws Exception {
@@ -161,12 +178,15 @@ class MultiplexingTest {
 
     /** Empty while the connection is reconnecting. */
     private static String addressOf(Connection admin, String clientId) throws JMSException {
-        return ((AdminConnection) admin)
-                .administer(AdminVerb.CONNECTION_LIST, Map.of()).stream()
-                        .filter(row -> clientId.equals(row.get(AdminColumn.CLIENT_ID.key())))
-                        .map(row -> row.getOrDefault(AdminColumn.PEER.key(), ""))
-                        .findFirst()
-                        .orElse("");
+        return columnOf((AdminConnection) admin, clientId, AdminColumn.PEER);
+    }
+
+    private static String columnOf(AdminConnection admin, String clientId, AdminColumn column) throws JMSException {
+        return admin.administer(AdminVerb.CONNECTION_LIST, Map.of()).stream()
+                .filter(row -> clientId.equals(row.get(AdminColumn.CLIENT_ID.key())))
+                .map(row -> row.getOrDefault(column.key(), ""))
+                .findFirst()
+                .orElse("");
     }
 
     private static Thread flood(Connection connection, AtomicBoolean stop) throws JMSException {
