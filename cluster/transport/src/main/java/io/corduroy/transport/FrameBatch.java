@@ -79,7 +79,7 @@ final class FrameBatch implements FrameOutput {
     }
 
     /**
-     * Empties the batch and returns its pieces in order, to be released by whoever writes them.
+     * Empties the batch and returns its buffers in order, to be released by whoever writes them.
      *
      * @param writtenBytes how much of the first frame is already written and left out
      */
