@@ -83,7 +83,8 @@ final class ChannelLink<F> implements Link<F> {
 
     @Override
     public boolean isOpen() {
-        return opened && !ending;
+        Multiplexer<F> on = carrier;
+        return opened && !ending && on != null && on.socket().isOpen();
     }
 
     @Override
@@ -209,7 +210,7 @@ final class ChannelLink<F> implements Link<F> {
                 () -> onFault(new CloseReason(
                         Kind.HANDSHAKE_TIMEOUT,
                         "the peer did not finish the handshake within " + options.handshakeTimeoutMs() + " ms")));
-        output.start(on.socket(), number, on.blockedChannels);
+        output.start(on.socket(), number, on.backloggedChannels);
         handler.onOpen();
     }
 

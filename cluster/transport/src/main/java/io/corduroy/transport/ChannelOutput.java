@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChannelOutput<F> {
     static final int WINDOW_BYTES = 1 << 20;
-    private static final int MARK_INTERVAL_BYTES = WINDOW_BYTES / 4;
+
+    /** With so much unhandled, what a neighbor writes may stay in the socket's buffer for long. */
+    static final int BACKLOG_BYTES = 128 << 10;
+
+    private static final int MARK_INTERVAL_BYTES = BACKLOG_BYTES / 2;
 
     /** Which of a link's methods sends a frame. */
     enum Urgency {
@@ -25,8 +29,8 @@ final class ChannelOutput<F> {
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>(0);
 
     private @Nullable Link<Packet<F>> socket;
-    private @Nullable AtomicInteger blockedChannels;
-    private boolean countedAsBlocked;
+    private @Nullable AtomicInteger backloggedChannels;
+    private boolean countedAsBacklogged;
     private int channel;
     private boolean limited;
     private boolean stopped;
@@ -38,8 +42,8 @@ final class ChannelOutput<F> {
         this.codec = codec;
     }
 
-    synchronized void start(Link<Packet<F>> open, int number, AtomicInteger blockedOnSocket) {
-        blockedChannels = blockedOnSocket;
+    synchronized void start(Link<Packet<F>> open, int number, AtomicInteger backloggedOnSocket) {
+        backloggedChannels = backloggedOnSocket;
         socket = open;
         channel = number;
         runWaiting();
@@ -60,7 +64,6 @@ final class ChannelOutput<F> {
             write(frame, urgency);
         } else {
             waiting.add(() -> write(frame, Urgency.NORMAL));
-            countBlocked();
         }
     }
 
@@ -122,13 +125,14 @@ final class ChannelOutput<F> {
         while (!waiting.isEmpty() && hasRoom()) {
             waiting.remove().run();
         }
-        countBlocked();
+        countBacklog();
     }
 
-    private void countBlocked() {
-        if (blockedChannels != null && countedAsBlocked == waiting.isEmpty()) {
-            countedAsBlocked = !countedAsBlocked;
-            blockedChannels.addAndGet(countedAsBlocked ? 1 : -1);
+    private void countBacklog() {
+        boolean backlogged = limited && !stopped && sentBytes - handledBytes >= BACKLOG_BYTES;
+        if (backloggedChannels != null && countedAsBacklogged != backlogged) {
+            countedAsBacklogged = backlogged;
+            backloggedChannels.addAndGet(countedAsBacklogged ? 1 : -1);
         }
     }
 
@@ -149,6 +153,7 @@ final class ChannelOutput<F> {
                 markedBytes = sentBytes;
                 open.send(new Packet.Mark<>(channel, sentBytes));
             }
+            countBacklog();
         }
     }
 

@@ -67,7 +67,7 @@ public interface Link<F> {
      */
     boolean isWritable();
 
-    /** Whether the link shares its socket, and some link on it sends faster than the network or the peer takes. */
+    /** Whether the link shares its socket, and the network or the peer is behind with some link's bulk data. */
     default boolean isCrowded() {
         return false;
     }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits ClientMultiplexer, ServerMultiplexer {
     static final int MAX_CHANNELS = 64;
 
-    /** How many channels wait for their window. */
-    final AtomicInteger blockedChannels = new AtomicInteger();
+    /** How many channels have sent much that the peer has not handled yet. */
+    final AtomicInteger backloggedChannels = new AtomicInteger();
 
     private final Map<Integer, ChannelLink<F>> channels = new LinkedHashMap<>();
     private final ArrayDeque<ChannelLink<F>> inBurst = new ArrayDeque<>(1);
@@ -40,7 +40,7 @@ abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits C
 
     /** Any thread. */
     final boolean isCongested() {
-        return blockedChannels.get() > 0 || (socket instanceof TcpLink<?> tcp && tcp.isCongested());
+        return backloggedChannels.get() > 0 || (socket instanceof TcpLink<?> tcp && tcp.isCongested());
     }
 
     /** Any thread. */

@@ -24,7 +24,11 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -142,12 +146,7 @@ class MultiplexingTest {
             Connection consuming = connections.get(0);
             String shared = addressOf(direct, "client-0");
             AtomicBoolean stop = new AtomicBoolean();
-            List<Thread> floods = new ArrayList<>();
-            for (int i = 1; i < CONNECTIONS; i++) {
-                if (addressOf(direct, "client-" + i).equals(shared) && floods.isEmpty()) {
-                    floods.add(flood(connections.get(i), stop));
-                }
-            }
+            Thread flood = flood(neighborOfFirst(direct), stop);
             Session receiving = consuming.createSession();
             Topic topic = receiving.createTopic("prices");
             MessageConsumer consumer = receiving.createConsumer(queue);
@@ -168,12 +167,65 @@ class MultiplexingTest {
                 }
             }
             stop.set(true);
-            for (Thread flood : floods) {
-                flood.join();
-            }
+            flood.join();
             assertThat(consumer.receiveNoWait()).isNull();
             closeAll();
         }
+    }
+
+    /** An acknowledgment that waits in the socket's buffer would die with the process. */
+    @Test
+    void behindANeighborsBulkDataTheNextMessageWaitsUntilTheAcknowledgmentIsConfirmed() throws Exception {
+        try (SlowUplink uplink = new SlowUplink(URI.create(factory.getUrl()).getPort())) {
+            factory.setUrl(uplink.url());
+            connectAll();
+            Connection direct = broker.connect();
+            Broker.send(direct.createSession(), queue, "first");
+            Broker.send(direct.createSession(), queue, "second");
+            Session bulk = neighborOfFirst(direct).createSession();
+            MessageProducer producer = bulk.createProducer(bulk.createTopic("unheard"));
+            producer.send(bulk.createMessage());
+            producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+            Connection consuming = connections.get(0);
+            BlockingQueue<Message> seen = new LinkedBlockingQueue<>();
+            CountDownLatch stalled = new CountDownLatch(1);
+            Session receiving = consuming.createSession();
+            receiving.createConsumer(queue).setMessageListener(message -> {
+                seen.add(message);
+                await(stalled);
+            });
+            consuming.start();
+            assertThat(seen.take().getBody(String.class)).isEqualTo("first");
+            receiving.createProducer(queue); // a round trip, during which the prefetch fills
+
+            uplink.setStalled(true);
+            producer.send(bulk.createTextMessage("x".repeat(200_000)));
+            Thread.sleep(200); // the send is asynchronous
+            stalled.countDown();
+
+            assertThat(seen.poll(500, TimeUnit.MILLISECONDS)).isNull();
+            uplink.setStalled(false);
+            assertThat(seen.take().getBody(String.class)).isEqualTo("second");
+            closeAll();
+        }
+    }
+
+    private static void await(CountDownLatch latch) {
+        try {
+            latch.await();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** A connection that shares the socket of the first one. */
+    private Connection neighborOfFirst(Connection admin) throws JMSException {
+        String shared = addressOf(admin, "client-0");
+        int index = 1;
+        while (!addressOf(admin, "client-" + index).equals(shared)) {
+            index++;
+        }
+        return connections.get(index);
     }
 
     /** Empty while the connection is reconnecting. */

@@ -17,6 +17,8 @@ final class SlowUplink implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket();
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
+    private volatile boolean stalled;
+
     SlowUplink(int serverPort) throws IOException {
         listener.setReceiveBufferSize(CHUNK_BYTES);
         listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -25,6 +27,11 @@ final class SlowUplink implements AutoCloseable {
 
     String url() {
         return "corduroy://127.0.0.1:" + listener.getLocalPort();
+    }
+
+    /** While stalled, nothing reaches the server. */
+    void setStalled(boolean isStalled) {
+        stalled = isStalled;
     }
 
     private void accept(int serverPort) {
@@ -43,11 +50,14 @@ final class SlowUplink implements AutoCloseable {
         }
     }
 
-    private static void pass(Socket from, Socket to, long pauseNs) {
+    private void pass(Socket from, Socket to, long pauseNs) {
         byte[] chunk = new byte[CHUNK_BYTES];
         try (from;
                 to) {
             for (int count; (count = from.getInputStream().read(chunk)) >= 0; ) {
+                while (stalled && pauseNs > 0 && !to.isClosed()) {
+                    LockSupport.parkNanos(pauseNs);
+                }
                 to.getOutputStream().write(chunk, 0, count);
                 LockSupport.parkNanos(pauseNs);
             }

@@ -127,6 +127,11 @@ public final class ClientEngine {
         acknowledgments.sendAll();
     }
 
+    /** Runs an action once all acknowledgments that a session has sent are confirmed or have failed. */
+    public void whenAcknowledged(int sessionId, Runnable action) {
+        registry.findSession(sessionId).ifPresentOrElse(session -> session.whenAcknowledged(action), action);
+    }
+
     /** Whether requests for a partition are held back until it is attached again. */
     public boolean hasUnsentRequests(int partition) {
         return wire.findAttachment(partition).filter(Attachment::hasWaiting).isPresent();

@@ -23,7 +23,7 @@ final class SessionState {
     private long lastTransaction;
     private int unconfirmedAcknowledgments;
     private boolean closing;
-    private Optional<Runnable> whenAcknowledged = Optional.empty();
+    private final List<Runnable> whenAcknowledged = new ArrayList<>(0);
 
     SessionState(int id) {
         this.id = id;
@@ -101,10 +101,10 @@ final class SessionState {
 
     void onAcknowledgmentAnswered() {
         unconfirmedAcknowledgments--;
-        if (unconfirmedAcknowledgments == 0 && whenAcknowledged.isPresent()) {
-            Runnable action = whenAcknowledged.get();
-            whenAcknowledged = Optional.empty();
-            action.run();
+        if (unconfirmedAcknowledgments == 0 && !whenAcknowledged.isEmpty()) {
+            List<Runnable> due = List.copyOf(whenAcknowledged);
+            whenAcknowledged.clear();
+            due.forEach(Runnable::run);
         }
     }
 
@@ -113,7 +113,7 @@ final class SessionState {
         if (unconfirmedAcknowledgments == 0) {
             action.run();
         } else {
-            whenAcknowledged = Optional.of(action);
+            whenAcknowledged.add(action);
         }
     }
 }

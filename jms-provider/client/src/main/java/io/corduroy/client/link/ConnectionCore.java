@@ -85,7 +85,7 @@ public final class ConnectionCore implements EngineOutbox {
     // Guarded by the executor's lock
     private final Map<Integer, EngineLink> links = new HashMap<>();
     private Optional<Cancellable> timer = Optional.empty();
-    private final AcknowledgmentWrites acknowledgmentWrites = new AcknowledgmentWrites(this::leaveSharedSocket);
+    private final AcknowledgmentWrites acknowledgmentWrites;
     private boolean closing;
 
     public ConnectionCore(LinkConnector dialer, Loop loop, EngineConfig config, Observer observer) {
@@ -95,6 +95,8 @@ public final class ConnectionCore implements EngineOutbox {
         this.engine = new ClientEngine(config, this, new SplittableRandom());
         this.executor = new EngineExecutor(loop, engine, this::onTurnEnd);
         this.afterTurn = executor::afterTurn;
+        this.acknowledgmentWrites =
+                new AcknowledgmentWrites(engine, task -> executor.post(unused -> task.run()), this::leaveSharedSocket);
     }
 
     // For application threads
@@ -274,12 +276,17 @@ public final class ConnectionCore implements EngineOutbox {
 
     // With the executor's lock
 
-    /** Runs an action when the acknowledgments made so far for a partition have been written to the socket. */
-    public void whenAcknowledgmentsWritten(int partition, Runnable action) {
-        acknowledgmentWrites.await(partition, action);
+    /** Runs an action when a session's acknowledgments for a partition would survive this process. */
+    public void whenAcknowledgmentsWritten(int partition, int sessionId, Runnable action) {
+        acknowledgmentWrites.awaitAcknowledgment(partition, sessionId, action);
     }
 
-    /** Behind bulk data, acknowledgments are written slowly and stay long in the socket's buffer. The engine resumes. */
+    /** Runs an action when the redelivery notices for a partition have been written to the socket, or dropped. */
+    public void whenNoticesWritten(int partition, Runnable action) {
+        acknowledgmentWrites.awaitWrite(partition, action);
+    }
+
+    /** Behind bulk data, each acknowledgment costs a slow round trip. The engine resumes. */
     private void leaveSharedSocket(Link<?> crowded) {
         dialer.stopSharing();
         loop.execute(() -> {
@@ -291,7 +298,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     private void onTurnEnd() {
         engine.onTurnEnd();
-        acknowledgmentWrites.onTurnEnd(engine::hasUnsentRequests);
+        acknowledgmentWrites.onTurnEnd();
     }
 
     /** The clock of the engine: it only compares times. */

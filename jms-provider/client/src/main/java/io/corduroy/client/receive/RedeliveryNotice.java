@@ -20,7 +20,7 @@ public final class RedeliveryNotice {
         PendingResponse<Nothing> written = new PendingResponse<>();
         core.runOrPost(engine -> {
             if (engine.processing(delivery)) {
-                core.whenAcknowledgmentsWritten(delivery.partition(), () -> written.onDone(Nothing.NOTHING));
+                core.whenNoticesWritten(delivery.partition(), () -> written.onDone(Nothing.NOTHING));
             } else {
                 written.onDone(Nothing.NOTHING);
             }

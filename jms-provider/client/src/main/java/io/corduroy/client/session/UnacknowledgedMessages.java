@@ -203,7 +203,7 @@ final class UnacknowledgedMessages {
             boolean awaitsWrite = durable && ownMode == Session.AUTO_ACKNOWLEDGE && core.isRemote();
             Consumer<ClientEngine> command = engine -> {
                 if (awaitsWrite) {
-                    core.whenAcknowledgmentsWritten(delivery.partition(), gate::endWrite);
+                    core.whenAcknowledgmentsWritten(delivery.partition(), sessionId, gate::endWrite);
                 }
                 engine.taken(consumerId, taken);
                 engine.acknowledgeThrough(sessionId, consumerId, false, ranges, Completion.ignored());
