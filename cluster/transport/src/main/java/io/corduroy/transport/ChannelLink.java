@@ -4,6 +4,7 @@ import io.corduroy.transport.ChannelOutput.Urgency;
 import io.corduroy.transport.CloseReason.Kind;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -93,8 +94,10 @@ final class ChannelLink<F> implements Link<F> {
     }
 
     @Override
-    public void sendNow(F frame) {
-        send(frame, Urgency.NOW);
+    public void sendNow(List<F> frames) {
+        if (!ending) {
+            output.sendNow(frames);
+        }
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.corduroy.transport;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,6 @@ final class ChannelOutput<F> {
     /** Which of a link's methods sends a frame. */
     enum Urgency {
         NORMAL,
-        NOW,
         SOON
     }
 
@@ -64,6 +65,26 @@ final class ChannelOutput<F> {
             write(frame, urgency);
         } else {
             waiting.add(() -> write(frame, Urgency.NORMAL));
+        }
+    }
+
+    /** See {@link Link#sendNow}. */
+    synchronized void sendNow(List<F> frames) {
+        Link<Packet<F>> open = socket;
+        List<Packet<F>> packets = new ArrayList<>(frames.size());
+        long bytes = 0;
+        for (F frame : frames) {
+            packets.add(new Packet.Outgoing<>(channel, frame));
+            bytes += codec.sizeOf(frame);
+        }
+        // The window could end among many bytes.
+        if (stopped || open == null || !waiting.isEmpty() || !hasRoom() || bytes > MARK_INTERVAL_BYTES) {
+            frames.forEach(frame -> send(frame, Urgency.NORMAL));
+            return;
+        }
+        open.sendNow(packets);
+        if (limited) {
+            onSent(open, bytes);
         }
     }
 
@@ -144,17 +165,20 @@ final class ChannelOutput<F> {
         Packet<F> packet = new Packet.Outgoing<>(channel, frame);
         switch (urgency) {
             case NORMAL -> open.send(packet);
-            case NOW -> open.sendNow(packet);
             case SOON -> open.sendSoon(packet);
         }
         if (limited) {
-            sentBytes += codec.sizeOf(frame);
-            if (sentBytes - markedBytes >= MARK_INTERVAL_BYTES) {
-                markedBytes = sentBytes;
-                open.send(new Packet.Mark<>(channel, sentBytes));
-            }
-            countBacklog();
+            onSent(open, codec.sizeOf(frame));
         }
+    }
+
+    private void onSent(Link<Packet<F>> open, long bytes) {
+        sentBytes += bytes;
+        if (sentBytes - markedBytes >= MARK_INTERVAL_BYTES) {
+            markedBytes = sentBytes;
+            open.send(new Packet.Mark<>(channel, sentBytes));
+        }
+        countBacklog();
     }
 
     private void writeSignal(Packet<F> packet) {

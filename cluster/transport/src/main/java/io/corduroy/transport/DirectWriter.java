@@ -5,6 +5,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * a native descriptor could belong to another file by then. Callers take turns.
  */
 final class DirectWriter {
-    /** Frames up to this size are encoded into one buffer, with their payload. */
-    static final int MAX_FRAME_BYTES = FrameBatch.COPIED_PAYLOAD_BYTES - 1;
+    /** Frames up to this size together are encoded into one buffer, with their payload. */
+    private static final int MAX_BYTES = FrameBatch.COPIED_PAYLOAD_BYTES - 1;
 
     private final SocketChannel socket;
     private final FrameBatch batch = new FrameBatch();
-    private int writtenBytes;
+    private int partBytes;
 
     /** Netty's channel, with access to the JDK's. */
     static final class JdkChannel extends NioSocketChannel {
@@ -37,20 +38,37 @@ final class DirectWriter {
                 : null;
     }
 
-    /** Returns whether the socket took the whole frame; if not, it took {@link #writtenBytes}. */
-    <F> boolean write(FrameCodec<F> codec, F frame) {
-        writtenBytes = 0;
+    /** Returns how many frames the socket took whole. Of the next one it took {@link #partBytes}. */
+    <F> int write(FrameCodec<F> codec, List<F> frames) {
+        partBytes = 0;
+        long estimateBytes = 0;
+        for (F frame : frames) {
+            estimateBytes += codec.sizeOf(frame);
+        }
+        if (estimateBytes > MAX_BYTES) {
+            return 0;
+        }
+        int[] ends = new int[frames.size()];
+        int writtenBytes;
         try {
             batch.clear();
-            batch.add(codec, frame);
+            for (int i = 0; i < ends.length; i++) {
+                batch.add(codec, frames.get(i));
+                ends[i] = (int) batch.sizeBytes();
+            }
             writtenBytes = socket.write(batch.fields());
-            return writtenBytes == batch.sizeBytes();
         } catch (IOException | RuntimeException e) {
-            return false; // the loop repeats the attempt, and closes the link with the reason
+            return 0; // the loop repeats the attempt, and closes the link with the reason
         }
+        int whole = 0;
+        while (whole < ends.length && ends[whole] <= writtenBytes) {
+            whole++;
+        }
+        partBytes = whole == 0 ? writtenBytes : writtenBytes - ends[whole - 1];
+        return whole;
     }
 
-    int writtenBytes() {
-        return writtenBytes;
+    int partBytes() {
+        return partBytes;
     }
 }

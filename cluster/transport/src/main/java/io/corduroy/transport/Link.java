@@ -1,6 +1,7 @@
 package io.corduroy.transport;
 
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -39,11 +40,11 @@ public interface Link<F> {
     void send(F frame);
 
     /**
-     * Like {@link #send}, but the calling thread writes the frame itself if it can, which saves waking the loop. That needs a
-     * plaintext link opened on {@link Loops#startForDirectWrites}, a small frame and an empty queue. Never blocks.
+     * Like {@link #send} for each frame, but the calling thread writes them itself if it can, which saves waking the loop. That
+     * needs a plaintext link opened on {@link Loops#startForDirectWrites}, few bytes and an empty queue. Never blocks.
      */
-    default void sendNow(F frame) {
-        send(frame);
+    default void sendNow(List<F> frames) {
+        frames.forEach(this::send);
     }
 
     /** Like {@link #send}, but the frame may wait a few milliseconds to share a write with later ones. */

@@ -8,6 +8,7 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -123,9 +124,9 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     }
 
     @Override
-    public void sendNow(F frame) {
+    public void sendNow(List<F> frames) {
         if (!ending) {
-            sender.sendNow(frame);
+            sender.sendNow(frames);
         }
     }
 

@@ -91,16 +91,19 @@ final class TcpSender<F> {
     }
 
     /** Any thread. */
-    void sendNow(F frame) {
+    void sendNow(List<F> frames) {
         synchronized (directLock) {
             DirectWriter writer = direct;
-            if (writer != null && isAllWritten() && codec.sizeOf(frame) <= DirectWriter.MAX_FRAME_BYTES) {
-                if (writer.write(codec, frame)) {
-                    return;
+            int whole = 0;
+            if (writer != null && isAllWritten()) {
+                whole = writer.write(codec, frames);
+                if (whole < frames.size()) {
+                    headWrittenBytes = writer.partBytes();
                 }
-                headWrittenBytes = writer.writtenBytes();
             }
-            send(frame);
+            for (int i = whole; i < frames.size(); i++) {
+                send(frames.get(i));
+            }
         }
     }
 

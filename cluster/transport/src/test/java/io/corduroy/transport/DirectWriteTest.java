@@ -2,13 +2,16 @@ package io.corduroy.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 @SuppressWarnings("try") // a listener is only held open
@@ -39,29 +42,36 @@ class DirectWriteTest {
             Link<Note> link = client.link();
             link.loop().execute(free::join);
             Thread.currentThread().interrupt();
-            link.sendNow(Note.of(1));
+            link.sendNow(List.of(Note.of(1)));
             assertThat(Thread.interrupted()).isTrue();
-            link.sendNow(Note.of(2));
+            link.sendNow(List.of(Note.of(2), Note.of(3)));
 
             assertThat(server.next().number()).isEqualTo(1);
             assertThat(server.next().number()).isEqualTo(2);
+            assertThat(server.next().number()).isEqualTo(3);
         } finally {
             free.complete(true);
         }
     }
 
-    @Test
-    void theLoopFinishesAFrameThatAFullSocketTookInPart() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 7})
+    void theLoopFinishesFramesThatAFullSocketTookInPart(int perWrite) throws Exception {
         try (Wire.Road unused = connect(Wire.TCP)) {
             server.link().pauseReading();
+            int bytes = 7_801 / perWrite;
             int sent = 0;
             while (client.link().isWritable()) {
-                client.link().sendNow(Note.ofBytes(sent++, 8_001));
+                client.link()
+                        .sendNow(IntStream.range(sent, sent + perWrite)
+                                .mapToObj(number -> Note.ofBytes(number, bytes))
+                                .toList());
+                sent += perWrite;
             }
             server.link().resumeReading();
 
             for (int number = 0; number < sent; number++) {
-                assertThat(server.next()).isEqualTo(Note.ofBytes(number, 8_001));
+                assertThat(server.next()).isEqualTo(Note.ofBytes(number, bytes));
             }
         }
     }
@@ -78,7 +88,7 @@ class DirectWriteTest {
                     switch (random.nextInt(4)) {
                         case 0 -> client.link().send(note);
                         case 1 -> client.link().sendSoon(note);
-                        default -> client.link().sendNow(note);
+                        default -> client.link().sendNow(List.of(note));
                     }
                 }
                 for (int number = first; number < first + 3; number++) {

@@ -44,7 +44,7 @@ final class MultiplexingTest {
         }
 
         void assertWorks() throws Exception {
-            client.link().sendNow(Note.of(1, "ping"));
+            client.link().sendNow(List.of(Note.of(1, "ping")));
             assertThat(server.next().text()).isEqualTo("ping");
             server.link().send(Note.of(2, "pong"));
             assertThat(client.next().text()).isEqualTo("pong");

@@ -26,6 +26,7 @@ import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Loop;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,7 @@ public final class ConnectionCore implements EngineOutbox {
     public record Limits(int maxFrameBytes, long maxMessageBytes, int wholeBytes, int pieceBytes) {}
 
     private final LinkConnector dialer;
+    private final ClientLoop shared;
     private final Loop loop;
     private final ClientEngine engine;
     private final Observer observer;
@@ -86,14 +88,17 @@ public final class ConnectionCore implements EngineOutbox {
     private final Map<Integer, EngineLink> links = new HashMap<>();
     private Optional<Cancellable> timer = Optional.empty();
     private final AcknowledgmentWrites acknowledgmentWrites;
+    private final List<Frame> gathered = new ArrayList<>();
+    private @Nullable Link<Frame> gatheredFor;
     private boolean closing;
 
-    public ConnectionCore(LinkConnector dialer, Loop loop, EngineConfig config, Observer observer) {
+    public ConnectionCore(LinkConnector dialer, ClientLoop shared, EngineConfig config, Observer observer) {
         this.dialer = dialer;
-        this.loop = loop;
+        this.shared = shared;
+        this.loop = shared.loop();
         this.observer = observer;
         this.engine = new ClientEngine(config, this, new SplittableRandom());
-        this.executor = new EngineExecutor(loop, engine, this::onTurnEnd);
+        this.executor = new EngineExecutor(shared, engine, this::onTurnEnd);
         this.afterTurn = executor::afterTurn;
         this.acknowledgmentWrites =
                 new AcknowledgmentWrites(engine, task -> executor.post(unused -> task.run()), this::leaveSharedSocket);
@@ -119,6 +124,28 @@ public final class ConnectionCore implements EngineOutbox {
     /** Queues a command for the engine. */
     public void post(Consumer<ClientEngine> command) {
         executor.post(command);
+    }
+
+    /** Like {@link #post}, for a command that another will probably follow at once: both then share a socket write. */
+    public void defer(Consumer<ClientEngine> command) {
+        if (dialer.isRemote()) {
+            executor.defer(command);
+        } else {
+            post(command);
+        }
+    }
+
+    public boolean hasDeferred() {
+        return executor.hasDeferred();
+    }
+
+    /** No command follows the deferred ones. */
+    public void flushDeferred() {
+        executor.flush();
+    }
+
+    public ClientLoop sharedLoop() {
+        return shared;
     }
 
     /**
@@ -297,8 +324,24 @@ public final class ConnectionCore implements EngineOutbox {
     }
 
     private void onTurnEnd() {
-        engine.onTurnEnd();
+        try {
+            engine.onTurnEnd();
+        } finally {
+            writeGathered();
+        }
         acknowledgmentWrites.onTurnEnd();
+    }
+
+    private void writeGathered() {
+        Link<Frame> link = gatheredFor;
+        if (link != null) {
+            gatheredFor = null;
+            try {
+                link.sendNow(gathered);
+            } finally {
+                gathered.clear();
+            }
+        }
     }
 
     /** The clock of the engine: it only compares times. */
@@ -383,7 +426,7 @@ public final class ConnectionCore implements EngineOutbox {
             if (loop.inLoop()) {
                 link.send(frame);
             } else {
-                link.sendNow(frame);
+                gather(link, frame);
             }
             if (frame instanceof ClientFrame.Acknowledge acknowledge) {
                 acknowledgmentWrites.onSent(acknowledge.partition(), link);
@@ -391,6 +434,15 @@ public final class ConnectionCore implements EngineOutbox {
                 acknowledgmentWrites.onSent(processing.partition(), link);
             }
         }
+    }
+
+    /** An application thread writes the frames of its turn together. */
+    private void gather(Link<Frame> link, ClientFrame frame) {
+        if (link != gatheredFor) {
+            writeGathered();
+            gatheredFor = link;
+        }
+        gathered.add(frame);
     }
 
     @Override
@@ -420,6 +472,7 @@ public final class ConnectionCore implements EngineOutbox {
     public void closeAfter(int number, ClientFrame lastFrame) {
         Link<Frame> link = link(number);
         if (link != null) {
+            writeGathered();
             link.closeAfter(lastFrame, "the connection is closed");
         }
     }

@@ -19,11 +19,21 @@ import org.slf4j.LoggerFactory;
 final class EngineExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(EngineExecutor.class);
 
+    private record Deferred(Consumer<ClientEngine> command) implements Consumer<ClientEngine> {
+        @Override
+        public void accept(ClientEngine engine) {
+            command.accept(engine);
+        }
+    }
+
+    private final ClientLoop shared;
     private final Loop loop;
     private final ClientEngine engine;
     private final Runnable onTurnEnd;
     private final ConcurrentLinkedQueue<Consumer<ClientEngine>> commands = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean drainAsked = new AtomicBoolean();
+    private final AtomicBoolean deferring = new AtomicBoolean();
+    private final Runnable endDeferral = this::endDeferral;
     private final Runnable drain = this::drain;
     private final Runnable endTurn = this::endTurn;
 
@@ -33,14 +43,45 @@ final class EngineExecutor {
     private List<Runnable> afterTurn = new ArrayList<>(); // guarded by the lock
 
     /** @param onTurnEnd runs after each burst of commands and events, with the lock held */
-    EngineExecutor(Loop loop, ClientEngine engine, Runnable onTurnEnd) {
-        this.loop = loop;
+    EngineExecutor(ClientLoop shared, ClientEngine engine, Runnable onTurnEnd) {
+        this.shared = shared;
+        this.loop = shared.loop();
         this.engine = engine;
         this.onTurnEnd = onTurnEnd;
     }
 
     void post(Consumer<ClientEngine> command) {
         commands.add(command);
+        askDrain();
+    }
+
+    /** Queues a command without waking the loop. It runs with the next command, on that one's thread, or after a millisecond. */
+    void defer(Consumer<ClientEngine> command) {
+        commands.add(new Deferred(command));
+        if (!deferring.get() && deferring.compareAndSet(false, true)) {
+            shared.defer(endDeferral);
+        }
+    }
+
+    boolean hasDeferred() {
+        return commands.peek() instanceof Deferred;
+    }
+
+    /** Lets the loop run the deferred commands now. */
+    void flush() {
+        if (deferring.get() && !commands.isEmpty()) {
+            askDrain();
+        }
+    }
+
+    private void endDeferral() {
+        deferring.set(false);
+        if (!commands.isEmpty()) {
+            drain();
+        }
+    }
+
+    private void askDrain() {
         if (!drainAsked.get() && drainAsked.compareAndSet(false, true)) {
             try {
                 loop.execute(drain);
@@ -56,12 +97,18 @@ final class EngineExecutor {
             return false;
         }
         try {
-            if (!commands.isEmpty()) {
+            if (drainAsked.get()) {
                 return false;
             }
-            run(command);
+            while (hasDeferred()) {
+                run(commands.remove());
+            }
+            boolean isNext = commands.isEmpty();
+            if (isNext) {
+                run(command);
+            }
             run(unused -> onTurnEnd.run());
-            return true;
+            return isNext;
         } finally {
             unlock();
         }

@@ -237,6 +237,11 @@ public class CorduroySession extends SessionOverloads {
         return deliveries.listening.isInCallback();
     }
 
+    /** Whether the caller is a listener of this session whose return sends an acknowledgment. */
+    boolean acknowledgesOnReturn() {
+        return deliveries.seen.acknowledgesOnReturn();
+    }
+
     // Life
 
     public boolean isClosed() {

@@ -247,6 +247,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                 }
                 consumer.flush();
                 consumer.want();
+                core.flushDeferred();
                 long leftMs = 0;
                 if (timeoutMs != 0) {
                     long leftNs = deadlineNs - System.nanoTime();

@@ -20,7 +20,6 @@ import io.corduroy.client.message.CorduroyMessage;
 import io.corduroy.client.message.ForeignMessages;
 import io.corduroy.client.message.ProviderHeaders;
 import io.corduroy.client.routing.NameResolver;
-import io.corduroy.client.send.BlockingSends;
 import io.corduroy.client.send.ScheduleProperties;
 import io.corduroy.client.send.SendCompletions;
 import io.corduroy.client.send.SendWindow;
@@ -251,21 +250,17 @@ public final class SessionSends {
                     name,
                     waits ? reply : null,
                     listener == null ? null : completions.expect(listener, message));
-            if (waits && BlockingSends.isNoneWaiting()) {
-                core.runOrPost(posted);
-            } else {
-                core.post(posted);
-            }
+            submit(posted, waits);
         } finally {
             sendLock.unlock();
         }
         if (waits) {
             ProducerIdentity told;
-            BlockingSends.begin();
+            core.sharedLoop().beginBlockingSend();
             try {
                 told = awaitConfirmation(reply);
             } finally {
-                BlockingSends.end();
+                core.sharedLoop().endBlockingSend();
             }
             if (!terms.persistent()) {
                 routes.onAccepted(destination.destinationName());
@@ -277,6 +272,17 @@ public final class SessionSends {
                     LOG.warn("a message was sent, but its JMSMessageID could not be updated", e);
                 }
             }
+        }
+    }
+
+    /** Chooses the thread that writes a send, so that it shares the write with the frame before or after it. */
+    private void submit(Posted posted, boolean waits) {
+        if (!waits && session.acknowledgesOnReturn()) {
+            core.defer(posted);
+        } else if (waits ? !core.sharedLoop().hasBlockingSends() : core.hasDeferred()) {
+            core.runOrPost(posted);
+        } else {
+            core.post(posted);
         }
     }
 

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +37,9 @@ final class UnacknowledgedMessages {
 
     /** The message in a listener that acknowledges by returning. Guarded by the gate's lock. */
     private @Nullable Delivery listened;
+
+    /** The thread of that listener, if the acknowledgment is sent at once. Only that thread may find itself here. */
+    private @Nullable Thread acknowledging;
 
     private final Map<Integer, LaneRangeSet> seen = new LinkedHashMap<>(); // guarded by the gate's lock
 
@@ -81,6 +83,13 @@ final class UnacknowledgedMessages {
     /** Remembers a message until {@link #onListened}. With the gate's lock held. */
     void rememberWhileListening(Delivery delivery) {
         listened = delivery;
+        if (ownMode == Session.AUTO_ACKNOWLEDGE && !delivery.readByOffset()) {
+            acknowledging = Thread.currentThread();
+        }
+    }
+
+    boolean acknowledgesOnReturn() {
+        return acknowledging == Thread.currentThread();
     }
 
     /** Returns false if the listener has given its message back. */
@@ -128,7 +137,9 @@ final class UnacknowledgedMessages {
      * either part of that transaction or not received.
      */
     void onReceived(CorduroyConsumer consumer, Delivery delivery) throws JMSException {
+        boolean isLast;
         synchronized (gate.lock) {
+            isLast = consumer.queue.isEmpty();
             try {
                 gate.fence.requireDown();
             } catch (JMSException e) {
@@ -141,11 +152,21 @@ final class UnacknowledgedMessages {
                 return;
             }
         }
-        acknowledge(consumer, delivery);
+        if (ownMode == Session.AUTO_ACKNOWLEDGE
+                && !ackSync
+                && isLast
+                && !consumer.isDurable()
+                && !delivery.readByOffset()) {
+            // Probably a reply, and the next request follows.
+            core.defer(engine -> send(engine, delivery, 1, Completion.ignored()));
+        } else {
+            acknowledge(consumer, delivery);
+        }
     }
 
     /** A listener that acknowledges by returning was called with a message. */
     void onListened(CorduroyConsumer consumer, Delivery delivery, boolean returned) {
+        acknowledging = null;
         if (returned && delivery.readByOffset()) {
             forgetListened();
             consumer.onRead();
@@ -197,33 +218,26 @@ final class UnacknowledgedMessages {
      *     last one may be (Jakarta Messaging 3.1, 6.2.11), so the next one waits for the socket write
      */
     void acknowledge(Delivery delivery, int taken, boolean durable) {
-        int consumerId = delivery.consumerId();
-        List<LaneRange> ranges = List.of(delivery.range());
-        if (!ackSync) {
-            boolean awaitsWrite = durable && ownMode == Session.AUTO_ACKNOWLEDGE && core.isRemote();
-            Consumer<ClientEngine> command = engine -> {
-                if (awaitsWrite) {
-                    core.whenAcknowledgmentsWritten(delivery.partition(), sessionId, gate::endWrite);
-                }
-                engine.taken(consumerId, taken);
-                engine.acknowledgeThrough(sessionId, consumerId, false, ranges, Completion.ignored());
-            };
-            if (awaitsWrite) {
-                gate.beginWrite();
-                core.runOrPost(command);
-            } else {
-                core.post(command);
+        if (ackSync) {
+            try {
+                core.<Nothing>ask((engine, completion) -> send(engine, delivery, taken, completion));
+            } catch (JMSException e) {
+                LOG.warn("an acknowledgment was not confirmed; the message may be redelivered: {}", e.getMessage());
             }
-            return;
-        }
-        try {
-            core.<Nothing>ask((engine, completion) -> {
-                engine.taken(consumerId, taken);
-                engine.acknowledgeThrough(sessionId, consumerId, false, ranges, completion);
+        } else if (durable && ownMode == Session.AUTO_ACKNOWLEDGE && core.isRemote()) {
+            gate.beginWrite();
+            core.runOrPost(engine -> {
+                core.whenAcknowledgmentsWritten(delivery.partition(), sessionId, gate::endWrite);
+                send(engine, delivery, taken, Completion.ignored());
             });
-        } catch (JMSException e) {
-            LOG.warn("an acknowledgment was not confirmed; the message may be redelivered: {}", e.getMessage());
+        } else {
+            core.post(engine -> send(engine, delivery, taken, Completion.ignored()));
         }
+    }
+
+    private void send(ClientEngine engine, Delivery delivery, int taken, Completion<Nothing> completion) {
+        engine.taken(delivery.consumerId(), taken);
+        engine.acknowledgeThrough(sessionId, delivery.consumerId(), false, List.of(delivery.range()), completion);
     }
 
     /** CLIENT_ACKNOWLEDGE: all that the session has consumed, durable on return. */

@@ -1,0 +1,60 @@
+package io.corduroy.client.link;
+
+import io.corduroy.transport.Loop;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An event loop, and what its connections share to wake it less often. Thread-safe. */
+public final class ClientLoop {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientLoop.class);
+    private static final long DEFERRAL_MS = 1;
+
+    private final Loop loop;
+    private final AtomicInteger blockingSends = new AtomicInteger();
+    private final ConcurrentLinkedQueue<Runnable> deferred = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean timerSet = new AtomicBoolean();
+
+    ClientLoop(Loop loop) {
+        this.loop = loop;
+    }
+
+    Loop loop() {
+        return loop;
+    }
+
+    /** A lone blocking send writes to the socket itself. Concurrent ones go through the loop, which writes them together. */
+    public boolean hasBlockingSends() {
+        return blockingSends.get() > 0;
+    }
+
+    public void beginBlockingSend() {
+        blockingSends.incrementAndGet();
+    }
+
+    public void endBlockingSend() {
+        blockingSends.decrementAndGet();
+    }
+
+    /** Runs a task on the loop in about a millisecond. All tasks share one timer, since setting one wakes the loop. */
+    void defer(Runnable task) {
+        deferred.add(task);
+        if (timerSet.compareAndSet(false, true)) {
+            try {
+                loop.schedule(DEFERRAL_MS, this::runDeferred);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the loop has been stopped; the connection is closed", e);
+            }
+        }
+    }
+
+    private void runDeferred() {
+        timerSet.set(false);
+        for (Runnable task = deferred.poll(); task != null; task = deferred.poll()) {
+            task.run();
+        }
+    }
+}
