@@ -13,20 +13,28 @@ public final class SendWindow {
 
     private final IntSupplier maxCount;
     private final long maxBytes;
+    private final Runnable onFull;
     private int count;
     private long bytes;
 
     public SendWindow(int maxCount, long maxBytes) {
-        this(() -> maxCount, maxBytes);
+        this(() -> maxCount, maxBytes, () -> {});
     }
 
-    public SendWindow(IntSupplier maxCount, long maxBytes) {
+    /**
+     * Creates an empty window.
+     *
+     * @param onFull runs before a sender waits
+     */
+    public SendWindow(IntSupplier maxCount, long maxBytes, Runnable onFull) {
+        this.onFull = onFull;
         this.maxCount = maxCount;
         this.maxBytes = maxBytes;
     }
 
     public synchronized void acquire(int messageBytes) throws JMSException {
         while (count > 0 && (count >= maxCount.getAsInt() || bytes + messageBytes > maxBytes)) {
+            onFull.run();
             try {
                 wait();
             } catch (InterruptedException e) {

@@ -61,6 +61,9 @@ public final class SessionSends {
     /** What a frame, and the record that it becomes, add to a message, generously. */
     private static final int FRAME_OVERHEAD_BYTES = 128 * 1024;
 
+    /** A larger message gains more from an early start than from a shared write. */
+    private static final int MAX_DEFERRED_BYTES = 8 * 1024;
+
     /** What a send is told beside the message. */
     public record Terms(boolean persistent, int priority, long timeToLiveMs, long deliveryDelayMs) {
         /** Keeps expiration and delivery time within the range of {@code long}; older servers do not. */
@@ -108,8 +111,10 @@ public final class SessionSends {
         this.transacted = transacted;
         this.options = options;
         this.compression = options.compression();
-        this.window =
-                new SendWindow(() -> Math.min(options.sendWindow(), core.maxUnconfirmed()), options.sendWindowBytes());
+        this.window = new SendWindow(
+                () -> Math.min(options.sendWindow(), core.maxUnconfirmed()),
+                options.sendWindowBytes(),
+                core::flushDeferred);
         this.completions = new SendCompletions(window, core::afterTurn, session::callBack);
     }
 
@@ -277,7 +282,7 @@ public final class SessionSends {
 
     /** Chooses the thread that writes a send, so that it shares the write with the frame before or after it. */
     private void submit(Posted posted, boolean waits) {
-        if (!waits && session.acknowledgesOnReturn()) {
+        if (!waits && posted.bytes <= MAX_DEFERRED_BYTES && session.acknowledgesOnReturn()) {
             core.defer(posted);
         } else if (waits ? !core.sharedLoop().hasBlockingSends() : core.hasDeferred()) {
             core.runOrPost(posted);
