@@ -4,7 +4,10 @@ import static io.corduroy.conformance.Broker.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import jakarta.jms.Connection;
@@ -16,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsTest {
 
     private static final String PASSWORD = "changeit";
+    private static final int CONNECTIONS = 16;
 
     @TempDir
     static Path files;
@@ -84,6 +89,40 @@ class TlsTest {
             assertThatThrownBy(() -> new CorduroyConnectionFactory(inTheClear).createConnection())
                     .isInstanceOf(JMSException.class)
                     .hasMessageContaining("corduroy+ssl");
+        }
+    }
+
+    @Test
+    void connectionsShareAnEncryptedSocketUnlessTheyHaveACertificate() throws Exception {
+        try (Node node = start("want")) {
+            String url = node.listen() + "?tls.trustedCertificates=" + pem("server");
+
+            assertThat(socketsOfConnections(url)).isLessThanOrEqualTo(CONNECTIONS / 2);
+            assertThat(socketsOfConnections(
+                            url + "&tls.keyStorePassword=" + PASSWORD + "&tls.keyStore=" + store("client")))
+                    .isEqualTo(CONNECTIONS);
+        }
+    }
+
+    private static long socketsOfConnections(String url) throws JMSException {
+        CorduroyConnectionFactory factory = new CorduroyConnectionFactory(url);
+        List<Connection> connections = new ArrayList<>();
+        try {
+            for (int i = 0; i < CONNECTIONS; i++) {
+                connections.add(factory.createConnection());
+                connections.get(i).setClientID("client-" + i);
+            }
+            return ((AdminConnection) connections.get(0))
+                    .administer(AdminVerb.CONNECTION_LIST, Map.of()).stream()
+                            .filter(row -> row.getOrDefault(AdminColumn.CLIENT_ID.key(), "")
+                                    .startsWith("client-"))
+                            .map(row -> row.get(AdminColumn.PEER.key()))
+                            .distinct()
+                            .count();
+        } finally {
+            for (Connection connection : connections) {
+                connection.close();
+            }
         }
     }
 
