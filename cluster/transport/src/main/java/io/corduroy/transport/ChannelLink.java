@@ -59,7 +59,7 @@ final class ChannelLink<F> implements Link<F> {
         this.codec = codec;
         this.options = options;
         this.address = address;
-        this.output = new ChannelOutput<>(codec);
+        this.output = new ChannelOutput<>(loop, codec);
         this.handler = handler.apply(this);
     }
 
@@ -113,7 +113,12 @@ final class ChannelLink<F> implements Link<F> {
 
     @Override
     public void whenWritten(Runnable action) {
-        output.whenWritten(loop, action);
+        output.whenWritten(action);
+    }
+
+    @Override
+    public void whenTransmitted(Runnable action) {
+        output.whenTransmitted(action);
     }
 
     @Override
@@ -124,8 +129,7 @@ final class ChannelLink<F> implements Link<F> {
 
     @Override
     public boolean isCrowded() {
-        Multiplexer<F> on = carrier;
-        return on != null && on.isCongested() && output.isLimited();
+        return output.isCrowded();
     }
 
     @Override
@@ -213,7 +217,7 @@ final class ChannelLink<F> implements Link<F> {
                 () -> onFault(new CloseReason(
                         Kind.HANDSHAKE_TIMEOUT,
                         "the peer did not finish the handshake within " + options.handshakeTimeoutMs() + " ms")));
-        output.start(on.socket(), number, on.backloggedChannels);
+        output.start(on.socket(), number, on.backlog);
         handler.onOpen();
     }
 

@@ -3,7 +3,6 @@ package io.corduroy.transport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,26 +11,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChannelOutput<F> {
     static final int WINDOW_BYTES = 1 << 20;
-
-    /** With so much unhandled, what a neighbor writes may stay in the socket's buffer for long. */
-    static final int BACKLOG_BYTES = 128 << 10;
-
-    private static final int MARK_INTERVAL_BYTES = BACKLOG_BYTES / 2;
+    private static final int MARK_INTERVAL_BYTES = WINDOW_BYTES / 4;
 
     /** Which of a link's methods sends a frame. */
     enum Urgency {
         NORMAL,
+        NOW,
         SOON
     }
 
+    /** A mark that the server has not returned yet. */
+    private record SentMark(long socketPosition, @Nullable Runnable action) {}
+
+    private final NettyLoop loop;
     private final FrameCodec<F> codec;
 
     /** Sends and other actions that wait for the channel to open, or for its window. */
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>(0);
 
+    private final ArrayDeque<SentMark> marks = new ArrayDeque<>(0);
     private @Nullable Link<Packet<F>> socket;
-    private @Nullable AtomicInteger backloggedChannels;
-    private boolean countedAsBacklogged;
+    private SocketBacklog backlog = new SocketBacklog();
     private int channel;
     private boolean limited;
     private boolean stopped;
@@ -39,19 +39,16 @@ final class ChannelOutput<F> {
     private long markedBytes;
     private long handledBytes;
 
-    ChannelOutput(FrameCodec<F> codec) {
+    ChannelOutput(NettyLoop loop, FrameCodec<F> codec) {
+        this.loop = loop;
         this.codec = codec;
     }
 
-    synchronized void start(Link<Packet<F>> open, int number, AtomicInteger backloggedOnSocket) {
-        backloggedChannels = backloggedOnSocket;
+    synchronized void start(Link<Packet<F>> open, int number, SocketBacklog ofSocket) {
+        backlog = ofSocket;
         socket = open;
         channel = number;
         runWaiting();
-    }
-
-    synchronized boolean isLimited() {
-        return limited;
     }
 
     /** Whether the window applies. */
@@ -80,29 +77,30 @@ final class ChannelOutput<F> {
         // The window could end among many bytes.
         if (stopped || open == null || !waiting.isEmpty() || !hasRoom() || bytes > MARK_INTERVAL_BYTES) {
             frames.forEach(frame -> send(frame, Urgency.NORMAL));
-            return;
-        }
-        open.sendNow(packets);
-        if (limited) {
-            onSent(open, bytes);
+        } else if (limited) {
+            synchronized (backlog) {
+                open.sendNow(packets);
+                onQueued(bytes);
+            }
+        } else {
+            open.sendNow(packets);
         }
     }
 
     /** Sends a signal behind all frames. */
     synchronized void signal(Packet<F> packet) {
         if (waiting.isEmpty() && socket != null) {
-            writeSignal(packet);
+            writePacket(packet, Urgency.NORMAL);
         } else {
-            waiting.add(() -> writeSignal(packet));
+            waiting.add(() -> writePacket(packet, Urgency.NORMAL));
         }
     }
 
     /** See {@link Link#whenWritten}. */
-    void whenWritten(NettyLoop loop, Runnable action) {
+    void whenWritten(Runnable action) {
         synchronized (this) {
             if (!waiting.isEmpty()) {
-                // By way of the loop, because the action may take locks that a sender holds.
-                waiting.add(() -> loop.executeIfRunning(() -> whenSocketWritten(action)));
+                waiting.add(() -> runLater(() -> whenSocketWritten(action)));
                 return;
             }
         }
@@ -121,9 +119,35 @@ final class ChannelOutput<F> {
         }
     }
 
-    /** The server has handled everything up to a mark. */
+    /** See {@link Link#isCrowded}. */
+    synchronized boolean isCrowded() {
+        return socket != null && (!waiting.isEmpty() || backlog.isLarge());
+    }
+
+    /** See {@link Link#whenTransmitted}. */
+    void whenTransmitted(Runnable action) {
+        synchronized (this) {
+            if (!waiting.isEmpty() && socket != null) {
+                waiting.add(() -> mark(Urgency.NORMAL, action));
+                return;
+            } else if (isCrowded()) {
+                mark(Urgency.NOW, action);
+                return;
+            } else if (backlog.needsMark()) {
+                mark(Urgency.NOW, null);
+            }
+        }
+        whenWritten(action);
+    }
+
+    /** The server has handled everything up to a mark. It returns marks in order. */
     synchronized void onHandled(long position) {
         handledBytes = Math.max(handledBytes, position);
+        SentMark mark = marks.poll();
+        if (mark != null) {
+            backlog.onRead(mark.socketPosition);
+            runLater(mark.action);
+        }
         runWaiting();
     }
 
@@ -135,7 +159,16 @@ final class ChannelOutput<F> {
     /** Drops the frames that wait, and all later ones. */
     synchronized void stop() {
         stopped = true;
+        marks.forEach(mark -> runLater(mark.action));
+        marks.clear();
         runWaiting();
+    }
+
+    /** By way of the loop, because the action may take locks that a sender holds. */
+    private void runLater(@Nullable Runnable action) {
+        if (action != null) {
+            loop.executeIfRunning(action);
+        }
     }
 
     private boolean hasRoom() {
@@ -146,44 +179,50 @@ final class ChannelOutput<F> {
         while (!waiting.isEmpty() && hasRoom()) {
             waiting.remove().run();
         }
-        countBacklog();
-    }
-
-    private void countBacklog() {
-        boolean backlogged = limited && !stopped && sentBytes - handledBytes >= BACKLOG_BYTES;
-        if (backloggedChannels != null && countedAsBacklogged != backlogged) {
-            countedAsBacklogged = backlogged;
-            backloggedChannels.addAndGet(countedAsBacklogged ? 1 : -1);
-        }
     }
 
     private void write(F frame, Urgency urgency) {
+        Packet<F> packet = new Packet.Outgoing<>(channel, frame);
+        if (limited) {
+            synchronized (backlog) {
+                writePacket(packet, urgency);
+                onQueued(codec.sizeOf(frame));
+            }
+        } else {
+            writePacket(packet, urgency);
+        }
+    }
+
+    private void onQueued(long bytes) {
+        backlog.onQueued(bytes);
+        sentBytes += bytes;
+        if (sentBytes - markedBytes >= MARK_INTERVAL_BYTES) {
+            mark(Urgency.NORMAL, null);
+        }
+    }
+
+    private void mark(Urgency urgency, @Nullable Runnable action) {
+        if (stopped) {
+            runLater(action);
+            return;
+        }
+        markedBytes = sentBytes;
+        synchronized (backlog) {
+            writePacket(new Packet.Mark<>(channel, sentBytes), urgency);
+            marks.add(new SentMark(backlog.onMarked(), action));
+        }
+    }
+
+    private void writePacket(Packet<F> packet, Urgency urgency) {
         Link<Packet<F>> open = socket;
         if (stopped || open == null) {
             return;
         }
-        Packet<F> packet = new Packet.Outgoing<>(channel, frame);
-        switch (urgency) {
+        // The loop writes once per turn instead.
+        switch (urgency == Urgency.NOW && loop.inLoop() ? Urgency.NORMAL : urgency) {
             case NORMAL -> open.send(packet);
+            case NOW -> open.sendNow(List.of(packet));
             case SOON -> open.sendSoon(packet);
-        }
-        if (limited) {
-            onSent(open, codec.sizeOf(frame));
-        }
-    }
-
-    private void onSent(Link<Packet<F>> open, long bytes) {
-        sentBytes += bytes;
-        if (sentBytes - markedBytes >= MARK_INTERVAL_BYTES) {
-            markedBytes = sentBytes;
-            open.send(new Packet.Mark<>(channel, sentBytes));
-        }
-        countBacklog();
-    }
-
-    private void writeSignal(Packet<F> packet) {
-        if (!stopped && socket != null) {
-            socket.send(packet);
         }
     }
 }

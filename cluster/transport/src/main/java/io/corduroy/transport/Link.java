@@ -68,7 +68,15 @@ public interface Link<F> {
      */
     boolean isWritable();
 
-    /** Whether the link shares its socket, and the network or the peer is behind with some link's bulk data. */
+    /**
+     * Like {@link #whenWritten}, for frames that should survive this process. On a {@linkplain #isCrowded crowded} link they
+     * could stay in the socket's send buffer, so the action waits until the peer has handled them.
+     */
+    default void whenTransmitted(Runnable action) {
+        whenWritten(action);
+    }
+
+    /** Whether the link shares its socket, and the peer is not known to have read all but a few KiB of what was sent. */
     default boolean isCrowded() {
         return false;
     }

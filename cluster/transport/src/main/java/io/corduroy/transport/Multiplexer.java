@@ -9,15 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the events of one socket to its channels. On the socket's loop only, except where noted. */
 abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits ClientMultiplexer, ServerMultiplexer {
     static final int MAX_CHANNELS = 64;
 
-    /** How many channels have sent much that the peer has not handled yet. */
-    final AtomicInteger backloggedChannels = new AtomicInteger();
+    final SocketBacklog backlog = new SocketBacklog();
 
     private final Map<Integer, ChannelLink<F>> channels = new LinkedHashMap<>();
     private final ArrayDeque<ChannelLink<F>> inBurst = new ArrayDeque<>(1);
@@ -36,11 +34,6 @@ abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits C
 
     final void setSocket(Link<Packet<F>> link) {
         socket = link;
-    }
-
-    /** Any thread. */
-    final boolean isCongested() {
-        return backloggedChannels.get() > 0 || (socket instanceof TcpLink<?> tcp && tcp.isCongested());
     }
 
     /** Any thread. */

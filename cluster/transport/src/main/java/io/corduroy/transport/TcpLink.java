@@ -186,10 +186,6 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         }
     }
 
-    boolean isCongested() {
-        return sender.isCongested();
-    }
-
     // What the socket tells, on the loop.
 
     /** This side begins to connect. */

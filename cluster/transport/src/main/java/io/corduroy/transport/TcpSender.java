@@ -61,8 +61,6 @@ final class TcpSender<F> {
     /** How much of the first queued frame was written directly. */
     private volatile int headWrittenBytes;
 
-    private volatile boolean congested;
-
     // Owned by the loop.
     private @Nullable ChannelHandlerContext ctx;
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>(1);
@@ -141,11 +139,6 @@ final class TcpSender<F> {
     /** Any thread. */
     boolean isWritable() {
         return queue.isWritable();
-    }
-
-    /** Whether the socket has not taken all of the last write. Any thread. */
-    boolean isCongested() {
-        return congested;
     }
 
     /** Begins to write, also what was sent before. */
@@ -256,18 +249,10 @@ final class TcpSender<F> {
         ChannelPromise written = socket.newPromise();
         written.addListener(done -> onWritten(done, queuedBytes));
         socket.writeAndFlush(pieces.get(last), written);
-        updateCongested();
-    }
-
-    private void updateCongested() {
-        if (congested != (batchesUnderWay > 0)) {
-            congested = batchesUnderWay > 0;
-        }
     }
 
     private void onWritten(Future<?> done, long queuedBytes) {
         batchesUnderWay--;
-        updateCongested();
         boolean writableAgain = queue.release(queuedBytes);
         if (stopped) {
             runWaiters();

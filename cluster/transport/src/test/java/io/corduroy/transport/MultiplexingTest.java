@@ -210,16 +210,60 @@ final class MultiplexingTest {
             assertThat(paused.server.notes).isEmpty();
             assertThat(paused.client.link().isWritable()).isFalse();
             assertThat(written).isNotDone();
-            assertThat(neighbor.client.link().isCrowded()).isTrue();
 
             paused.server.link().resumeReading();
             for (int i = 0; i < count; i++) {
                 assertThat(paused.server.next()).isEqualTo(Note.ofBytes(i, 10_000));
             }
             assertThat(written.get(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
-            settle(here.next());
-            assertThat(neighbor.client.link().isCrowded()).isFalse();
         }
+    }
+
+    @Test
+    void behindTheDataOfAllNeighborsAFrameIsTransmittedOnlyWhenThePeerHasHandledIt() throws Exception {
+        try (Channels channels = listen(Recorder.PATIENT, ChannelOutput.WINDOW_BYTES)) {
+            Pair paused = open(channels);
+            Link<Note> link = paused.client.link();
+            List<Pair> neighbors = List.of(open(channels), open(channels), open(channels));
+            pause(paused);
+            assertThat(transmit(link).get(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+
+            for (Pair neighbor : neighbors) {
+                neighbor.client.link().send(Note.ofBytes(1, SocketBacklog.MAX_BYTES / 3));
+                neighbor.server.next();
+            }
+            assertThat(link.isCrowded()).isTrue();
+            CompletableFuture<Boolean> transmitted = transmit(link);
+            neighbors.get(0).assertWorks();
+            assertThat(transmitted).isNotDone();
+
+            paused.server.link().resumeReading();
+            assertThat(transmitted.get(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+            assertThat(link.isCrowded()).isFalse();
+        }
+    }
+
+    @Test
+    void closingALinkEndsTheWaitForTransmission() throws Exception {
+        try (Channels channels = listen(Recorder.PATIENT, ChannelOutput.WINDOW_BYTES)) {
+            Pair paused = open(channels);
+            Pair neighbor = open(channels);
+            pause(paused);
+            neighbor.client.link().send(Note.ofBytes(1, 2 * SocketBacklog.MAX_BYTES));
+            CompletableFuture<Boolean> transmitted = transmit(paused.client.link());
+
+            paused.client.link().close("test");
+
+            assertThat(transmitted.get(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isFalse();
+        }
+    }
+
+    /** Completes with whether the link is still open. */
+    private static CompletableFuture<Boolean> transmit(Link<Note> link) {
+        CompletableFuture<Boolean> transmitted = new CompletableFuture<>();
+        link.send(Note.of(0));
+        link.whenTransmitted(() -> transmitted.complete(link.isOpen()));
+        return transmitted;
     }
 
     @Test

@@ -175,7 +175,7 @@ class MultiplexingTest {
 
     /** An acknowledgment that waits in the socket's buffer would die with the process. */
     @Test
-    void behindANeighborsBulkDataTheNextMessageWaitsUntilTheAcknowledgmentIsConfirmed() throws Exception {
+    void behindANeighborsBulkDataTheNextMessageWaitsUntilTheBrokerHasTheAcknowledgment() throws Exception {
         try (SlowUplink uplink = new SlowUplink(URI.create(factory.getUrl()).getPort())) {
             factory.setUrl(uplink.url());
             connectAll();
@@ -199,7 +199,7 @@ class MultiplexingTest {
             receiving.createProducer(queue); // a round trip, during which the prefetch fills
 
             uplink.setStalled(true);
-            producer.send(bulk.createTextMessage("x".repeat(200_000)));
+            producer.send(bulk.createTextMessage("x".repeat(20_000)));
             Thread.sleep(200); // the send is asynchronous
             stalled.countDown();
 

@@ -11,14 +11,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells sessions when their acknowledgments would survive the process. Usually that is when the socket has taken them. Behind
- * bulk data on a shared socket, or after a failed write, it is when the broker has confirmed them. Guarded by the engine's lock.
+ * Tells sessions when their acknowledgments would survive the process: when the link has transmitted them, or, if it is closed
+ * first, when the broker has confirmed them. Guarded by the engine's lock.
  */
 final class AcknowledgmentWrites {
-    /** So many waits on a crowded link, each soon after the last, are more than a passing burst. */
-    private static final int MAX_CROWDED_WAITS = 8;
+    /** A connection leaves its shared socket when its sessions have waited this long behind other data in one period. */
+    private static final long MAX_CROWDED_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private static final long CROWDED_GAP_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int NO_SESSION = 0;
 
     private record Waiter(int partition, int sessionId, Runnable action) {}
@@ -32,8 +32,8 @@ final class AcknowledgmentWrites {
     private final ClientEngine engine;
     private final Executor withEngine;
     private final Consumer<Link<?>> leave;
-    private int crowdedWaits;
-    private long lastCrowdedNs;
+    private long crowdedNs;
+    private long periodStartNs;
 
     /** The link that is about to be closed, and would drop what it has not written. */
     private @Nullable Link<?> leaving;
@@ -74,36 +74,48 @@ final class AcknowledgmentWrites {
                 waiter.action.run();
             } else if (waiter.sessionId == NO_SESSION) {
                 link.whenWritten(waiter.action);
-            } else if (link == leaving || link.isCrowded()) {
-                awaitConfirmation(waiter, link);
             } else {
-                link.whenWritten(() -> onWritten(waiter, link));
+                awaitTransmission(waiter, link);
             }
         }
     }
 
+    private void awaitTransmission(Waiter waiter, Link<?> link) {
+        if (link == leaving) {
+            engine.whenAcknowledged(waiter.sessionId, waiter.action);
+        } else if (!link.isCrowded()) {
+            link.whenTransmitted(() -> onTransmitted(waiter, link));
+        } else if (crowdedNs >= MAX_CROWDED_NS && (leaving == null || !leaving.isOpen())) {
+            crowdedNs = 0;
+            leaving = link;
+            // The confirmation shows that the broker has read all earlier acknowledgments too.
+            engine.whenAcknowledged(waiter.sessionId, () -> {
+                leave.accept(link);
+                waiter.action.run();
+            });
+        } else {
+            long startNs = link.loop().nowNs();
+            link.whenTransmitted(() -> withEngine.execute(() -> {
+                onCrowdedWait(startNs, link.loop().nowNs());
+                onTransmitted(waiter, link);
+            }));
+        }
+    }
+
+    private void onCrowdedWait(long startNs, long endNs) {
+        if (crowdedNs == 0 || endNs - periodStartNs > PERIOD_NS) {
+            periodStartNs = endNs;
+            crowdedNs = 0;
+        }
+        crowdedNs += endNs - startNs;
+    }
+
     /** Any thread. */
-    private void onWritten(Waiter waiter, Link<?> link) {
+    private void onTransmitted(Waiter waiter, Link<?> link) {
         if (link.isOpen()) {
             waiter.action.run();
         } else {
             withEngine.execute(() -> engine.whenAcknowledged(waiter.sessionId, waiter.action));
         }
-    }
-
-    /** The confirmation shows that the broker has read all earlier acknowledgments too, so the link can be left then. */
-    private void awaitConfirmation(Waiter waiter, Link<?> link) {
-        crowdedWaits = link.loop().nowNs() - lastCrowdedNs < CROWDED_GAP_NS ? crowdedWaits + 1 : 1;
-        boolean leaves = crowdedWaits >= MAX_CROWDED_WAITS && (leaving == null || !leaving.isOpen());
-        if (leaves) {
-            leaving = link;
-        }
-        engine.whenAcknowledged(waiter.sessionId, () -> {
-            lastCrowdedNs = link.loop().nowNs();
-            if (leaves) {
-                leave.accept(link);
-            }
-            waiter.action.run();
-        });
     }
 }
