@@ -243,7 +243,7 @@ final class ChannelLink<F> implements Link<F> {
             on.onMark(this, mark);
         } else if (packet instanceof Packet.Close<F>) {
             endBurst();
-            end(new CloseReason(Kind.PEER, "the peer closed the link"));
+            end(CloseReason.CHANNEL_CLOSED);
         }
     }
 

@@ -80,7 +80,7 @@ final class ChannelOutput<F> {
         } else if (limited) {
             synchronized (backlog) {
                 open.sendNow(packets);
-                onQueued(bytes);
+                frames.forEach(this::onQueued);
             }
         } else {
             open.sendNow(packets);
@@ -186,16 +186,16 @@ final class ChannelOutput<F> {
         if (limited) {
             synchronized (backlog) {
                 writePacket(packet, urgency);
-                onQueued(codec.sizeOf(frame));
+                onQueued(frame);
             }
         } else {
             writePacket(packet, urgency);
         }
     }
 
-    private void onQueued(long bytes) {
-        backlog.onQueued(bytes);
-        sentBytes += bytes;
+    private void onQueued(F frame) {
+        backlog.onQueued(codec.wireSizeOf(frame));
+        sentBytes += codec.sizeOf(frame);
         if (sentBytes - markedBytes >= MARK_INTERVAL_BYTES) {
             mark(Urgency.NORMAL, null);
         }

@@ -9,6 +9,8 @@ import java.util.Objects;
  * @param text for people: what happened, and what to look at
  */
 public record CloseReason(Kind kind, String text) {
+    /** The peer has ended one link of a shared socket on purpose. */
+    public static final CloseReason CHANNEL_CLOSED = new CloseReason(Kind.PEER, "the peer closed the channel");
 
     /** The ways in which a link ends. */
     public enum Kind {

@@ -51,4 +51,9 @@ public interface FrameCodec<F> {
      * @return 0 or more
      */
     int sizeOf(F frame);
+
+    /** About how many bytes a frame takes in a socket's buffer, for frequent frames that {@link #sizeOf} overstates. */
+    default int wireSizeOf(F frame) {
+        return sizeOf(frame);
+    }
 }

@@ -176,7 +176,7 @@ final class MultiplexingTest {
             Pair second = open(channels);
 
             first.client.link().close("done");
-            assertThat(first.server.reason().kind()).isEqualTo(Kind.PEER);
+            assertThat(first.server.reason()).isEqualTo(CloseReason.CHANNEL_CLOSED);
             Pair third = open(channels);
             assertThat(third.socket()).isEqualTo(second.socket());
             second.server.link().closeAfter(Note.of(3, "goodbye"), "done");

@@ -94,6 +94,12 @@ final class Broker implements AutoCloseable {
         return connection;
     }
 
+    /** The metric of a broker that is reached over TCP. */
+    long lostConnections() {
+        node.orElseThrow().metrics().sample();
+        return node.orElseThrow().metrics().latest().orElseThrow().lost();
+    }
+
     static void send(Session session, jakarta.jms.Destination destination, String... texts) throws JMSException {
         MessageProducer producer = session.createProducer(destination);
         for (String text : texts) {

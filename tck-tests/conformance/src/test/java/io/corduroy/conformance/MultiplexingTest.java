@@ -92,6 +92,19 @@ class MultiplexingTest {
         assertThat(addresses.stream().distinct()).hasSizeLessThanOrEqualTo(CONNECTIONS / 2);
     }
 
+    /** Setting a client ID repeats the handshake on a new channel. */
+    @Test
+    void aChannelThatTheClientClosesIsNoLostConnection() throws JMSException {
+        connectAll();
+        long lost = broker.lostConnections();
+
+        try (Connection connection = factory.createConnection()) {
+            connection.setClientID("another");
+        }
+
+        assertThat(broker.lostConnections()).isEqualTo(lost);
+    }
+
     @Test
     void withoutMultiplexingEachConnectionHasItsOwnSocket() throws JMSException {
         factory.setOption("multiplex", "false");

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AcknowledgmentWrites {
     /** A connection leaves its shared socket when its sessions have waited this long behind other data in one period. */
-    private static final long MAX_CROWDED_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long MAX_CROWDED_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int NO_SESSION = 0;
@@ -85,7 +85,7 @@ final class AcknowledgmentWrites {
             engine.whenAcknowledged(waiter.sessionId, waiter.action);
         } else if (!link.isCrowded()) {
             link.whenTransmitted(() -> onTransmitted(waiter, link));
-        } else if (crowdedNs >= MAX_CROWDED_NS && (leaving == null || !leaving.isOpen())) {
+        } else if (hasWaitedTooLong(link.loop().nowNs()) && (leaving == null || !leaving.isOpen())) {
             crowdedNs = 0;
             leaving = link;
             // The confirmation shows that the broker has read all earlier acknowledgments too.
@@ -100,6 +100,10 @@ final class AcknowledgmentWrites {
                 onTransmitted(waiter, link);
             }));
         }
+    }
+
+    private boolean hasWaitedTooLong(long nowNs) {
+        return crowdedNs >= MAX_CROWDED_NS && nowNs - periodStartNs < 2 * PERIOD_NS;
     }
 
     private void onCrowdedWait(long startNs, long endNs) {

@@ -12,11 +12,19 @@ import java.util.Map;
 final class FrameSize {
 
     private static final int FIXED_BYTES = 64;
+    private static final int SHORT_WIRE_BYTES = 20;
     private static final int RANGE_BYTES = 32;
     private static final int CELL_BYTES = 16;
     private static final int BRANCH_BYTES = 2 * BranchId.MAX_HALF_BYTES;
 
     private FrameSize() {}
+
+    static int onWire(Frame frame) {
+        boolean isShort = frame instanceof ClientFrame.Credit
+                || (frame instanceof ClientFrame.Acknowledge acknowledge
+                        && acknowledge.ranges().size() == 1);
+        return isShort ? SHORT_WIRE_BYTES : of(frame);
+    }
 
     static int of(Frame frame) {
         // The frequent ones first.

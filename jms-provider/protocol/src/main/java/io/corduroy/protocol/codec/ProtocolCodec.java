@@ -88,4 +88,9 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
     public int sizeOf(Frame frame) {
         return FrameSize.of(frame);
     }
+
+    @Override
+    public int wireSizeOf(Frame frame) {
+        return FrameSize.onWire(frame);
+    }
 }
