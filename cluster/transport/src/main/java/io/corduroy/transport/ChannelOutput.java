@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The sending half of a channel. A client's channel that has neighbors sends at most a window ahead of what the server has
  * handled. That bounds both their wait and what the server holds for a paused channel. Thread-safe.
  */
+@SuppressWarnings("SynchronizeOnNonFinalField") // the backlog is set once, with the socket, under this object's lock
 final class ChannelOutput<F> {
     static final int WINDOW_BYTES = 1 << 20;
     private static final int MARK_INTERVAL_BYTES = WINDOW_BYTES / 4;
