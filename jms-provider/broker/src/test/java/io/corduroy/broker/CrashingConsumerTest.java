@@ -42,6 +42,22 @@ class CrashingConsumerTest {
     }
 
     @Test
+    void aLostConsumersMessageStaysReservedForAConsumerThatWouldSeeItInOrder() {
+        sender.send(producer, queue, numbers(0, 2));
+        crash(consuming(1));
+        TestClient slow = consuming(1);
+        List<Deliver> prefetched = slow.takeDeliveries();
+        TestClient other = consuming(10);
+        assertThat(other.takeTexts()).containsExactly("1");
+
+        slow.release(1, false, prefetched);
+        slow.credit(1, 1);
+
+        assertThat(other.takeTexts()).isEmpty();
+        assertThat(slow.takeTexts()).containsExactly("0");
+    }
+
+    @Test
     void suspectsAreDispatchedOneAtATime() {
         sender.send(producer, queue, numbers(0, 20));
 

@@ -41,7 +41,7 @@ final class DispatchTimers {
         if (consumer.order.reserves(lane, sequence)) {
             return false;
         }
-        if (subscription.releasedCount(lane, sequence) > 0) {
+        if (subscription.releasedCount(lane, sequence) > 0 && !suspects.mayBeUnseen(lane, sequence)) {
             return false; // a redelivery must not wait for another consumer's long job
         }
         boolean reserved = consumers.isReserved(lane, sequence, selects);

@@ -29,6 +29,11 @@ final class Suspects {
         abandoned.cover(held);
     }
 
+    /** Whether a message may count as delivered only because a lost client held it. */
+    boolean mayBeUnseen(int lane, long sequence) {
+        return sequence < abandoned.of(lane);
+    }
+
     /** Until when a consumer has to wait for a message, unless it settles what it holds; 0 if it need not wait. */
     long waitsUntilMs(Consumer consumer, int lane, long sequence, long nowMs) {
         if (consumer.heldCount() == 0 || consumer.collectsBatches || !consumer.isDrained()) {
