@@ -45,6 +45,32 @@ class OrderAcrossEpochsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void aLostConsumersMessageStaysInOrderAcrossARestart(boolean clean) {
+        sender.send(producer, queue, numbers(0, 2));
+        partition.disconnect(consuming(1), false);
+        partition.advance(partition.config.graceMs());
+
+        if (clean) {
+            restartCleanly();
+        } else {
+            partition.crash();
+        }
+        sender.attach();
+        sender.resumed();
+        partition.advance(partition.config.graceMs());
+        TestClient slow = consuming(1);
+        List<Deliver> prefetched = slow.takeDeliveries();
+        TestClient other = consuming(10);
+        assertThat(other.takeTexts()).containsExactly("1");
+        slow.release(1, false, prefetched);
+        slow.credit(1, 1);
+
+        assertThat(other.takeTexts()).isEmpty();
+        assertThat(slow.takeTexts()).containsExactly("0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void whatAStoppedConnectionReturnedStaysInOrderAcrossARestart(boolean clean) {
         sender.send(producer, queue, numbers(0, 4));
         TestClient stopped = consuming(2);

@@ -18,8 +18,14 @@ final class Suspects {
     private final LaneEnds abandoned = new LaneEnds();
     private final LaneEnds abandonedAgain = new LaneEnds();
 
+    /** The log does not say why a message was released, so any that an earlier leader released may have been abandoned. */
+    private final LaneEnds releasedEarlier = new LaneEnds();
+
     Suspects(Subscription subscription) {
         this.subscription = subscription;
+        for (long key : subscription.releasedKeys()) {
+            releasedEarlier.raise(Subscription.laneOf(key), Subscription.sequenceOf(key) + 1);
+        }
     }
 
     void onAbandoned(List<LaneRange> held) {
@@ -31,7 +37,7 @@ final class Suspects {
 
     /** Whether a message may count as delivered only because a lost client held it. */
     boolean mayBeUnseen(int lane, long sequence) {
-        return sequence < abandoned.of(lane);
+        return sequence < abandoned.of(lane) || sequence < releasedEarlier.of(lane);
     }
 
     /** Until when a consumer has to wait for a message, unless it settles what it holds; 0 if it need not wait. */

@@ -161,6 +161,11 @@ public final class Subscription {
         return deliveryCounts.get(key(lane, sequence));
     }
 
+    /** The {@link #key} of each message that has a {@link #releasedCount}. */
+    public long[] releasedKeys() {
+        return deliveryCounts.sortedKeys();
+    }
+
     void setReleasedCount(int lane, long sequence, int count) {
         deliveryCounts.put(key(lane, sequence), count);
     }
