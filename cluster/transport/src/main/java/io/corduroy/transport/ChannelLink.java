@@ -133,6 +133,11 @@ final class ChannelLink<F> implements Link<F> {
     }
 
     @Override
+    public boolean hasNeighbors() {
+        return output.isLimited();
+    }
+
+    @Override
     public void pauseReading() {
         loop.runOnLoop(() -> setPaused(true));
     }

@@ -52,6 +52,10 @@ final class ChannelOutput<F> {
         runWaiting();
     }
 
+    synchronized boolean isLimited() {
+        return limited;
+    }
+
     /** Whether the window applies. */
     synchronized void setLimited(boolean isLimited) {
         limited = isLimited;
@@ -78,7 +82,7 @@ final class ChannelOutput<F> {
         // The window could end among many bytes.
         if (stopped || open == null || !waiting.isEmpty() || !hasRoom() || bytes > MARK_INTERVAL_BYTES) {
             frames.forEach(frame -> send(frame, Urgency.NORMAL));
-        } else if (limited) {
+        } else if (backlog.isCounted()) {
             synchronized (backlog) {
                 open.sendNow(packets);
                 frames.forEach(this::onQueued);
@@ -184,7 +188,7 @@ final class ChannelOutput<F> {
 
     private void write(F frame, Urgency urgency) {
         Packet<F> packet = new Packet.Outgoing<>(channel, frame);
-        if (limited) {
+        if (backlog.isCounted()) {
             synchronized (backlog) {
                 writePacket(packet, urgency);
                 onQueued(frame);
@@ -196,9 +200,11 @@ final class ChannelOutput<F> {
 
     private void onQueued(F frame) {
         backlog.onQueued(codec.wireSizeOf(frame));
-        sentBytes += codec.sizeOf(frame);
-        if (sentBytes - markedBytes >= MARK_INTERVAL_BYTES) {
-            mark(Urgency.NORMAL, null);
+        if (limited) {
+            sentBytes += codec.sizeOf(frame);
+            if (sentBytes - markedBytes >= MARK_INTERVAL_BYTES) {
+                mark(Urgency.NORMAL, null);
+            }
         }
     }
 

@@ -86,7 +86,7 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
         });
         add(link, ++lastChannel);
         socket().send(new Packet.Open<>(lastChannel));
-        updateWindows(); // after the Open, which tells the server to expect marks
+        updateWindows();
     }
 
     private void sendAway(ChannelLink<F> link) {
@@ -130,6 +130,9 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
         super.onHandshakeDone();
         if (ready) {
             return;
+        }
+        if (announced) {
+            backlog.startCounting();
         }
         if (announced && !retired) {
             ready = true;

@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param <F> the type of the frames
  */
 public interface Link<F> {
+    /** Less than TCP's initial congestion window, so the operating system transmits this much at once. */
+    int CROWDED_BYTES = 12 << 10;
 
     /** The loop that owns this link. */
     Loop loop();
@@ -76,8 +78,13 @@ public interface Link<F> {
         whenWritten(action);
     }
 
-    /** Whether the link shares its socket, and the peer is not known to have read all but a few KiB of what was sent. */
+    /** Whether more than {@link #CROWDED_BYTES} sent on the socket may be unread. False if the peer does not report what it has read. */
     default boolean isCrowded() {
+        return false;
+    }
+
+    /** Whether other links of this process send on the same socket. */
+    default boolean hasNeighbors() {
         return false;
     }
 

@@ -9,7 +9,8 @@ import java.util.function.Predicate;
 
 /**
  * TCP links that can share a socket, so that one write serves many of them. Each has its own handshake, flow control and end.
- * A socket with one link carries the same bytes as one of {@link TcpTransport}. See {@code decisions/0002-multiplexing.md}.
+ * With a peer that does not multiplex, a socket carries the same bytes as one of {@link TcpTransport}. See
+ * {@code decisions/0002-multiplexing.md}.
  *
  * @param <F> the type of the frames, whose encoding must start with a byte below 128
  */

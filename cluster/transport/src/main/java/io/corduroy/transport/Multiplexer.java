@@ -135,16 +135,18 @@ abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits C
     @Override
     public final void onFrame(Link<Packet<F>> from, Packet<F> packet) {
         ChannelLink<F> link = channels.get(packet.channel());
-        if (link != null && !link.isOpening() && !(packet instanceof Packet.Open<F>) && accepts(packet)) {
+        if (link != null && !link.isOpening() && !(packet instanceof Packet.Open<F>) && accepts(packet, link)) {
             link.onPacket(packet);
         } else {
             onOtherPacket(packet);
         }
     }
 
-    /** Signals mean nothing until the socket is shared. */
-    private boolean accepts(Packet<F> packet) {
-        return shared || packet instanceof Packet.Incoming<F>;
+    /** A Mark means nothing before the first handshake, and a Close nothing until the socket is shared. */
+    private boolean accepts(Packet<F> packet, ChannelLink<F> link) {
+        return shared
+                || packet instanceof Packet.Incoming<F>
+                || (packet instanceof Packet.Mark<F> && link.isHandshakeDone());
     }
 
     /** Handles an Open, and what is not for an open channel. */

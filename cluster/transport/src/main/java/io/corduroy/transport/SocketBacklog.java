@@ -1,16 +1,23 @@
 package io.corduroy.transport;
 
 /**
- * How much of what its channels gave a shared socket may still be in the local send buffer: all that was queued after the last
+ * How much of what its channels gave a client's socket may still be in the local send buffer: all that was queued after the last
  * mark that the peer has returned. Its lock keeps the counts in the order of the socket's queue.
  */
 final class SocketBacklog {
-    /** Less than TCP's initial congestion window, so the operating system transmits this much at once. */
-    static final int MAX_BYTES = 12 << 10;
-
     private long queuedBytes;
     private long markedBytes;
     private long readBytes;
+    private volatile boolean counted;
+
+    /** The peer is known to return marks. */
+    void startCounting() {
+        counted = true;
+    }
+
+    boolean isCounted() {
+        return counted;
+    }
 
     /** Call with the lock held since the bytes were queued. */
     synchronized void onQueued(long bytes) {
@@ -28,11 +35,11 @@ final class SocketBacklog {
     }
 
     synchronized boolean isLarge() {
-        return queuedBytes - readBytes > MAX_BYTES;
+        return queuedBytes - readBytes > Link.CROWDED_BYTES;
     }
 
     /** Whether a mark should be sent now, so that it returns before the backlog counts as large. */
     synchronized boolean needsMark() {
-        return queuedBytes - markedBytes > MAX_BYTES / 2;
+        return queuedBytes - markedBytes > Link.CROWDED_BYTES / 2;
     }
 }

@@ -229,7 +229,7 @@ final class MultiplexingTest {
             assertThat(transmit(link).get(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
 
             for (Pair neighbor : neighbors) {
-                neighbor.client.link().send(Note.ofBytes(1, SocketBacklog.MAX_BYTES / 3));
+                neighbor.client.link().send(Note.ofBytes(1, Link.CROWDED_BYTES / 3));
                 neighbor.server.next();
             }
             assertThat(link.isCrowded()).isTrue();
@@ -244,12 +244,47 @@ final class MultiplexingTest {
     }
 
     @Test
+    void behindItsOwnDataALoneLinksFrameIsTransmittedOnlyWhenThePeerHasHandledIt() throws Exception {
+        try (Channels channels = listen()) {
+            Pair lone = open(channels, Optional.empty(), 1).get(0);
+            Link<Note> link = lone.client.link();
+            settle(link.loop());
+            pause(lone);
+
+            link.send(Note.ofBytes(1, Link.CROWDED_BYTES + 1));
+            assertThat(link.isCrowded()).isTrue();
+            assertThat(link.hasNeighbors()).isFalse();
+            CompletableFuture<Boolean> transmitted = transmit(link);
+            settle(link.loop());
+            assertThat(transmitted).isNotDone();
+
+            lone.server.link().resumeReading();
+            assertThat(transmitted.get(Recorder.TIMEOUT_S, TimeUnit.SECONDS)).isTrue();
+            assertThat(link.isCrowded()).isFalse();
+        }
+    }
+
+    @Test
+    void aServerThatDoesNotAnnounceChannelsGetsNoMarks() throws Exception {
+        welcome = Note.of(7, "an older welcome");
+        try (Channels channels = listen()) {
+            Pair lone = open(channels);
+            pause(lone);
+
+            lone.client.link().send(Note.ofBytes(1, Link.CROWDED_BYTES + 1));
+
+            assertThat(transmit(lone.client.link()).get(Recorder.TIMEOUT_S, TimeUnit.SECONDS))
+                    .isTrue();
+        }
+    }
+
+    @Test
     void closingALinkEndsTheWaitForTransmission() throws Exception {
         try (Channels channels = listen(Recorder.PATIENT, ChannelOutput.WINDOW_BYTES)) {
             Pair paused = open(channels);
             Pair neighbor = open(channels);
             pause(paused);
-            neighbor.client.link().send(Note.ofBytes(1, 2 * SocketBacklog.MAX_BYTES));
+            neighbor.client.link().send(Note.ofBytes(1, 2 * Link.CROWDED_BYTES));
             CompletableFuture<Boolean> transmitted = transmit(paused.client.link());
 
             paused.client.link().close("test");

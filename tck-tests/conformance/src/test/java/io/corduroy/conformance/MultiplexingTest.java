@@ -34,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A factory's connections share sockets and still behave as separate connections. */
@@ -187,15 +188,18 @@ class MultiplexingTest {
     }
 
     /** An acknowledgment that waits in the socket's buffer would die with the process. */
-    @Test
-    void behindANeighborsBulkDataTheNextMessageWaitsUntilTheBrokerHasTheAcknowledgment() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"true, neighbor", "true, itself", "false, itself"})
+    void behindBulkDataTheNextMessageWaitsUntilTheBrokerHasTheAcknowledgment(String multiplex, String sender)
+            throws Exception {
         try (SlowUplink uplink = new SlowUplink(URI.create(factory.getUrl()).getPort())) {
             factory.setUrl(uplink.url());
+            factory.setOption("multiplex", multiplex);
             connectAll();
             Connection direct = broker.connect();
             Broker.send(direct.createSession(), queue, "first");
             Broker.send(direct.createSession(), queue, "second");
-            Session bulk = neighborOfFirst(direct).createSession();
+            Session bulk = (sender.equals("neighbor") ? neighborOfFirst(direct) : connections.get(0)).createSession();
             MessageProducer producer = bulk.createProducer(bulk.createTopic("unheard"));
             producer.send(bulk.createMessage());
             producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
@@ -213,7 +217,7 @@ class MultiplexingTest {
 
             uplink.setStalled(true);
             producer.send(bulk.createTextMessage("x".repeat(20_000)));
-            Thread.sleep(200); // the send is asynchronous
+            uplink.awaitStalledData();
             stalled.countDown();
 
             assertThat(seen.poll(500, TimeUnit.MILLISECONDS)).isNull();

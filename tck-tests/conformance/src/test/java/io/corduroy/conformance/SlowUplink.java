@@ -7,16 +7,19 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** A loopback relay that passes at most 16 KiB per millisecond from each client to the server. */
 final class SlowUplink implements AutoCloseable {
     private static final int CHUNK_BYTES = 16 << 10;
+    private static final int SHORT_FRAME_BYTES = 256;
 
     private final ServerSocket listener = new ServerSocket();
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
+    private final CountDownLatch stalledData = new CountDownLatch(1);
     private volatile boolean stalled;
 
     SlowUplink(int serverPort) throws IOException {
@@ -32,6 +35,11 @@ final class SlowUplink implements AutoCloseable {
     /** While stalled, nothing reaches the server. */
     void setStalled(boolean isStalled) {
         stalled = isStalled;
+    }
+
+    /** Waits until the stall holds up more than a short frame. */
+    void awaitStalledData() throws InterruptedException {
+        stalledData.await();
     }
 
     private void accept(int serverPort) {
@@ -56,6 +64,9 @@ final class SlowUplink implements AutoCloseable {
                 to) {
             for (int count; (count = from.getInputStream().read(chunk)) >= 0; ) {
                 while (stalled && pauseNs > 0 && !to.isClosed()) {
+                    if (count + from.getInputStream().available() > SHORT_FRAME_BYTES) {
+                        stalledData.countDown();
+                    }
                     LockSupport.parkNanos(pauseNs);
                 }
                 to.getOutputStream().write(chunk, 0, count);

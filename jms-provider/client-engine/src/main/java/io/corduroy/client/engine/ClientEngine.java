@@ -132,6 +132,20 @@ public final class ClientEngine {
         registry.findSession(sessionId).ifPresentOrElse(session -> session.whenAcknowledged(action), action);
     }
 
+    /** The protocol version spoken with a partition's leader. */
+    public int version(int partition) {
+        return uplink.version(partition);
+    }
+
+    /** Whether more than about so many bytes of sends and acknowledgments are not confirmed, and so may be unread. */
+    public boolean hasMoreUnconfirmedThan(long limitBytes) {
+        long bytes = 0;
+        for (SessionState session : registry.sessions()) {
+            bytes += session.unconfirmedBytes(limitBytes - bytes);
+        }
+        return bytes > limitBytes;
+    }
+
     /** Whether requests for a partition are held back until it is attached again. */
     public boolean hasUnsentRequests(int partition) {
         return wire.findAttachment(partition).filter(Attachment::hasWaiting).isPresent();

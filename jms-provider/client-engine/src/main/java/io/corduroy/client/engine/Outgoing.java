@@ -11,6 +11,9 @@ sealed interface Outgoing permits PendingSend, PendingPiece {
     /** Whether it can be sent as far as its destination is concerned. */
     boolean isReady();
 
+    /** The size of the message or piece. */
+    int bytes();
+
     boolean isDone();
 
     /** Whether it needs neither be sent nor confirmed any more, because its transaction is over. */

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 
 /** A session: its producers by partition, its transaction, and what it waits for before it can be closed. */
 final class SessionState {
+    private static final int ACKNOWLEDGMENT_BYTES = 20;
 
     final int id;
     final NavigableMap<Integer, ProducerState> producers = new TreeMap<>();
@@ -106,6 +107,15 @@ final class SessionState {
             whenAcknowledged.clear();
             due.forEach(Runnable::run);
         }
+    }
+
+    /** About how many bytes of sends and acknowledgments are not confirmed. Stops counting above a limit. */
+    long unconfirmedBytes(long limit) {
+        long bytes = (long) ACKNOWLEDGMENT_BYTES * unconfirmedAcknowledgments;
+        for (ProducerState producer : producers.values()) {
+            bytes += producer.unconfirmedBytes(limit - bytes);
+        }
+        return bytes;
     }
 
     /** Runs an action once no acknowledgment is unconfirmed. */

@@ -1,6 +1,7 @@
 package io.corduroy.client.link;
 
 import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.transport.Link;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -81,11 +82,13 @@ final class AcknowledgmentWrites {
     }
 
     private void awaitTransmission(Waiter waiter, Link<?> link) {
-        if (link == leaving) {
+        if (link == leaving || isCrowdedAtVersion1(waiter.partition)) {
             engine.whenAcknowledged(waiter.sessionId, waiter.action);
         } else if (!link.isCrowded()) {
             link.whenTransmitted(() -> onTransmitted(waiter, link));
-        } else if (hasWaitedTooLong(link.loop().nowNs()) && (leaving == null || !leaving.isOpen())) {
+        } else if (link.hasNeighbors()
+                && hasWaitedTooLong(link.loop().nowNs())
+                && (leaving == null || !leaving.isOpen())) {
             crowdedNs = 0;
             leaving = link;
             // The confirmation shows that the broker has read all earlier acknowledgments too.
@@ -100,6 +103,11 @@ final class AcknowledgmentWrites {
                 onTransmitted(waiter, link);
             }));
         }
+    }
+
+    /** Such a broker does not report what it has read, except by confirming it. */
+    private boolean isCrowdedAtVersion1(int partition) {
+        return engine.version(partition) < ProtocolVersion.V2 && engine.hasMoreUnconfirmedThan(Link.CROWDED_BYTES);
     }
 
     private boolean hasWaitedTooLong(long nowNs) {

@@ -180,7 +180,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         whenGone.forEach(Runnable::run);
         whenGone.clear();
         if (wasClient && reason.equals(CloseReason.CHANNEL_CLOSED)) {
-            logConnection("client left a shared socket to reconnect: client={} peer={}", describe(), from.peer());
+            logConnection("client closed its channel to reconnect: client={} peer={}", describe(), from.peer());
         } else if (wasClient) {
             counters.lost.increment();
             logConnection("connection lost: client={} peer={} reason={}", describe(), from.peer(), reason);
