@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cuts what a socket gave into frames. A frame that lies whole in one piece of input is not copied; one that does not is
- * gathered in a buffer that grows with what has really arrived, up to the announced length, which was checked before.
+ * gathered in the loop's spare buffer, or in one that grows with what has really arrived, up to the announced length, which was
+ * checked before.
  *
  * <p>For each piece of input {@link #next} is called until it answers null; a frame's bytes are valid until the next call.
  */
@@ -17,6 +18,7 @@ final class FrameCutter {
     private static final int GROWTH = 4;
 
     private final ByteBufAllocator allocator;
+    private final SpareBuffer spare;
     private int maxFrameBytes;
     private boolean first = true;
 
@@ -27,7 +29,8 @@ final class FrameCutter {
     private @Nullable ByteBuffer view; // of the input under way: one object for all the frames in it
     private int viewEnd; // where the view has the input's last byte, whatever has been read of it
 
-    FrameCutter(ByteBufAllocator allocator, int maxFrameBytes) {
+    FrameCutter(ByteBufAllocator allocator, SpareBuffer spare, int maxFrameBytes) {
+        this.spare = spare;
         this.allocator = allocator;
         this.maxFrameBytes = maxFrameBytes;
     }
@@ -60,7 +63,10 @@ final class FrameCutter {
         headerCount = 0;
         first = false;
         if (in.readableBytes() < length) {
-            ByteBuf start = allocator.buffer(Math.min(length, Math.max(in.readableBytes(), FIRST_PART_BYTES)), length);
+            ByteBuf start = spare.take(length);
+            if (start == null) {
+                start = allocator.buffer(Math.min(length, Math.max(in.readableBytes(), FIRST_PART_BYTES)), length);
+            }
             gathered = start;
             return gather(start, in);
         }
@@ -142,7 +148,7 @@ final class FrameCutter {
 
     private void releaseSpent() {
         if (spent != null) {
-            spent.release();
+            spare.recycle(spent);
             spent = null;
         }
     }

@@ -31,6 +31,7 @@ final class NettyLoop implements Loop {
     private final ArrayDeque<Runnable> flushes = new ArrayDeque<>();
     private final Set<OwnedLink> links = new LinkedHashSet<>();
     private final FrameBatch batch = new FrameBatch();
+    private final SpareBuffer spareBuffer = new SpareBuffer();
     private boolean endOfTurnAsked;
 
     /** What a loop closes before it stops. */
@@ -123,6 +124,11 @@ final class NettyLoop implements Loop {
         return batch;
     }
 
+    /** On the loop's thread only. */
+    SpareBuffer spareBuffer() {
+        return spareBuffer;
+    }
+
     /** Timers that are neither due, done nor cancelled. */
     int timerCount() {
         return timers.get();
@@ -143,7 +149,10 @@ final class NettyLoop implements Loop {
 
     void closeLinks() {
         try {
-            execute(() -> new ArrayList<>(links).forEach(OwnedLink::onLoopStopping));
+            execute(() -> {
+                spareBuffer.close();
+                new ArrayList<>(links).forEach(OwnedLink::onLoopStopping);
+            });
         } catch (RejectedExecutionException e) {
             LOG.debug("the event loop is already stopped", e);
         }

@@ -202,14 +202,11 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         loop.add(this);
         ctx = socket;
         peer = TcpErrors.text(socket.channel().remoteAddress());
-        receiver = new TcpReceiver<>(
-                codec,
-                handler,
-                socket.alloc(),
-                handshakeDone
-                        ? codec.maxFrameBytes()
-                        : Math.min(options.handshakeMaxFrameBytes(), codec.maxFrameBytes()),
-                this::onMalformed);
+        int maxFrameBytes = handshakeDone
+                ? codec.maxFrameBytes()
+                : Math.min(options.handshakeMaxFrameBytes(), codec.maxFrameBytes());
+        FrameCutter cutter = new FrameCutter(socket.alloc(), loop.spareBuffer(), maxFrameBytes);
+        receiver = new TcpReceiver<>(codec, handler, cutter, this::onMalformed);
         if (options.handshakeTimeoutMs() > 0 && !handshakeDone) {
             handshakeTimer = loop.schedule(options.handshakeTimeoutMs(), this::onHandshakeTimeout);
         }

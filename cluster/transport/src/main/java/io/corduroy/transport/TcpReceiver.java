@@ -1,7 +1,6 @@
 package io.corduroy.transport;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
@@ -26,15 +25,10 @@ final class TcpReceiver<F> {
     private boolean burst; // frames were handed out since the last turn's end
     private boolean stopped;
 
-    TcpReceiver(
-            FrameCodec<F> codec,
-            HandlerCalls<F> handler,
-            ByteBufAllocator allocator,
-            int maxFrameBytes,
-            Consumer<String> onMalformed) {
+    TcpReceiver(FrameCodec<F> codec, HandlerCalls<F> handler, FrameCutter cutter, Consumer<String> onMalformed) {
         this.codec = codec;
         this.handler = handler;
-        this.cutter = new FrameCutter(allocator, maxFrameBytes);
+        this.cutter = cutter;
         this.onMalformed = onMalformed;
     }
 

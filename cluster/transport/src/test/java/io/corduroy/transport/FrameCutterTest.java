@@ -23,11 +23,13 @@ final class FrameCutterTest {
     private static final int MAX = 1_000_000;
 
     private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
-    private final FrameCutter cutter = new FrameCutter(allocator, MAX);
+    private final SpareBuffer spare = new SpareBuffer();
+    private final FrameCutter cutter = new FrameCutter(allocator, spare, MAX);
 
     @AfterEach
     void leavesNoMemoryBehind() {
         cutter.release();
+        spare.close();
         assertThat(usedBytes()).isZero();
     }
 
@@ -52,6 +54,23 @@ final class FrameCutterTest {
                 frames.addAll(cut(slice(wire, j, wire.length)));
                 assertThat(frames).as("split at %s and %s", i, j).containsExactly("alpha", "b", "gamma");
             }
+        }
+    }
+
+    @Test
+    void keepsOneBufferForLargeFramesOfAnyLength() throws Exception {
+        int longest = 0;
+        for (int extra : new int[] {100, 50, 200, 0, 200}) {
+            String text = String.valueOf((char) ('a' + extra / 50)).repeat(SpareBuffer.MIN_BYTES + extra);
+            byte[] wire = wire(text);
+
+            assertThat(cut(slice(wire, 0, 100))).isEmpty();
+            if (text.length() <= longest) {
+                assertThat(usedBytes()).as("nothing is allocated").isEqualTo(longest);
+            }
+            assertThat(cut(slice(wire, 100, wire.length))).containsExactly(text);
+            longest = Math.max(longest, text.length());
+            assertThat(usedBytes()).isEqualTo(longest);
         }
     }
 
