@@ -2,7 +2,6 @@ package io.corduroy.load.bench;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,8 +46,11 @@ record Cost(long cpuMs, long residentKib, long waits) {
     private static long waitsOf(Path thread) throws IOException {
         try {
             return number(thread.resolve("status"), "voluntary_ctxt_switches:");
-        } catch (NoSuchFileException e) {
-            return 0; // has ended meanwhile
+        } catch (IOException e) {
+            if (!Files.exists(thread)) {
+                return 0; // has ended meanwhile
+            }
+            throw e;
         }
     }
 
