@@ -195,6 +195,9 @@ final class ProducerState {
 
     void onConfirmed(PieceConfirmed frame) {
         for (Outgoing send : unconfirmed) {
+            if (send.sequence() > frame.sequence()) {
+                break;
+            }
             if (send instanceof PendingPiece piece
                     && piece.sequence() == frame.sequence()
                     && piece.piece <= frame.piece()) {
@@ -207,6 +210,9 @@ final class ProducerState {
     /** Fails the send, or the pieces that were to become it. */
     void onRejected(SendRejected frame, Failure failure) {
         for (Outgoing send : unconfirmed) {
+            if (send.sequence() > frame.sequence()) {
+                break;
+            }
             if (send.sequence() == frame.sequence()) {
                 send.onFailed(failure);
                 if (frame.code() == ErrorCode.DESTINATION_UNKNOWN && send instanceof PendingSend message) {
