@@ -12,6 +12,10 @@
 
     <dependencies>
         <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-transport</artifactId>
+        </dependency>
+        <dependency>
             <groupId>jakarta.jms</groupId>
             <artifactId>jakarta.jms-api</artifactId>
         </dependency>

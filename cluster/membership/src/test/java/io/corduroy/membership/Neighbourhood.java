@@ -1,8 +1,8 @@
 package io.corduroy.membership;
 
 import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,25 +11,8 @@ import java.util.function.Consumer;
 
 /** Up to three nodes on loopback, each at a port that is its own. */
 final class Neighbourhood implements AutoCloseable {
-    private final List<Integer> ports = freePorts(3);
+    private final List<Integer> ports = List.of(LocalPorts.reserve(2), LocalPorts.reserve(2), LocalPorts.reserve(2));
     private final List<NodeWatch> open = new ArrayList<>();
-
-    private static List<Integer> freePorts(int count) {
-        List<ServerSocket> sockets = new ArrayList<>();
-        try {
-            while (sockets.size() < count) {
-                sockets.add(new ServerSocket(0));
-            }
-            List<Integer> ports = new ArrayList<>();
-            for (ServerSocket socket : sockets) {
-                ports.add(socket.getLocalPort());
-                socket.close();
-            }
-            return ports;
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     int port(int node) {
         return ports.get(node - 1);

@@ -40,7 +40,8 @@ final class ConnectTest {
 
     @Test
     void nobodyListening() throws Exception {
-        TcpListener gone = tcp().listen(loops, ANY_PORT, link -> new Recorder());
+        InetSocketAddress reserved = new InetSocketAddress(InetAddress.getLoopbackAddress(), LocalPorts.reserve());
+        TcpListener gone = tcp().listen(loops, reserved, link -> new Recorder());
         gone.close();
         gone.close();
         Link<Note> link = tcp().connect(loops.next(), localhost(gone.port()), handler);

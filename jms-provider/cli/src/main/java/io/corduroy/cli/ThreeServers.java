@@ -2,9 +2,8 @@ package io.corduroy.cli;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ final class ThreeServers implements AutoCloseable {
     private static final int PARTITIONS = 6;
     private static final Pattern LEADS = Pattern.compile("partition (\\d+): this node leads, epoch (\\d+)");
     /** Nodes use the port that they are told, and the next one. */
-    private static final int[] OFFSETS = {0, 1};
+    private static final int PEER_PORTS = 2;
 
     private final Path directory;
     private final List<Integer> clientPorts = new ArrayList<>();
@@ -33,37 +32,12 @@ final class ThreeServers implements AutoCloseable {
         this.directory = directory;
         List<String> addresses = new ArrayList<>();
         for (int node = 1; node <= COUNT; node++) {
-            clientPorts.add(freePort(0));
-            addresses.add(node + "=127.0.0.1:" + freePort(OFFSETS));
+            clientPorts.add(LocalPorts.reserve());
+            addresses.add(node + "=127.0.0.1:" + LocalPorts.reserve(PEER_PORTS));
         }
         nodes = String.join(",", addresses);
         for (int node = 1; node <= COUNT; node++) {
             processes.add(start(node));
-        }
-    }
-
-    /** A port that is free now, and so are those at the given distances behind it. */
-    private static int freePort(int... offsets) throws IOException {
-        while (true) {
-            int port;
-            try (ServerSocket any = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                port = any.getLocalPort();
-            }
-            boolean free = true;
-            for (int offset : offsets) {
-                free &= isFree(port + offset);
-            }
-            if (free) {
-                return port;
-            }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException | IllegalArgumentException e) {
-            return false; // somebody has it, or there is none of that number
         }
     }
 

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.JMSSecurityException;
@@ -171,7 +172,7 @@ class AclCommandTest {
     @Test
     @Tag("full")
     void aNodeThatMissedTheRulesNeverServesWithoutThem() throws Exception {
-        int port = ClusterRepairTest.freePorts();
+        int port = LocalPorts.reserve(8);
         try (SecuredNode second = member(2, port);
                 SecuredNode third = member(3, port)) {
             try (SecuredNode first = member(1, port)) {

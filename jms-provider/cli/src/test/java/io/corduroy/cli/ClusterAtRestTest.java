@@ -7,9 +7,8 @@ import io.corduroy.server.Node;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -42,26 +40,8 @@ class ClusterAtRestTest {
 
     ClusterAtRestTest() {
         for (int node = 1; node <= COUNT; node++) {
-            clientPorts.add(freePort());
-            addresses.add(node + "=127.0.0.1:" + freePort());
-        }
-    }
-
-    /** It and the next one, which a node uses as well; below those that the system gives to outgoing connections. */
-    private static int freePort() {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(10_000, 32_000);
-            if (isFree(port) && isFree(port + 1)) {
-                return port;
-            }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false; // somebody has it
+            clientPorts.add(LocalPorts.reserve());
+            addresses.add(node + "=127.0.0.1:" + LocalPorts.reserve(2));
         }
     }
 

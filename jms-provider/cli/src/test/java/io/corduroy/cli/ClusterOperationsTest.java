@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -32,7 +33,7 @@ class ClusterOperationsTest extends OperationsContract {
     private static final Path MONITORING =
             Path.of("../distribution/src/main/dist/monitoring").toAbsolutePath();
     /** Two peer ports and a metrics port per node, and one for Prometheus. */
-    private static final int FIRST_PORT = ClusterRepairTest.freePorts();
+    private static final int FIRST_PORT = LocalPorts.reserve(12);
 
     private static final Map<Integer, ServerProcess> SERVERS = new TreeMap<>();
     private static final Map<Integer, String> URLS = new TreeMap<>();

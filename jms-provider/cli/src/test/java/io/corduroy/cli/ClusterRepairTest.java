@@ -7,11 +7,10 @@ import io.corduroy.server.cluster.ClusterHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaHealth;
 import io.corduroy.server.cluster.ClusterHealth.ReplicaState;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +40,7 @@ class ClusterRepairTest {
     @TempDir
     private Path directory;
 
-    private final int firstPort = freePorts();
+    private final int firstPort = LocalPorts.reserve(PORTS);
     private final Map<Integer, Node> running = new TreeMap<>();
     private final List<String> settings =
             new ArrayList<>(List.of("node.partitions=1", "log.segment-size=8MiB", "cluster.scrub-interval=100ms"));
@@ -163,23 +160,6 @@ class ClusterRepairTest {
     }
 
     // Nodes
-
-    static int freePorts() {
-        while (true) {
-            int first = ThreadLocalRandom.current().nextInt(10_000, 32_000);
-            if (IntStream.range(first, first + PORTS).allMatch(ClusterRepairTest::isFree)) {
-                return first;
-            }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
-    }
 
     private String address(int slot, int offset) {
         return "127.0.0.1:" + (firstPort + 3 * (slot - 1) + offset);

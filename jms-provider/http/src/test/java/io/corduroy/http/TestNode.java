@@ -7,10 +7,10 @@ import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,12 +25,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** A node on free loopback ports, and an HTTP client for it. */
 final class TestNode implements AutoCloseable {
@@ -87,26 +85,14 @@ final class TestNode implements AutoCloseable {
         return "login.users=" + directory.resolve("users");
     }
 
-    /** The setting for three nodes. Each uses two adjacent ports, taken from below the ephemeral range. */
+    /** The setting for three nodes. Each uses two adjacent ports. */
     static String clusterNodes() {
-        int first = new Random()
-                .ints(100, 20_000, 30_000)
-                .filter(port -> IntStream.range(port, port + 6).allMatch(TestNode::isFree))
-                .findFirst()
-                .orElseThrow();
+        int first = LocalPorts.reserve(6);
         return "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(first, first + 2, first + 4);
     }
 
     static TestNode member(int id, String clusterNodes, Path directory) throws IOException {
         return new TestNode("node.id=" + id, clusterNodes, "node.data=" + directory.resolve("node-" + id));
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     static String basic(String user) {

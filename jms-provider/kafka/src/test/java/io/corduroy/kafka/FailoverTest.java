@@ -3,18 +3,14 @@ package io.corduroy.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.server.Node;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.corduroy.transport.LocalPorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.junit.jupiter.api.Tag;
@@ -33,11 +29,7 @@ class FailoverTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void clientsFollowLeadersWhenTheirBootstrapNodeStops(boolean idempotent, @TempDir Path directory) throws Exception {
-        int port = new Random()
-                .ints(100, 20_000, 30_000)
-                .filter(first -> IntStream.range(first, first + 6).allMatch(FailoverTest::isFree))
-                .findFirst()
-                .orElseThrow();
+        int port = LocalPorts.reserve(6);
         String members =
                 "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
         List<Node> nodes = new ArrayList<>();
@@ -84,13 +76,5 @@ class FailoverTest {
 
     private static ProducerRecord<byte[], byte[]> record(int number) {
         return new ProducerRecord<>("moving", number % PARTITIONS, null, Clients.utf8(String.valueOf(number)));
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
     }
 }

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.JMSContext;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -130,10 +129,7 @@ class TopicAdministrationTest extends SharedBroker {
 
     @Test
     void advertisesTheConfiguredAddressAndCreatesNothingIfAutoCreationIsOff() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = LocalPorts.reserve();
         try (TestBroker strict = TestBroker.start(Map.of(
                         "destinations.auto-create",
                         "false",

@@ -10,13 +10,12 @@ import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.server.link.RawClient;
+import io.corduroy.transport.LocalPorts;
 import io.corduroy.transport.Loops;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -43,9 +42,7 @@ class NodeMetricsTest {
 
     @BeforeEach
     void startWithThreeQueues() throws Exception {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            httpPort = free.getLocalPort();
-        }
+        httpPort = LocalPorts.reserve();
         node = Node.start(NodeConfig.defaults()
                 .with(Settings.NODE_DATA, Optional.of(directory))
                 .with(Settings.METRICS_MAX_DESTINATIONS, 1)

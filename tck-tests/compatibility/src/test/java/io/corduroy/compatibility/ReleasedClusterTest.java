@@ -3,16 +3,13 @@ package io.corduroy.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,7 +63,7 @@ final class ReleasedClusterTest {
     }
 
     private String startCluster(Build build, Path directory) throws IOException {
-        int port = freePorts(6);
+        int port = LocalPorts.reserve(6);
         String peers = "cluster.nodes=1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(port, port + 2, port + 4);
         for (int id = 1; id <= 3; id++) {
             BrokerProcess node = build.server(directory.resolve("node-" + id), "node.id=" + id, peers);
@@ -93,22 +90,5 @@ final class ReleasedClusterTest {
             upgrade = current.corduroy("cluster", "upgrade", "--url", url);
         } while (upgrade.status() != 0 && System.nanoTime() - deadlineNs < 0);
         upgrade.succeeded();
-    }
-
-    /** The first of consecutive free ports below the ephemeral range; a node uses two. */
-    private static int freePorts(int count) {
-        return ThreadLocalRandom.current()
-                .ints(100, 20_000, 32_000)
-                .filter(first -> IntStream.range(first, first + count).allMatch(ReleasedClusterTest::isFree))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException e) {
-            return false;
-        }
     }
 }

@@ -8,6 +8,7 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.jndi.CorduroyInitialContextFactory;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSContext;
@@ -249,8 +250,9 @@ class MigratedApplicationTest {
 
     @Test
     void sendTimeoutsFailTheSendAndKeepTheConnection(@TempDir Path data) throws Exception {
-        Node first = Node.start(listeningOn("127.0.0.1:0").with("node.data", data.toString(), "test"));
-        String at = first.listen().replace("corduroy://", "");
+        String at = "127.0.0.1:" + LocalPorts.reserve();
+        Node first = Node.start(listeningOn(at).with("node.data", data.toString(), "test"));
+        first.listen();
         try (Connection gated = connect("failover:(tcp://" + at + ")?timeout=50&jms.sendTimeout=300")) {
             Session session = gated.createSession();
             Queue queue = session.createQueue("q");

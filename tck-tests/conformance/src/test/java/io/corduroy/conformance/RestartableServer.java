@@ -3,8 +3,8 @@ package io.corduroy.conformance;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,9 +40,7 @@ interface RestartableServer extends AutoCloseable {
 
         InThisProcess(Path directory) throws IOException {
             this.directory = directory;
-            try (ServerSocket socket = new ServerSocket(0)) {
-                this.port = socket.getLocalPort();
-            }
+            this.port = LocalPorts.reserve();
             this.node = startNode();
         }
 

@@ -8,6 +8,7 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.InvalidDestinationException;
@@ -18,8 +19,6 @@ import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.Topic;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -166,10 +165,7 @@ class SharedLinkTest {
 
     @Test
     void whoWaitsForTheFirstOneHearsThatNobodyAnswers() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = LocalPorts.reserve();
         CorduroyConnectionFactory nowhere = new CorduroyConnectionFactory("corduroy://127.0.0.1:" + port);
         nowhere.setSharedLink(true);
 

@@ -9,7 +9,6 @@ import ch.qos.logback.core.AppenderBase;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.faults.cluster.Leaders;
-import io.corduroy.faults.cluster.Servers;
 import io.corduroy.harness.DeliveryHistory;
 import io.corduroy.log.storage.FileStorage;
 import io.corduroy.protocol.AdminColumn;
@@ -20,6 +19,7 @@ import io.corduroy.server.Node;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.Authenticator;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -64,8 +64,8 @@ class RollingUpgradeTest {
     RollingUpgradeTest() throws IOException {
         directory = Files.createTempDirectory(Path.of(System.getProperty("work.dir", "target")), "upgrade-");
         for (int node : NODES) {
-            clientPorts.put(node, Servers.freePort());
-            peerPorts.put(node, Servers.freePort());
+            clientPorts.put(node, LocalPorts.reserve());
+            peerPorts.put(node, LocalPorts.reserve(2));
         }
     }
 

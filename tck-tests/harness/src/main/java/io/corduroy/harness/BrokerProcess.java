@@ -1,10 +1,9 @@
 package io.corduroy.harness;
 
+import io.corduroy.transport.LocalPorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +44,6 @@ public final class BrokerProcess implements AutoCloseable {
      * @param dataDirectory where its logs live; created if missing
      * @param jvmOptions such as {@code -Xmx256m}
      * @param serverOptions further options of {@code server start}
-     * @throws IOException if no port is free
      */
     public BrokerProcess(Path dataDirectory, List<String> jvmOptions, List<String> serverOptions) throws IOException {
         this(SERVER, dataDirectory, jvmOptions, serverOptions);
@@ -58,11 +56,10 @@ public final class BrokerProcess implements AutoCloseable {
      * @param dataDirectory as above
      * @param jvmOptions as above
      * @param serverOptions as above
-     * @throws IOException if no port is free
      */
     public BrokerProcess(String mainClass, Path dataDirectory, List<String> jvmOptions, List<String> serverOptions)
             throws IOException {
-        this(mainClass, List.of(), "127.0.0.1:" + freePort(), dataDirectory, jvmOptions, serverOptions);
+        this(mainClass, List.of(), "127.0.0.1:" + LocalPorts.reserve(), dataDirectory, jvmOptions, serverOptions);
     }
 
     /**
@@ -309,12 +306,6 @@ public final class BrokerProcess implements AutoCloseable {
             return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
         } catch (IOException e) {
             return "(no log: " + e.getMessage() + ")";
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }

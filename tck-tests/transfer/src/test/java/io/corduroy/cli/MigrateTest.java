@@ -2,11 +2,9 @@ package io.corduroy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import java.io.File;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -165,10 +163,8 @@ class MigrateTest extends TransferFixture {
         return address;
     }
 
-    private static String freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "tcp://127.0.0.1:" + socket.getLocalPort();
-        }
+    private static String freeAddress() {
+        return "tcp://127.0.0.1:" + LocalPorts.reserve();
     }
 
     private static List<String> command(String queue, String kind, String from) {

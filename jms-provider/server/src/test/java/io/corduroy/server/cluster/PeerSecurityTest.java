@@ -10,11 +10,11 @@ import io.corduroy.replication.wire.PeerFrame.Hello;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
 import io.corduroy.transport.Loops;
 import io.corduroy.transport.TlsOptions;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -47,11 +47,7 @@ class PeerSecurityTest {
     private final List<PeerLinks> open = new ArrayList<>();
 
     private static ListenAddress free() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new ListenAddress("127.0.0.1", socket.getLocalPort());
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+        return new ListenAddress("127.0.0.1", LocalPorts.reserve());
     }
 
     private static NodeConfig config(String... assignments) {

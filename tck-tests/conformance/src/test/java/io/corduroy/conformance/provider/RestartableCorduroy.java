@@ -3,8 +3,8 @@ package io.corduroy.conformance.provider;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +17,7 @@ final class RestartableCorduroy implements RestartableBroker {
 
     RestartableCorduroy(Path directory) throws IOException {
         this.directory = directory;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            this.port = socket.getLocalPort();
-        }
+        this.port = LocalPorts.reserve();
         start();
     }
 

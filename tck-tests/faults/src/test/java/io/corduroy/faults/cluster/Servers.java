@@ -1,16 +1,14 @@
 package io.corduroy.faults.cluster;
 
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -22,8 +20,6 @@ import java.util.stream.Stream;
 public final class Servers implements AutoCloseable {
     private static final Pattern VIEW = Pattern.compile("nodes: cluster=\\S+ nodes=\\[([\\d, ]*)]");
     private static final long STOP_MS = 60_000;
-    private static final int FIRST_PORT = 10_000;
-    private static final int LAST_PORT = 32_000;
 
     private final List<BrokerProcess> nodes = new ArrayList<>();
     /** How long each one's log was when it was last started. */
@@ -84,27 +80,14 @@ public final class Servers implements AutoCloseable {
             Path directory, int founders, int later, List<String> jvmOptions, String... settings) throws IOException {
         List<Place> places = new ArrayList<>();
         for (int node = 1; node <= founders + later; node++) {
-            places.add(new Place(List.of(), "127.0.0.1", freePort(), freePort(), directory.resolve("node-" + node)));
+            places.add(new Place(
+                    List.of(),
+                    "127.0.0.1",
+                    LocalPorts.reserve(),
+                    LocalPorts.reserve(2),
+                    directory.resolve("node-" + node)));
         }
         return new Servers(places, founders, jvmOptions, List.of(settings));
-    }
-
-    /** Below those that the system gives to outgoing connections: it may be long until the server is started, or started again. */
-    public static int freePort() {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT);
-            if (isFree(port) && isFree(port + 1)) { // a node uses both
-                return port;
-            }
-        }
-    }
-
-    private static boolean isFree(int port) {
-        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-            return socket.isBound();
-        } catch (IOException | IllegalArgumentException e) {
-            return false; // somebody has it, or there is none of that number
-        }
     }
 
     /** What clients connect to who want to reach all nodes. */

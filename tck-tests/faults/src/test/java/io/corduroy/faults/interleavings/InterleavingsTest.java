@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +38,6 @@ class InterleavingsTest {
     private int port;
     private Node node;
 
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     private void startNode() throws IOException {
         node = Node.start(NodeConfig.defaults()
                 .with("node.data", directory.toString(), "test")
@@ -56,7 +50,7 @@ class InterleavingsTest {
     void nothingHangsAndNothingIsLostWhateverIsClosedStoppedRolledBackOrCutOff() throws Exception {
         Long only = Long.getLong("interleaving");
         SplittableRandom seeds = new SplittableRandom(Long.getLong("seed", System.nanoTime()));
-        port = freePort();
+        port = LocalPorts.reserve();
         startNode();
         try (CuttingProxy proxy = new CuttingProxy(port)) {
             CorduroyConnectionFactory factory =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.Session;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ class TemporaryQueuesTest {
     @Test
     @Timeout(60)
     void areDeletedThoughTheAnswerIsLostWithTheLink() throws Exception {
-        int port = InterleavingsTest.freePort();
+        int port = LocalPorts.reserve();
         AtomicBoolean over = new AtomicBoolean();
         try (Node node = Node.start(NodeConfig.defaults().with("listen.address", "localhost:" + port, "test"));
                 CuttingProxy proxy = new CuttingProxy(port)) {

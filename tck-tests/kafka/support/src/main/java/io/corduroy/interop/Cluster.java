@@ -1,6 +1,7 @@
 package io.corduroy.interop;
 
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,10 +24,10 @@ public final class Cluster implements AutoCloseable {
         this.directory = directory;
         List<String> peers = new ArrayList<>();
         for (int id = 1; id <= size; id++) {
-            peers.add(id + "=127.0.0.1:" + Ports.freePair());
+            peers.add(id + "=127.0.0.1:" + LocalPorts.reserve(2));
         }
         for (int id = 1; id <= size; id++) {
-            int port = Ports.freePair();
+            int port = LocalPorts.reserve(2);
             kafkaPorts.add(port);
             List<String> all = new ArrayList<>(List.of(settings));
             all.add("kafka.address=127.0.0.1:" + port);

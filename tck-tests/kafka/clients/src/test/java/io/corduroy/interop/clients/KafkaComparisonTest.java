@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.interop.Checkout;
 import io.corduroy.interop.Cluster;
-import io.corduroy.interop.Ports;
 import io.corduroy.interop.Program;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class KafkaComparisonTest {
 
     @Test
     void differsFromKafkaOnlyAsDocumented(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-        int port = Ports.freePair();
+        int port = LocalPorts.reserve(2);
         Map<String, String> ours;
         Map<String, String> theirs;
         try (Program kafka = ApacheKafka.start(directory, port);
