@@ -10,6 +10,7 @@ import io.corduroy.metadata.Fact.Placed;
 import io.corduroy.metadata.Fact.Recovered;
 import io.corduroy.metadata.Fact.Upgraded;
 import io.corduroy.replication.Promise;
+import io.corduroy.replication.Release;
 import io.corduroy.replication.RestingReplica;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,7 +63,9 @@ public final class RestingImage {
         List<Fact> facts = new ArrayList<>();
         facts.add(image.id() == 0 ? new Founded(disk) : new Recovered(image.id() + 1));
         if (counts.hasGrown()) {
-            facts.add(new Upgraded(ClusterSettings.LEVEL));
+            // A standalone server writes the newest level, so a cluster that begins with its logs must too.
+            facts.add(
+                    new Upgraded(image.id() == 0 ? Release.present("").levels().newest() : ClusterSettings.LEVEL));
             facts.add(new Grown(counts));
         }
         for (int partition = 1; partition <= counts.created(); partition++) {

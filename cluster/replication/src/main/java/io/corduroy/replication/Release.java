@@ -13,7 +13,7 @@ public record Release(String product, VersionRange protocol, VersionRange levels
     private static final VersionRange PROTOCOL = new VersionRange(1, 1);
 
     /** What came with which level is listed in {@code cluster/metadata/decisions/0003-rolling-upgrades.md}. */
-    private static final VersionRange LEVELS = new VersionRange(1, 2);
+    private static final VersionRange LEVELS = new VersionRange(1, 3);
 
     /** This program. */
     public static Release present(String product) {

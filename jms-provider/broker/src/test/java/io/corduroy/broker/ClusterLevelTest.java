@@ -5,18 +5,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.RecordType;
+import io.corduroy.broker.record.RecordWriter;
+import io.corduroy.protocol.DestinationSettings;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterLevelTest {
     // The header of a new partition's state (item, version, log ID, six counters, from version 2 the level), then the
     // end.
     private static final String STATE_VERSION_1 = "01010000000000c0ffee0101010101010b";
     private static final String STATE_VERSION_2 = "01020000000000c0ffee010101010101020b";
+    private static final String STATE_VERSION_3 = "01030000000000c0ffee010101010101030b";
 
     private final TestPartition partition = TestPartition.atLevel(ClusterLevel.L1);
 
@@ -38,6 +45,37 @@ class ClusterLevelTest {
 
         assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_2));
         partition.assertRebuilt();
+
+        partition.level = ClusterLevel.L3;
+        partition.settle();
+
+        assertThat(partition.engine.state().stateHash()).isEqualTo(hashOf(STATE_VERSION_3));
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void whatNoReleasedLevelHasBelongsToLevel3() {
+        assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L1))
+                .hasSize(RecordType.RESTED)
+                .endsWith(RecordType.RESTED);
+        assertThat(IntStream.range(1, 128).filter(type -> ClusterLevel.ofRecord(type) == ClusterLevel.L2))
+                .containsExactly(34, 35, 40, 41, 42, 43, 60, 61, 62, 70, 71, 72, 73, 74, 80, 81, 82);
+        assertThat(ClusterLevel.ofRecord(36)).isEqualTo(ClusterLevel.L3);
+        assertThat(ClusterLevel.ofSetting("partitions")).isEqualTo(ClusterLevel.L1);
+        assertThat(ClusterLevel.ofSetting("paused")).isEqualTo(ClusterLevel.L2);
+        assertThat(ClusterLevel.ofSetting("a-later-setting")).isEqualTo(ClusterLevel.L3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ClusterLevel.L1, ClusterLevel.L2})
+    void aRecordLeavesOutNewerSettingsThatHaveTheirDefaults(int level) {
+        Map<String, String> known = DestinationSettings.DEFAULTS.toMap();
+        known.keySet().removeIf(key -> ClusterLevel.ofSetting(key) > level);
+
+        assertThat(new RecordWriter(() -> level).destinationAltered(1, DestinationSettings.DEFAULTS.toMap()))
+                .isEqualTo(new RecordWriter().destinationAltered(1, known));
+        assertThat(ClusterLevel.problemOf(Map.of("a-later-setting", "1"), level).orElseThrow())
+                .startsWith("setting a-later-setting requires cluster level 3");
     }
 
     @Test
@@ -79,6 +117,6 @@ class ClusterLevelTest {
         assertThatThrownBy(() -> journal.append(journal.write.destinationReplaced(1, TestClient.ORDERS, Map.of())))
                 .hasMessageContaining("requires cluster level 2");
         assertThatThrownBy(() -> journal.write.destinationAltered(1, Map.of("a-later-setting", "1")))
-                .hasMessageContaining("requires cluster level 2");
+                .hasMessageContaining("requires cluster level 3");
     }
 }

@@ -1,6 +1,8 @@
 package io.corduroy.protocol;
 
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /** Versions of the protocol that this build speaks; see {@code decisions/0001-frames.md} for when one is added. */
 public final class ProtocolVersion {
@@ -11,12 +13,32 @@ public final class ProtocolVersion {
     /** Version 2. */
     public static final int V2 = 2;
 
+    /** Version 3. */
+    public static final int V3 = 3;
+
     /** The newest that is spoken. */
-    public static final int NEWEST = V2;
+    public static final int NEWEST = V3;
 
     private static final int LAST_V1_CLIENT_TYPE = 32;
     private static final int FIRST_SERVER_TYPE = 64;
     private static final int LAST_V1_SERVER_TYPE = 82;
+
+    private static final Set<String> V1_SETTINGS = Set.of(
+            "max-deliveries",
+            "redelivery-delay",
+            "redelivery-backoff",
+            "redelivery-max-delay",
+            "dead-letter-queue",
+            "expiry-queue",
+            "exclusive",
+            "durability",
+            "max-messages",
+            "max-bytes",
+            "retention-time",
+            "retention-size",
+            "duplicate-ids",
+            "partitions");
+    private static final Set<String> V2_SETTINGS = Set.of("paused", "layout", "stream");
 
     private ProtocolVersion() {}
 
@@ -37,8 +59,29 @@ public final class ProtocolVersion {
         return newest >= Math.max(ownOldest, peerOldest) ? OptionalInt.of(newest) : OptionalInt.empty();
     }
 
-    /** The version that introduced a frame type. */
+    /** The version that introduced a frame type. Numbers that no earlier version uses belong to the newest. */
     public static int ofFrameType(int type) {
-        return type <= (type < FIRST_SERVER_TYPE ? LAST_V1_CLIENT_TYPE : LAST_V1_SERVER_TYPE) ? OLDEST : V2;
+        return switch (type) {
+            case 36, 37, 44, 45, 46, 47, 83, 89, 100, 101, 102, 103 -> V2;
+            case 4, 5, 6, 7, 8, 9 -> V3;
+            default -> type <= (type < FIRST_SERVER_TYPE ? LAST_V1_CLIENT_TYPE : LAST_V1_SERVER_TYPE) ? OLDEST : V3;
+        };
+    }
+
+    /** The version that introduced a {@link DestinationSetting}. Keys that no earlier version knows belong to the newest. */
+    public static int ofSetting(String key) {
+        if (V1_SETTINGS.contains(key)) {
+            return OLDEST;
+        }
+        return V2_SETTINGS.contains(key) ? V2 : V3;
+    }
+
+    /** Removes the destination settings that are newer than the version and have their default values. */
+    public static void removeNewerDefaults(Map<String, String> settings, int version) {
+        DestinationSettings.DEFAULTS.toMap().forEach((key, value) -> {
+            if (ofSetting(key) > version) {
+                settings.remove(key, value);
+            }
+        });
     }
 }

@@ -2,6 +2,9 @@ package io.corduroy.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.FrameVersions;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ProtocolVersionTest {
@@ -11,6 +14,25 @@ class ProtocolVersionTest {
         assertThat(ProtocolVersion.choose(1, 3, 1, 2)).as("an older client").hasValue(2);
         assertThat(ProtocolVersion.choose(1, 2, 1, 3)).as("a newer client").hasValue(2);
         assertThat(ProtocolVersion.choose(2, 3, 1, 2)).hasValue(2);
+    }
+
+    @Test
+    void frameTypesThatNoReleasedVersionHasBelongToVersion3() {
+        assertThat(IntStream.range(1, 128).filter(type -> ProtocolVersion.ofFrameType(type) == ProtocolVersion.V2))
+                .containsExactly(36, 37, 44, 45, 46, 47, 83, 89, 100, 101, 102, 103);
+        assertThat(IntStream.of(1, 3, 10, 32, 64, 82).map(ProtocolVersion::ofFrameType))
+                .containsOnly(ProtocolVersion.OLDEST);
+        assertThat(IntStream.of(4, 9, 33, 38, 63, 84, 104).map(ProtocolVersion::ofFrameType))
+                .containsOnly(ProtocolVersion.V3);
+    }
+
+    @Test
+    void anOlderServerIsNotSentNewerSettingsThatHaveTheirDefaults() {
+        ClientFrame.Admin all = new ClientFrame.Admin(1, 2, "queue.create", DestinationSettings.DEFAULTS.toMap());
+
+        assertThat(FrameVersions.fit(all, ProtocolVersion.V2).arguments().keySet())
+                .hasSize(17)
+                .allMatch(key -> ProtocolVersion.ofSetting(key) <= ProtocolVersion.V2);
     }
 
     @Test

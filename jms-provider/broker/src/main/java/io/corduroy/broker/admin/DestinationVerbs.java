@@ -119,8 +119,9 @@ final class DestinationVerbs {
         if (journal.level() < ClusterLevel.L2 && "true".equals(recorded.remove(DestinationSetting.STREAM.key()))) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, ClusterLevel.required("a stream", ClusterLevel.L2));
         }
-        if (journal.level() < ClusterLevel.L2) {
-            ClusterLevel.removeNewerDefaults(recorded);
+        Optional<String> problem = ClusterLevel.problemOf(recorded, Math.max(journal.level(), ClusterLevel.L2));
+        if (problem.isPresent()) { // layouts, the other setting of level 2, are checked where they are resolved
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, problem.get());
         }
         return recorded;
     }
@@ -159,7 +160,7 @@ final class DestinationVerbs {
         } else if (asked.link().isInternal() && destination.isQueue() && journal.level() >= ClusterLevel.L2) {
             deletions.replace(
                     destination,
-                    layouts.forReplacement(destination, changes),
+                    layouts.forReplacement(destination, forLevel(changes)),
                     announcement(destination),
                     asked.link(),
                     asked.requestId());

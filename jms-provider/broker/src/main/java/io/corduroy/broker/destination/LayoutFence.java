@@ -13,7 +13,6 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -190,11 +189,11 @@ public final class LayoutFence {
         }
         if (share != null && leftover) {
             // It may hold messages that were confirmed after its queue was deleted; the successor takes them over.
-            Map<String, String> recorded = new LinkedHashMap<>(settings);
-            if (journal.level() < ClusterLevel.L2) {
-                ClusterLevel.removeNewerDefaults(recorded);
+            if (ClusterLevel.problemOf(settings, journal.level()).isPresent()) {
+                resume(opening, journal.nowMs() + RETRY_MS); // the home has recorded a new level first
+                return;
             }
-            journal.append(journal.write.destinationAltered(share.id(), recorded));
+            journal.append(journal.write.destinationAltered(share.id(), settings));
         }
         opening.open.accept(settings);
         journal.whenApplied(() -> openings.remove(opening));

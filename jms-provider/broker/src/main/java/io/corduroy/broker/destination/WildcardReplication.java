@@ -113,10 +113,12 @@ public final class WildcardReplication {
             Optional.ofNullable(confirmed.get(from)).ifPresent(versions -> versions.add(version));
             return;
         }
-        if (journal.level() < ClusterLevel.L2) {
-            return;
-        }
         SubscriptionCopy copy = content.get();
+        if (journal.level() < ClusterLevel.L2
+                || ClusterLevel.problemOf(copy.settings().toMap(), journal.level())
+                        .isPresent()) {
+            return; // partition 1 repeats the copy until this log has recorded its level
+        }
         boolean outdated =
                 received.merge(List.of(copy.spec().clientId(), copy.spec().name()), version, Math::max) > version;
         journal.whenApplied(() -> {

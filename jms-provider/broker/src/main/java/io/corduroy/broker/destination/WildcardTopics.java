@@ -86,7 +86,8 @@ public final class WildcardTopics {
                                 + " different wildcard patterns is reached; delete unused ones, or share a pattern and use selectors");
                 return;
             }
-            journal.append(journal.write.destinationCreated(name, 0, initialSettings(name)));
+            journal.append(
+                    journal.write.destinationCreated(name, 0, journal.withoutNewer(name, initialSettings(name))));
             unapplied++;
             journal.onceApplied(() -> unapplied--);
         }

@@ -25,7 +25,9 @@ import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -149,11 +151,27 @@ public final class Journal {
         if (level() < ClusterLevel.L2 && "true".equals(settings.remove(DestinationSetting.PAUSED.key()))) {
             LOG.warn("{} is created unpaused: {}", name, ClusterLevel.required("pausing", ClusterLevel.L2));
         }
-        append(write.destinationCreated(name, owner, withLayout(name, settings)));
+        append(write.destinationCreated(name, owner, withoutNewer(name, withLayout(name, settings))));
         if (!ShareLayout.textIn(settings).isEmpty()) {
             unappliedLayouts++;
             onceApplied(() -> unappliedLayouts--);
         }
+    }
+
+    /** Removes the configured settings of a new destination that the cluster level does not know, with a warning. */
+    public Map<String, String> withoutNewer(DestinationName name, Map<String, String> settings) {
+        ClusterLevel.removeNewerDefaults(settings, level());
+        for (String key : List.copyOf(settings.keySet())) {
+            if (ClusterLevel.ofSetting(key) > level()) {
+                settings.remove(key);
+                LOG.warn(
+                        "{} is created without {}: {}",
+                        name,
+                        key,
+                        ClusterLevel.required("it", ClusterLevel.ofSetting(key)));
+            }
+        }
+        return settings;
     }
 
     /** Puts the layout of a new destination into its settings, and returns them. */
@@ -185,7 +203,12 @@ public final class Journal {
         if ((ofHome.stream() || !ofHome.layout().isEmpty()) && level() < ClusterLevel.L2) {
             throw new InvalidArgumentException(ClusterLevel.required("a layout", ClusterLevel.L2));
         }
-        append(write.destinationCreated(name, 0, ofHome.differencesFrom(DestinationSettings.DEFAULTS)));
+        Map<String, String> settings = ofHome.differencesFrom(DestinationSettings.DEFAULTS);
+        Optional<String> problem = ClusterLevel.problemOf(settings, level());
+        if (problem.isPresent()) {
+            throw new InvalidArgumentException(problem.get());
+        }
+        append(write.destinationCreated(name, 0, settings));
     }
 
     /**

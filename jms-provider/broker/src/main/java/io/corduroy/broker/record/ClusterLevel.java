@@ -1,8 +1,9 @@
 package io.corduroy.broker.record;
 
-import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.ProtocolVersion;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Which records and destination settings a log may contain. A replica stops at a record that it cannot read, so a partition
@@ -15,44 +16,40 @@ public final class ClusterLevel {
     /** Adds the record types from {@link RecordType#LEVEL_RAISED} on, and checkpoint state version 2. */
     public static final int L2 = 2;
 
-    /** The highest level that this build reads and writes. */
-    public static final int NEWEST = L2;
+    /** Adds every record type and setting that level 2 does not have, and checkpoint state version 3. */
+    public static final int L3 = 3;
 
-    private static final Set<String> LEVEL_1_SETTINGS = Set.of(
-            "max-deliveries",
-            "redelivery-delay",
-            "redelivery-backoff",
-            "redelivery-max-delay",
-            "dead-letter-queue",
-            "expiry-queue",
-            "exclusive",
-            "durability",
-            "max-messages",
-            "max-bytes",
-            "retention-time",
-            "retention-size",
-            "duplicate-ids",
-            "partitions");
+    /** The highest level that this build reads and writes. */
+    public static final int NEWEST = L3;
 
     private ClusterLevel() {}
 
-    /** The level that introduced a record type. */
+    /** The level that introduced a record type. Numbers that no earlier level uses belong to the newest. */
     public static int ofRecord(int type) {
-        return type < RecordType.LEVEL_RAISED ? L1 : L2;
+        return switch (type) {
+            case 34, 35, 40, 41, 42, 43, 60, 61, 62, 70, 71, 72, 73, 74, 80, 81, 82 -> L2;
+            default -> type < RecordType.LEVEL_RAISED ? L1 : L3;
+        };
     }
 
-    /** The level that introduced a destination setting. */
+    /** The level that introduced a destination setting: it came with the protocol version of the same number. */
     public static int ofSetting(String key) {
-        return LEVEL_1_SETTINGS.contains(key) ? L1 : L2;
+        return ProtocolVersion.ofSetting(key);
     }
 
-    /** Removes the settings that level 1 does not know, as far as they have their default values. */
-    public static void removeNewerDefaults(Map<String, String> settings) {
-        DestinationSettings.DEFAULTS.toMap().forEach((key, value) -> {
-            if (ofSetting(key) > L1) {
-                settings.remove(key, value);
-            }
-        });
+    /** Removes the settings that the level does not know, as far as they have their default values. */
+    public static void removeNewerDefaults(Map<String, String> settings, int level) {
+        ProtocolVersion.removeNewerDefaults(settings, level);
+    }
+
+    /** The error text for the first setting that the level does not know, unless it has its default value. */
+    public static Optional<String> problemOf(Map<String, String> settings, int level) {
+        Map<String, String> rest = new TreeMap<>(settings);
+        removeNewerDefaults(rest, level);
+        return rest.keySet().stream()
+                .filter(key -> ofSetting(key) > level)
+                .findFirst()
+                .map(key -> required("setting " + key, ofSetting(key)));
     }
 
     /** The error text for a request that needs a higher level than the cluster has. */

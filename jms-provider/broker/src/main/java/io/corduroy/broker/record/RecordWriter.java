@@ -8,6 +8,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
@@ -23,7 +24,10 @@ public final class RecordWriter {
         this(() -> ClusterLevel.NEWEST);
     }
 
-    /** A writer that throws {@link IllegalStateException} for a destination setting above the log's current level. */
+    /**
+     * A writer for the log's current level. It leaves out a newer destination setting that has its default value, and
+     * throws {@link IllegalStateException} for any other value.
+     */
     public RecordWriter(IntSupplier level) {
         this.level = level;
     }
@@ -346,12 +350,13 @@ public final class RecordWriter {
     }
 
     private void putSettings(ByteBuffer out, Map<String, String> settings) {
-        for (String key : settings.keySet()) {
-            if (ClusterLevel.ofSetting(key) > level.getAsInt()) {
-                throw new IllegalStateException(ClusterLevel.required("setting " + key, ClusterLevel.ofSetting(key)));
-            }
-        }
-        SettingsText.put(out, settings);
+        int current = level.getAsInt();
+        ClusterLevel.problemOf(settings, current).ifPresent(problem -> {
+            throw new IllegalStateException(problem);
+        });
+        Map<String, String> known = new LinkedHashMap<>(settings);
+        ClusterLevel.removeNewerDefaults(known, current);
+        SettingsText.put(out, known);
     }
 
     private static void putRanges(ByteBuffer out, List<LaneRange> ranges) {

@@ -65,7 +65,7 @@ public final class Destination {
             return Map.of();
         }
         Map<String, String> all = settings.toMap();
-        ClusterLevel.removeNewerDefaults(all); // the client may pass them to a node that knows only level 1
+        ClusterLevel.removeNewerDefaults(all, ClusterLevel.L1); // the client may pass them to an older node
         return all;
     }
 

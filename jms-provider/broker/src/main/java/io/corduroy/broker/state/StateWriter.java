@@ -4,7 +4,6 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneImage;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.BranchFields;
-import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.NameFields;
 import io.corduroy.broker.record.SettingsText;
 import io.corduroy.broker.record.Varints;
@@ -102,7 +101,7 @@ import java.util.Set;
  * </pre>
  */
 final class StateWriter extends ItemWriter {
-    static final int VERSION = 2;
+    static final int VERSION = 3;
     static final int HAS_EXPIRATION = 1;
     static final int WAS_MOVED = 2;
 
@@ -174,7 +173,7 @@ final class StateWriter extends ItemWriter {
 
     /** @param pages whether lanes may be written as pages, which makes the bytes depend on more than the state */
     StateWriter(PartitionState state, boolean pages) {
-        super(state.level >= ClusterLevel.L2 ? VERSION : 1);
+        super(state.level); // each cluster level has the state version of the same number
         this.state = state;
         this.pages = pages;
     }

@@ -8,6 +8,7 @@ import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -895,6 +896,14 @@ public sealed interface ClientFrame extends Frame {
      * @param arguments by name
      */
     record Admin(int partition, long requestId, String verb, Map<String, String> arguments) implements Command {
+        /** A fork names every setting of its source, and a server of version 2 refuses those that it does not know. */
+        @Override
+        public Frame forVersion(int version) {
+            Map<String, String> known = new LinkedHashMap<>(arguments);
+            ProtocolVersion.removeNewerDefaults(known, Math.max(version, ProtocolVersion.V2));
+            return known.size() == arguments.size() ? this : new Admin(partition, requestId, verb, known);
+        }
+
         @Override
         public int typeNumber() {
             return 28;

@@ -27,11 +27,13 @@ public final class World {
     private long happened;
     private Runnable aimedFault = () -> {};
     private final long upgradeAtUs;
+    private final int firstLevel;
 
     public World(long seed, boolean keepsTrace) {
         this.seed = seed;
         Chance upgrade = new Chance(seed, "upgrade");
         upgradeAtUs = upgrade.oneIn(4) ? upgrade.between(1L, 5_000_000L) : 0;
+        firstLevel = upgrade.oneIn(2) ? ClusterLevel.L1 : ClusterLevel.L2;
         this.trace = new Trace(keepsTrace);
     }
 
@@ -49,9 +51,9 @@ public final class World {
         return seed;
     }
 
-    /** The highest cluster level allowed now: one run in four starts at level 1 and is upgraded on the way. */
+    /** The highest cluster level allowed now: one run in four starts at level 1 or 2 and is upgraded on the way. */
     public int clusterLevel() {
-        return nowUs < upgradeAtUs ? ClusterLevel.L1 : ClusterLevel.NEWEST;
+        return nowUs < upgradeAtUs ? firstLevel : ClusterLevel.NEWEST;
     }
 
     public long nowUs() {
