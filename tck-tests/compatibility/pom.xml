@@ -8,12 +8,7 @@
         <version>0.1.0-SNAPSHOT</version>
     </parent>
     <artifactId>corduroy-compatibility</artifactId>
-    <name>Corduroy: compatibility with the release</name>
-    <properties>
-        <!-- These tests end before the optimizing compiler pays off. -->
-        <test.jvm.args>-XX:TieredStopAtLevel=1</test.jvm.args>
-        <release.commit>f12cce93</release.commit>
-    </properties>
+    <name>Corduroy: compatibility with the releases</name>
     <dependencies>
         <dependency>
             <groupId>io.corduroy</groupId>
@@ -28,6 +23,18 @@
         <dependency>
             <groupId>io.corduroy</groupId>
             <artifactId>corduroy-ra</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-junit</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-spring-boot-starter</artifactId>
+            <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -48,7 +55,6 @@
                         <phase>integration-test</phase>
                         <configuration>
                             <systemPropertyVariables>
-                                <release.commit>${release.commit}</release.commit>
                                 <checkout>${maven.multiModuleProjectDirectory}</checkout>
                                 <maven.home>${maven.home}</maven.home>
                                 <maven.repository>${settings.localRepository}</maven.repository>

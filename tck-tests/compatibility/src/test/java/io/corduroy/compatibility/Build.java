@@ -1,7 +1,5 @@
 package io.corduroy.compatibility;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.corduroy.harness.BrokerProcess;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.XAConnectionFactory;
@@ -11,53 +9,15 @@ import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The packaged jars of a source tree: this checkout, or the released commit. */
+/** The packaged jars of a source tree: this checkout, or a released commit. */
 record Build(Path root) {
 
     static Build current() {
         return new Build(Path.of(System.getProperty("checkout")));
-    }
-
-    /** Builds the released commit from the git history, once. Skips the test in a tree without that history. */
-    static synchronized Build released() throws IOException, InterruptedException {
-        String commit = System.getProperty("release.commit");
-        Path checkout = current().root();
-        Path root = Path.of("target", "release-" + commit).toAbsolutePath();
-        Path built = root.resolve("built");
-        if (!Files.exists(built)) {
-            assumeTrue(
-                    Files.exists(checkout.resolve(".git"))
-                            && Command.run(checkout, List.of("git", "cat-file", "-e", commit))
-                                            .status()
-                                    == 0,
-                    "the released commit " + commit + " is not in the git history of this tree");
-            String archive = Files.createDirectories(root).resolve("source.tar").toString();
-            Command.run(checkout, List.of("git", "archive", "-o", archive, commit))
-                    .succeeded();
-            Command.run(root, List.of("tar", "xf", archive)).succeeded();
-            Files.writeString(root.resolve(".mvn/jvm.config"), " -XX:TieredStopAtLevel=1", StandardOpenOption.APPEND);
-            Command.run(
-                            root,
-                            List.of(
-                                    Path.of(System.getProperty("maven.home"), "bin", "mvn")
-                                            .toString(),
-                                    "-B",
-                                    "-q",
-                                    "-Dquick",
-                                    "-Dmaven.test.skip",
-                                    "-Dmaven.antrun.skip",
-                                    "-Dmaven.repo.local=" + System.getProperty("maven.repository"),
-                                    "--projects=jms-provider/cli,ra-adapter/adapter",
-                                    "--also-make",
-                                    "package"))
-                    .succeeded();
-            Files.createFile(built);
-        }
-        return new Build(root);
     }
 
     /** The command, which contains the server and the client. */
@@ -65,11 +25,16 @@ record Build(Path root) {
         return root.resolve("jms-provider/cli/target/corduroy.jar");
     }
 
-    Path adapterJar() throws IOException {
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(
-                root.resolve("ra-adapter/adapter/target"), "corduroy-ra-*{[0-9],SNAPSHOT}.jar")) {
-            return jars.iterator().next();
+    /** The command and the jars of the modules in the given folders. */
+    List<Path> jars(List<String> libraries) throws IOException {
+        List<Path> all = new ArrayList<>(List.of(jar()));
+        for (String library : libraries) {
+            try (DirectoryStream<Path> jars = Files.newDirectoryStream(
+                    root.resolve(library).resolve("target"), "corduroy-*{[0-9],SNAPSHOT}.jar")) {
+                all.add(jars.iterator().next());
+            }
         }
+        return all;
     }
 
     Command corduroy(String... arguments) throws IOException, InterruptedException {

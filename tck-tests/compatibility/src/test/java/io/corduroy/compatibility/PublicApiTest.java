@@ -13,14 +13,17 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares all shipped classes at once, so that a class may move to another module. */
 final class PublicApiTest {
 
-    @Test
-    void keepsEveryReleasedPublicClassAndMember() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void keepsEveryPromisedPublicClassAndMember(Release release) throws Exception {
+        PromisedTypes promised = new PromisedTypes(release);
         Options options = Options.newDefault();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.addIncludeFromArgument(Optional.of("io.corduroy"), false);
@@ -28,7 +31,7 @@ final class PublicApiTest {
         options.setOutputOnlyModifications(true);
 
         List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
-                .compare(archives(Build.released()), archives(Build.current()));
+                .compare(archives(release.build(), release), archives(Build.current(), release));
 
         assertThat(classes)
                 .extracting(JApiClass::getFullyQualifiedName)
@@ -41,6 +44,7 @@ final class PublicApiTest {
                         .equals(Optional.of(AccessModifier.PACKAGE_PROTECTED))));
         List<JApiClass> broken = classes.stream()
                 .filter(each -> each.getOldClass().isPresent())
+                .filter(each -> promised.contains(each.getFullyQualifiedName()))
                 .filter(each -> !each.isBinaryCompatible() || !each.isSourceCompatible())
                 .toList();
         assertThat(broken)
@@ -49,8 +53,23 @@ final class PublicApiTest {
                 .isEmpty();
     }
 
-    private static List<JApiCmpArchive> archives(Build build) throws IOException {
-        return Stream.of(build.jar(), build.adapterJar())
+    @Test
+    void onlyLaterTypesOfInternalPackagesAreFreeToChange() throws Exception {
+        PromisedTypes promised = new PromisedTypes(Release.SECOND);
+
+        assertThat(List.of(
+                        "io.corduroy.transport.TcpTransport",
+                        "io.corduroy.protocol.frame.ClientFrame$Hello",
+                        "io.corduroy.client.ContainerSession",
+                        "io.corduroy.junit.CorduroyExtension",
+                        "io.corduroy.server.EmbeddedBroker"))
+                .allMatch(promised::contains);
+        assertThat(List.of("io.corduroy.broker.consume.Subscriptions", "io.corduroy.client.session.CorduroyConnection"))
+                .noneMatch(promised::contains);
+    }
+
+    private static List<JApiCmpArchive> archives(Build build, Release release) throws IOException {
+        return build.jars(release.libraries()).stream()
                 .map(jar -> new JApiCmpArchive(jar.toFile(), "0"))
                 .toList();
     }

@@ -12,9 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A rolling upgrade of three released nodes, with clients of both builds at every stage. */
 @Timeout(900)
@@ -29,9 +30,11 @@ final class ReleasedClusterTest {
         nodes.forEach(BrokerProcess::close);
     }
 
-    @Test
-    void upgradesNodeByNodeAndCanGoBackUntilTheLevelIsRaised(@TempDir Path directory) throws Exception {
-        Build released = Build.released();
+    @ParameterizedTest
+    @EnumSource
+    void upgradesNodeByNodeAndCanGoBackUntilTheLevelIsRaised(Release release, @TempDir Path directory)
+            throws Exception {
+        Build released = release.build();
         String url = startCluster(released, directory);
         Workload before = new Workload("before");
         Workload mixed = new Workload("mixed");

@@ -15,8 +15,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** A standalone server, its files and its clients, from the release and from this build. */
+/** A standalone server, its files and its clients, from each release and from this build. */
 @Timeout(900)
 final class ReleasedServerTest {
 
@@ -27,9 +29,10 @@ final class ReleasedServerTest {
     @TempDir
     Path directory;
 
-    @Test
-    void opensReleasedCheckpointsLogsAndBackupsForBothClients() throws Exception {
-        Build released = Build.released();
+    @ParameterizedTest
+    @EnumSource
+    void opensReleasedCheckpointsLogsAndBackupsForBothClients(Release release) throws Exception {
+        Build released = release.build();
         Workload inCheckpoint = new Workload("checkpoint");
         Workload inLog = new Workload("log");
         try (BrokerProcess server = released.server(directory.resolve("data"))) {
@@ -63,7 +66,7 @@ final class ReleasedServerTest {
 
     @Test
     void severalConnectionsOfOneFactoryWorkWithAServerThatDoesNotMultiplex() throws Exception {
-        try (BrokerProcess server = Build.released().server(directory.resolve("data"))) {
+        try (BrokerProcess server = Release.FIRST.build().server(directory.resolve("data"))) {
             server.start();
             ConnectionFactory factory = current.client(server.url());
             List<JMSContext> contexts = new ArrayList<>();
@@ -84,9 +87,10 @@ final class ReleasedServerTest {
         }
     }
 
-    @Test
-    void acceptsReleasedSettingsAndUsers() throws Exception {
-        Build released = Build.released();
+    @ParameterizedTest
+    @EnumSource
+    void acceptsReleasedSettingsAndUsers(Release release) throws Exception {
+        Build released = release.build();
         Path config = Files.writeString(
                 directory.resolve("corduroy.yaml"),
                 released.corduroy("server", "config").succeeded());

@@ -1,0 +1,83 @@
+package io.corduroy.compatibility;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+/** The released commits, oldest first. */
+enum Release {
+    FIRST("f12cce93", 1, "ra-adapter/adapter"),
+    SECOND("21f25641", 2, "ra-adapter/adapter,jms-provider/junit,jms-provider/spring-boot-starter");
+
+    private final String commit;
+    private final int level;
+    private final String libraries;
+
+    Release(String commit, int level, String libraries) {
+        this.commit = commit;
+        this.level = level;
+        this.libraries = libraries;
+    }
+
+    /** The highest cluster level that it supports. */
+    int level() {
+        return level;
+    }
+
+    /** The folders of the shipped modules that the command does not contain. */
+    List<String> libraries() {
+        return List.of(libraries.split(","));
+    }
+
+    /** Builds the commit from the git history, once. Skips the test in a tree without that history. */
+    synchronized Build build() throws IOException, InterruptedException {
+        Path root = Path.of("target", "release-" + commit).toAbsolutePath();
+        Path built = root.resolve("built");
+        if (!Files.exists(built)) {
+            extractTo(root);
+            Files.writeString(
+                    root.resolve(".mvn/jvm.config"),
+                    " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
+                    StandardOpenOption.APPEND);
+            Command.run(
+                            root,
+                            List.of(
+                                    Path.of(System.getProperty("maven.home"), "bin", "mvn")
+                                            .toString(),
+                                    "-B",
+                                    "-q",
+                                    "-Dquick",
+                                    "-Dmaven.test.skip",
+                                    "-Dmaven.antrun.skip",
+                                    "-Dmaven.repo.local=" + System.getProperty("maven.repository"),
+                                    "--projects=jms-provider/cli," + libraries,
+                                    "--also-make",
+                                    "package"))
+                    .succeeded();
+            Files.createFile(built);
+        }
+        return new Build(root);
+    }
+
+    private void extractTo(Path root) throws IOException, InterruptedException {
+        Path checkout = Build.current().root();
+        assumeTrue(
+                Files.exists(checkout.resolve(".git"))
+                        && Command.run(checkout, List.of("git", "cat-file", "-e", commit))
+                                        .status()
+                                == 0,
+                "the released commit " + commit + " is not in the git history of this tree");
+        String archive = Files.createDirectories(root).resolve("source.tar").toString();
+        Command.run(checkout, List.of("git", "archive", "-o", archive, commit)).succeeded();
+        Command.run(root, List.of("tar", "xf", archive)).succeeded();
+    }
+
+    @Override
+    public String toString() {
+        return commit;
+    }
+}
