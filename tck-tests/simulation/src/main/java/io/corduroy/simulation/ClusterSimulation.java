@@ -17,6 +17,7 @@ import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionAtRest;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.World;
 import java.util.List;
 import java.util.function.Function;
@@ -69,7 +70,7 @@ public final class ClusterSimulation implements Run {
         if (partitions > 1 && world.chance("dead letters").oneIn(3)) {
             settings = RandomSettings.withManyDeadLetters(settings);
         }
-        settings = Layouts.among(world, StreamTopics.among(world, settings));
+        settings = Layouts.among(world, StreamTopics.among(world, settings)).withCachedDestinations();
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
         long travelUs = chance.pick(List.of(50L, 500L, 5_000L));
@@ -81,7 +82,8 @@ public final class ClusterSimulation implements Run {
                         queue -> newDestinations.apply(queue).partitions() > 1)
                 .withBranches(world.chance("branches"))
                 .withWildcards(world.chance("wildcards"))
-                .withReaders(topic -> newDestinations.apply(topic).stream());
+                .withReaders(topic -> newDestinations.apply(topic).stream())
+                .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"));
         population = new Population(world, network, ledger, cluster, scenario);
         streams = scenario.topicsWithoutKeys().stream()
                 .filter(topic -> newDestinations.apply(topic).stream())

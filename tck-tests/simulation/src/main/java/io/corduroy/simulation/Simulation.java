@@ -14,6 +14,7 @@ import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionAtRest;
 import io.corduroy.simulation.node.SimulatedNode;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.World;
 import java.util.List;
 import java.util.function.Function;
@@ -55,7 +56,7 @@ public final class Simulation implements Run {
         Spreads spreads = new Spreads(world.chance("spreads"), partitions);
         NodeSettings settings =
                 RandomSettings.of(chance, retention, spreads, world.chance("backlogs"), partitions, longestRecord);
-        settings = Layouts.among(world, StreamTopics.among(world, settings));
+        settings = Layouts.among(world, StreamTopics.among(world, settings)).withCachedDestinations();
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
         node = new SimulatedNode(world, network, settings, ledger, mutant);
@@ -65,7 +66,8 @@ public final class Simulation implements Run {
                         queue -> newDestinations.apply(queue).partitions() > 1)
                 .withBranches(world.chance("branches"))
                 .withWildcards(world.chance("wildcards"))
-                .withReaders(topic -> newDestinations.apply(topic).stream());
+                .withReaders(topic -> newDestinations.apply(topic).stream())
+                .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"));
         population = new Population(world, network, ledger, node, scenario);
         weather = new Weather(world);
     }

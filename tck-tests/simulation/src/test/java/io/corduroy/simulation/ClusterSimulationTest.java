@@ -23,10 +23,6 @@ class ClusterSimulationTest {
         return new ClusterSimulation(seed, nodes, partitions, keepsTrace, ClusterMutant.NONE);
     }
 
-    private static String options(int nodes, int partitions) {
-        return " -Dnodes=" + nodes + Seeds.options(partitions);
-    }
-
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void keepsItsPromisesWhoeverLeads() {
@@ -37,8 +33,7 @@ class ClusterSimulationTest {
 
         long first = Long.getLong("first", 1);
 
-        Seeds runs = Seeds.run(
-                first, first + seeds - 1, seed -> cluster(seed, nodes, partitions, false), options(nodes, partitions));
+        Seeds runs = Seeds.run(first, first + seeds - 1, new Shape(nodes, partitions));
 
         System.out.println("simulation of " + nodes + " nodes: " + runs.totals());
         assertThat(runs.failures()).isEmpty();
@@ -83,7 +78,7 @@ class ClusterSimulationTest {
     @Test
     @DisabledIfSystemProperty(named = "seed", matches = SimulationTest.ANY_NUMBER)
     void keepsThemOverThreePartitionsToo() {
-        Seeds runs = Seeds.run(1, 15L * REPETITIONS, seed -> cluster(seed, NODES, 3, false), options(NODES, 3));
+        Seeds runs = Seeds.run(1, 15L * REPETITIONS, new Shape(NODES, 3));
 
         System.out.println("simulation of 3 nodes and 3 partitions: " + runs.totals());
         assertThat(runs.failures()).isEmpty();
@@ -120,7 +115,7 @@ class ClusterSimulationTest {
         Run run = Seeds.replay(cluster(seed, nodes, partitions, true));
 
         assertThat(run.world().violations())
-                .as(Seeds.replay(seed, options(nodes, partitions)))
+                .as(new Shape(nodes, partitions).replay(seed))
                 .isEmpty();
     }
 }

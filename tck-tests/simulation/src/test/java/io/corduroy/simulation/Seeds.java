@@ -3,56 +3,52 @@ package io.corduroy.simulation;
 import io.corduroy.simulation.history.Totals;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/** Runs seeds on all cores, one run per thread. */
+/** Runs seeds on all cores, one run per thread. A seed that fails or throws does not stop the others. */
 final class Seeds {
-
-    private static final int SHOWN_FAILURES = 5;
     private static final int SAID_EVERY = 500;
 
-    private final LongFunction<Run> world;
-    private final String options;
     private final Totals totals = new Totals();
-    private final List<String> failures = new ArrayList<>();
+    private final TreeMap<Long, String> failures = new TreeMap<>();
     private int done;
 
-    private Seeds(LongFunction<Run> world, String options) {
-        this.world = world;
-        this.options = options;
-    }
+    private Seeds() {}
 
     /** Runs one node from the first to the last seed, both inside. */
     static Seeds run(long first, long last, int partitions) {
-        return run(first, last, seed -> new Simulation(seed, partitions, false), options(partitions));
+        return run(first, last, new Shape(1, partitions));
     }
 
-    /** What to say beside the seed. */
-    static String options(int partitions) {
-        return partitions == 1 ? "" : " -Dpartitions=" + partitions;
+    /** Runs from the first to the last seed, both inside. */
+    static Seeds run(long first, long last, Shape shape) {
+        return run(LongStream.rangeClosed(first, last), seed -> shape);
     }
 
-    /**
-     * Runs from the first to the last seed, both inside.
-     *
-     * @param world makes a run of a seed
-     * @param options what has to be typed beside the seed, to have such a run again
-     */
-    static Seeds run(long first, long last, LongFunction<Run> world, String options) {
-        Seeds seeds = new Seeds(world, options);
+    static Seeds run(LongStream seeds, LongFunction<Shape> shapes) {
+        return run(
+                seeds,
+                seed -> shapes.apply(seed).prepare(seed, false),
+                seed -> shapes.apply(seed).replay(seed));
+    }
+
+    /** @param replay how to repeat a seed */
+    static Seeds run(LongStream seeds, LongFunction<Run> prepare, LongFunction<String> replay) {
+        Seeds results = new Seeds();
         ExecutorService cores =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try {
             List<Future<?>> runs = new ArrayList<>();
-            for (long seed = first; seed <= last; seed++) {
-                long each = seed;
-                runs.add(cores.submit(
-                        () -> seeds.run(each))); // keeps nothing of the run, of which there may be thousands
-            }
+            // Nothing of a run is kept, as there may be thousands.
+            seeds.forEach(seed -> runs.add(cores.submit(() -> results.runOne(seed, prepare, replay))));
             for (Future<?> run : runs) {
                 run.get();
             }
@@ -61,36 +57,32 @@ final class Seeds {
         } finally {
             cores.shutdownNow();
         }
-        return seeds;
+        return results;
     }
 
-    private void run(long seed) {
+    private void runOne(long seed, LongFunction<Run> prepare, LongFunction<String> replay) {
         try {
-            note(seed, world.apply(seed).run());
-        } catch (RuntimeException | Error e) {
-            throw new AssertionError("seed " + seed + " did not end; " + replay(seed, options), e);
+            Run run = prepare.apply(seed).run();
+            note(seed, run.totals(), run.world().violations().stream().findFirst(), replay);
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            String where = Stream.of(e.getStackTrace())
+                    .findFirst()
+                    .map(top -> " at " + top)
+                    .orElse("");
+            note(seed, new Totals(), Optional.of("threw " + e + where), replay);
         }
     }
 
-    private synchronized void note(long seed, Run run) {
-        totals.addAll(run.totals());
+    private synchronized void note(long seed, Totals ofRun, Optional<String> failure, LongFunction<String> replay) {
+        totals.addAll(ofRun);
         done++;
-        if (!run.world().violations().isEmpty()) {
-            failures.add(describe(seed, run));
-            System.out.println(describe(seed, run));
-        }
+        failure.ifPresent(what -> {
+            failures.put(seed, what + "; " + replay.apply(seed));
+            System.out.println(failures.get(seed));
+        });
         if (done % SAID_EVERY == 0) {
             System.out.println(done + " seeds done, " + failures.size() + " with a violation");
         }
-    }
-
-    /** What was violated, and what to type. */
-    private String describe(long seed, Run run) {
-        return run.world().violations().get(0) + "; " + replay(seed, options);
-    }
-
-    static String replay(long seed, String options) {
-        return "replay: mvn -Psimulate -Dseed=" + seed + options + " -pl tck-tests/simulation -am verify";
     }
 
     Totals totals() {
@@ -108,8 +100,12 @@ final class Seeds {
         return run;
     }
 
-    /** One line per failed seed, the first few. */
+    /** One line per failed seed, in the order of the seeds. */
     synchronized List<String> failures() {
-        return failures.subList(0, Math.min(SHOWN_FAILURES, failures.size()));
+        return List.copyOf(failures.values());
+    }
+
+    synchronized List<Long> failedSeeds() {
+        return List.copyOf(failures.keySet());
     }
 }

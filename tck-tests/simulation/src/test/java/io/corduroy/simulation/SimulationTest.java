@@ -134,7 +134,7 @@ class SimulationTest {
         Run run = Seeds.replay(new Simulation(seed, partitions, true));
 
         assertThat(run.world().violations())
-                .as(Seeds.replay(seed, Seeds.options(partitions)))
+                .as(new Shape(1, partitions).replay(seed))
                 .isEmpty();
     }
 }

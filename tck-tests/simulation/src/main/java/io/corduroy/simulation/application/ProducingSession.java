@@ -3,6 +3,7 @@ package io.corduroy.simulation.application;
 import io.corduroy.simulation.application.SessionPlan.Mode;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.history.UnitOfWork;
+import io.corduroy.simulation.world.Sizes;
 import java.util.Optional;
 
 /** A session that sends: one by one, in a window of asynchronous sends, or in transactions. */
@@ -10,7 +11,7 @@ public final class ProducingSession extends SimulatedSession {
 
     private final SessionPlan plan;
     private Optional<UnitOfWork> unit = Optional.empty();
-    private int sentInUnit;
+    private int sentBeforeUnit;
 
     public ProducingSession(SimulatedClient client, SessionPlan plan) {
         super(client, plan);
@@ -19,27 +20,30 @@ public final class ProducingSession extends SimulatedSession {
 
     @Override
     void step() {
-        if (plan.acknowledges() == Mode.TRANSACTED && (sentInUnit >= plan.unit() || (isCalm() && unit.isPresent()))) {
-            end();
+        int sentInUnit = sender.sent() - sentBeforeUnit;
+        if (unit.isPresent() && (sentInUnit >= plan.unit() || isCalm() || sender.hasSentAll())) {
+            end(sentInUnit);
         } else if (!isCalm() && !sender.mayNotSend()) {
             if (plan.acknowledges() == Mode.TRANSACTED) {
                 unit = Optional.of(unit.orElseGet(client.ledger::begin));
-                sentInUnit++;
             }
             sender.send(unit);
             wake();
         }
     }
 
-    private void end() {
+    private void end(int sends) {
         UnitOfWork ending = unit.orElseThrow();
         unit = Optional.empty();
-        sentInUnit = 0;
+        sentBeforeUnit = sender.sent();
         if (!isCalm() && chance.oneIn(plan.mischief())) {
             client.engine.rollback(id(), then(outcome -> client.ledger.ended(ending, Outcome.VOID)));
         } else {
             ending.ending();
-            client.engine.commit(id(), then(outcome -> client.ledger.ended(ending, outcome)));
+            client.engine.commit(id(), then(outcome -> {
+                client.ledger.ended(ending, outcome);
+                client.ledger.totals().count("transactions " + outcome + " with sends " + Sizes.band(sends));
+            }));
         }
     }
 }

@@ -43,6 +43,10 @@ public final class Scenario {
     /** One run in so many has branches of global transactions. */
     private static final int BRANCHES = 3;
 
+    /** The default most often, and both sides of it and of the starting window. */
+    private static final List<Integer> PREFETCHES =
+            List.of(0, 0, 0, 1, 1, 1, 5, 5, 5, 31, 32, 33, 50, 255, 256, 256, 256, 256, 257, 500);
+
     private final Chance chance;
     private final int partitions;
     private final Predicate<DestinationName> isSpread;
@@ -100,6 +104,28 @@ public final class Scenario {
                 SessionPlan plan = new SessionPlan(SessionPlan.Mode.AUTO, List.of(), 1, 1, 100_000, false, false, 2);
                 roles.add(new Role("", -1, List.of(new SessionRole(plan, List.of())), false, Profession.OPERATOR, 1));
             }
+        }
+        return this;
+    }
+
+    /**
+     * Adds a producer that sends a burst, and a consumer that starts later and settles in large or small units.
+     *
+     * @param threshold what the size of the burst is drawn around; 0 adds nothing
+     */
+    public Scenario withBurst(int threshold, Chance ofBursts) {
+        if (threshold == 0) {
+            return this;
+        }
+        Bursts bursts = new Bursts(threshold, ofBursts, groups, selectors);
+        if (!topics.isEmpty() && ofBursts.oneIn(4)) {
+            roles.addAll(bursts.on(ofBursts.pick(topics)));
+        } else if (bursts.isSmall() && ofBursts.oneIn(3)) {
+            roles.addAll(bursts.on(ofBursts.pick(queues)));
+        } else {
+            DestinationName own = new DestinationName(DestinationName.Kind.QUEUE, "queue 0");
+            queues.add(own);
+            roles.addAll(bursts.on(own));
         }
         return this;
     }
@@ -286,7 +312,7 @@ public final class Scenario {
     }
 
     private int prefetch() {
-        return chance.pick(List.of(0, 1, 5, 50, 500));
+        return chance.pick(PREFETCHES);
     }
 
     private long patience() {

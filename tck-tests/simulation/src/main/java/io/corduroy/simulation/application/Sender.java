@@ -23,6 +23,7 @@ final class Sender {
     static final int COLOURS = 4;
     private static final int GROUPS = 3;
     private static final int LONGEST_BODY = 600;
+    private static final int LONGEST_BURST_BODY = 16;
     private static final int LARGE = 12;
     private static final int REPLIES = 5;
     private static final int MOST_PIECES = 4;
@@ -32,6 +33,7 @@ final class Sender {
     private final TreeMap<DestinationName, Route> routes = new TreeMap<>();
     private final TreeMap<Integer, Long> lastSequences = new TreeMap<>();
     private int unconfirmed;
+    private int sent;
 
     Sender(SimulatedSession session, SessionPlan plan) {
         this.session = session;
@@ -39,7 +41,21 @@ final class Sender {
     }
 
     boolean mayNotSend() {
-        return plan.sendsTo().isEmpty() || unconfirmed >= plan.window();
+        return plan.sendsTo().isEmpty() || unconfirmed >= plan.window() || hasSentAll();
+    }
+
+    /** Whether its burst is complete. */
+    boolean hasSentAll() {
+        return sent >= plan.burst().messages();
+    }
+
+    /** How many messages it has sent or begun to send. */
+    int sent() {
+        return sent;
+    }
+
+    private boolean sendsBurst() {
+        return !plan.burst().equals(SessionPlan.Burst.NONE);
     }
 
     boolean sendsNowhere() {
@@ -65,7 +81,7 @@ final class Sender {
 
     private void send(Optional<UnitOfWork> unit, String ordered) {
         ReplyAddresses replies = session.client.replyAddresses;
-        DestinationName destination = !replies.isEmpty() && session.chance.oneIn(REPLIES)
+        DestinationName destination = !sendsBurst() && !replies.isEmpty() && session.chance.oneIn(REPLIES)
                 ? replies.pick(session.chance)
                 : session.chance.pick(plan.sendsTo());
         Route route = routes.get(destination);
@@ -91,17 +107,36 @@ final class Sender {
             session.client.ledger.totals().count("sends to spread queues");
         }
         long sequence = lastSequences.merge(partition, 1L, Long::sum);
+        sent++;
+        if (sendsBurst()) {
+            send(message, partition, sequence, 0, Letter.write(message, session.chance.between(0, LONGEST_BURST_BODY)));
+            return;
+        }
         int pieceBytes = session.client.node.pieceBytes();
         if (pieceBytes == 0 || session.client.ledger.settingsOf(destination).stream() || !session.chance.oneIn(LARGE)) {
             send(message, partition, sequence, 0, Letter.write(message, session.chance.between(0, LONGEST_BODY)));
             return;
         }
+        int bodyBytes = largeBodyBytes(pieceBytes);
+        ByteBuffer letter = Letter.write(message, bodyBytes - Long.BYTES);
+        if (bodyBytes <= pieceBytes) {
+            session.client.ledger.totals().count("whole bodies at the large-message size");
+            send(message, partition, sequence, 0, letter);
+            return;
+        }
         session.client.ledger.totals().count("bodies in pieces");
-        ByteBuffer letter = Letter.write(message, session.chance.between(pieceBytes, MOST_PIECES * pieceBytes));
         PieceSending pieces = new PieceSending(session, partition, sequence, facts.persistent(), Letter.bodyOf(letter));
         pieces.run(
                 () -> send(message, partition, sequence, pieces.count(), Letter.head(letter)),
                 () -> session.client.ledger.givenUp(message));
+    }
+
+    /** Half of the large bodies end within a byte of the end of a piece; a body of one piece at most is sent whole. */
+    private int largeBodyBytes(int pieceBytes) {
+        Chance chance = session.chance;
+        return chance.oneIn(2)
+                ? chance.between(1, 2) * pieceBytes + chance.between(-1, 1)
+                : chance.between(pieceBytes + 1, MOST_PIECES * pieceBytes);
     }
 
     private void send(SentMessage message, int partition, long sequence, int pieces, ByteBuffer letter) {
@@ -166,8 +201,8 @@ final class Sender {
         return new SentMessage.Facts(
                 destination,
                 ordered,
-                !chance.oneIn(4),
-                chance.oneIn(3) ? chance.between(0, 9) : 4,
+                plan.burst().oneLane() || !chance.oneIn(4),
+                !plan.burst().oneLane() && chance.oneIn(3) ? chance.between(0, 9) : 4,
                 chance.between(0, COLOURS - 1),
                 plan.groups() && chance.oneIn(2) ? "group " + chance.between(1, GROUPS) : "",
                 extraordinary && chance.oneIn(2) ? chance.between(1, 2_000) : 0,

@@ -14,6 +14,8 @@ import java.util.List;
  * @param delays whether it sends some messages with a delivery delay or a time to live
  * @param groups whether it sends messages in groups
  * @param mischief one step in so many is recover, rollback, close of a consumer …
+ * @param startUs how long it waits before its first step
+ * @param burst whether it sends a fixed number of short messages, and how many
  */
 public record SessionPlan(
         Mode acknowledges,
@@ -23,13 +25,38 @@ public record SessionPlan(
         long thinkUs,
         boolean delays,
         boolean groups,
-        int mischief) {
+        int mischief,
+        long startUs,
+        Burst burst) {
 
     /** Acknowledgment modes. */
     public enum Mode {
         AUTO,
         CLIENT,
         TRANSACTED
+    }
+
+    /**
+     * A number of short messages that a session sends before it stops.
+     *
+     * @param oneLane whether all are persistent and of one priority
+     */
+    public record Burst(int messages, boolean oneLane) {
+        /** The session sends messages of any length for as long as the faults last. */
+        public static final Burst NONE = new Burst(Integer.MAX_VALUE, false);
+    }
+
+    /** A session that starts at once and sends no burst. */
+    public SessionPlan(
+            Mode acknowledges,
+            List<DestinationName> sendsTo,
+            int window,
+            int unit,
+            long thinkUs,
+            boolean delays,
+            boolean groups,
+            int mischief) {
+        this(acknowledges, sendsTo, window, unit, thinkUs, delays, groups, mischief, 0, Burst.NONE);
     }
 
     public SessionPlan {

@@ -17,6 +17,7 @@ import io.corduroy.simulation.network.SimulatedLink;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.world.Alarm;
 import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -284,6 +285,9 @@ public final class SimulatedClient {
             }
             inbox.pulling = false;
             inbox.add(delivery, life(delivery.partition()));
+            if (inbox.unseenCount() == Sizes.PREFETCH / 2 + 1) { // the window doubles
+                ledger.totals().count("receive windows of the default prefetch");
+            }
             inbox.owner.wake();
             return true;
         }

@@ -22,6 +22,7 @@ public abstract class SimulatedSession {
     final Sender sender;
     private final int id;
     private final long thinkUs;
+    private final long startUs;
     private @Nullable Alarm nextStep;
     private boolean begun;
     private int waits;
@@ -32,6 +33,7 @@ public abstract class SimulatedSession {
         this.id = client.nextSessionId();
         this.chance = client.world.chance(client.name + " session " + id);
         this.thinkUs = plan.thinkUs();
+        this.startUs = plan.startUs();
         this.sender = new Sender(this, plan);
     }
 
@@ -46,13 +48,14 @@ public abstract class SimulatedSession {
     /** The connection stands: the first step may come. */
     void begin() {
         begun = true;
-        wake();
+        await();
+        client.world.after(calm ? 0 : startUs, this::proceed);
     }
 
     /** There may be something to do. */
     void wake() {
         if (begun && waits == 0 && nextStep == null) {
-            nextStep = client.world.after(chance.delayUs(calm ? CALM_THINK_US : thinkUs), () -> {
+            nextStep = client.world.after(chance.delayUs(calm ? Math.min(CALM_THINK_US, thinkUs) : thinkUs), () -> {
                 nextStep = null;
                 if (waits == 0 && !client.isGone()) {
                     client.call(this::step);

@@ -1,11 +1,13 @@
 package io.corduroy.simulation.history;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** How often what happened, so that a run can show that it meant something. */
 public final class Totals {
 
-    private final TreeMap<String, Long> counts = new TreeMap<>();
+    private final Map<String, Long> counts = new HashMap<>();
 
     public void count(String what) {
         add(what, 1);
@@ -25,6 +27,6 @@ public final class Totals {
 
     @Override
     public String toString() {
-        return counts.toString();
+        return new TreeMap<>(counts).toString();
     }
 }

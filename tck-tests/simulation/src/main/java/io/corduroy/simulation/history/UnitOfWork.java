@@ -12,6 +12,11 @@ public final class UnitOfWork {
     final List<AcknowledgmentAttempt> acknowledgments = new ArrayList<>();
     private Outcome outcome = Outcome.PENDING;
     private boolean ending;
+
+    /** Each delivery asks whether its transaction is spread, so the answer is kept once the commit is requested. */
+    private int partsExamined;
+
+    private boolean spread;
     private long endedTick = Long.MAX_VALUE;
 
     UnitOfWork(long number) {
@@ -42,12 +47,17 @@ public final class UnitOfWork {
 
     /** Whether it has parts on several partitions: one that cannot be reached when the others decide hears of that later, and only then anybody sees what is there. */
     boolean isSpread() {
-        return Stream.concat(
-                                sends.stream().map(sent -> sent.partition),
-                                acknowledgments.stream().map(attempt -> attempt.partition))
-                        .distinct()
-                        .count()
-                > 1;
+        int parts = sends.size() + acknowledgments.size();
+        if (!ending || parts != partsExamined) {
+            partsExamined = ending ? parts : 0;
+            spread = Stream.concat(
+                                    sends.stream().map(sent -> sent.partition),
+                                    acknowledgments.stream().map(attempt -> attempt.partition))
+                            .distinct()
+                            .count()
+                    > 1;
+        }
+        return spread;
     }
 
     /** It has an outcome, and takes effect somewhere a little later. */

@@ -2,6 +2,10 @@ package io.corduroy.simulation.node;
 
 import io.corduroy.broker.BrokerConfig;
 import io.corduroy.log.LogConfig;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSettings;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * How a simulated node is set up.
@@ -20,6 +24,15 @@ public record NodeSettings(
 
     /** How long the pieces are that long bodies are cut into. */
     public static final int PIECE_BYTES = 4 << 10;
+
+    /** The same settings, with those of each destination computed once: the checkers ask for them for every message. */
+    public NodeSettings withCachedDestinations() {
+        Map<DestinationName, DestinationSettings> known = new HashMap<>();
+        BrokerConfig caching = broker.toBuilder()
+                .newDestinations(name -> known.computeIfAbsent(name, broker.newDestinations()))
+                .build();
+        return new NodeSettings(partitions, caching, log, transientLog, usualTurnUs, usualFlushUs);
+    }
 
     /** The same, and 0 if there is no room for them in a record. */
     public int pieceBytes() {

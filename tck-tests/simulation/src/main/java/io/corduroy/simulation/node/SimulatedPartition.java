@@ -20,6 +20,7 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.simulation.world.Alarm;
+import io.corduroy.simulation.world.Sizes;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -180,12 +181,21 @@ public final class SimulatedPartition {
                 countFullness();
                 if (process.chance.oneIn(TURNS_PER_CHECK)) {
                     engine().assertInvariants();
+                    countBacklogs();
                 }
                 if (process.chance.oneIn(TURNS_PER_COMPARISON)) {
                     process.compareWithReplay();
                 }
             });
         }
+    }
+
+    private void countBacklogs() {
+        engine().state().subscriptions().forEach(each -> {
+            if (each.depth() > Sizes.FIRST_WINDOW) {
+                process.totals.count("backlogs " + Sizes.band(each.depth()));
+            }
+        });
     }
 
     private void countFullness() {
