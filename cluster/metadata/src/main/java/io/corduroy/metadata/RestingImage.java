@@ -62,10 +62,9 @@ public final class RestingImage {
         replica.history().forgetBelow(before);
         List<Fact> facts = new ArrayList<>();
         facts.add(image.id() == 0 ? new Founded(disk) : new Recovered(image.id() + 1));
+        // A standalone server and a restore write this level into the logs, so every node that joins must read it.
+        facts.add(new Upgraded(Release.present("").levels().newest()));
         if (counts.hasGrown()) {
-            // A standalone server writes the newest level, so a cluster that begins with its logs must too.
-            facts.add(
-                    new Upgraded(image.id() == 0 ? Release.present("").levels().newest() : ClusterSettings.LEVEL));
             facts.add(new Grown(counts));
         }
         for (int partition = 1; partition <= counts.created(); partition++) {

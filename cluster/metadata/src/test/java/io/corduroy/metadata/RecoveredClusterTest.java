@@ -14,6 +14,7 @@ import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.replication.Membership;
 import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.Promise;
+import io.corduroy.replication.Release;
 import io.corduroy.replication.ReplicaConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,7 +70,7 @@ class RecoveredClusterTest {
         }
 
         Report report() {
-            return new Report(number, number, false, "", "", List.of(), ClusterTwin.release(1));
+            return new Report(number, number, false, "", "", List.of(), Release.present("test"));
         }
 
         /** Does something later, unless its log is another one by then. */

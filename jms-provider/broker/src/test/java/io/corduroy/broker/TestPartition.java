@@ -9,6 +9,7 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Liveness;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.StateReader;
+import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.LogConfig;
@@ -51,7 +52,7 @@ final class TestPartition implements PartitionShell {
     private static final LogConfig SMALL_TRANSIENT =
             LogConfig.transientLog().withMaxBatchBytes(64 << 10, 256 << 10).withSegmentBytes(1 << 20, 1 << 20);
 
-    final SimulatedDisk disk;
+    SimulatedDisk disk;
     private final LogConfig logConfig;
     final BrokerConfig config;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
@@ -276,6 +277,19 @@ final class TestPartition implements PartitionShell {
         open();
         meanwhile.run();
         settle();
+    }
+
+    /** Starts again on a copy of an earlier disk. */
+    void restore(SimulatedDisk backup) {
+        disk = backup.copy(1);
+        try {
+            OpenedLog opened = PartitionLog.open(disk.storage().directory("log"), logConfig);
+            RestoredLog.append(opened, nowMs);
+            opened.log().close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        crash();
     }
 
     TestClient connect(TestClient client) {

@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
             "Without --yes this is a dry run that lists the local replicas. Confirmed messages that they lack are lost.",
             "If several servers survive, pass their directories (or local copies) with --also. For each partition"
                     + " the replica with the highest epoch, then the highest end position, is used.",
+            "Recovery raises the cluster to this release's level, and open connections fail when they reach it.",
             "Stop the server first. Never restart the lost nodes with their old data: the recovered cluster rejects"
                     + " them, but if they cannot reach it they may serve clients on their own (split brain). They can"
                     + " rejoin with empty directories."

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "server",
         description = "Run a server, or print its configuration.",
-        subcommands = {ServerCommand.Config.class, ServerStart.class, ServerArchive.class},
+        subcommands = {ServerCommand.Config.class, ServerStart.class, ServerArchive.class, ServerMarkRestored.class},
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND")
 final class ServerCommand implements Runnable {
@@ -26,7 +26,8 @@ final class ServerCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a command is missing: start, config or archive");
+        throw new ParameterException(
+                spec.commandLine(), "a command is missing: start, config, archive or mark-restored");
     }
 
     /** Where a configuration comes from; the same options for both commands. */

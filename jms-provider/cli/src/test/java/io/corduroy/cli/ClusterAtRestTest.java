@@ -3,11 +3,13 @@ package io.corduroy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.LocalPorts;
+import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -252,6 +254,83 @@ class ClusterAtRestTest {
         assertThat(done.status()).as(done.err()).isZero();
         start(alone(1));
         consume("kept", 10);
+    }
+
+    /** A connection that has sent to a queue, and reconnects to node 1 for as long as it takes. */
+    private JMSContext senderTo(String queue) {
+        JMSContext context = new CorduroyConnectionFactory(
+                        "corduroy://127.0.0.1:" + clientPorts.get(0) + "?reconnectTimeoutMs=-1")
+                .createContext();
+        context.createProducer().send(context.createQueue(queue), "hello");
+        return context;
+    }
+
+    private static void assertRefused(JMSContext context, String queue) {
+        assertThatThrownBy(() -> context.createProducer().send(context.createQueue(queue), "late"))
+                .hasMessageContaining("restored to an earlier state");
+    }
+
+    @Test
+    void aClusterFoundedOnABackupRefusesEarlierConnections() throws Exception {
+        start(alone(1));
+        try (JMSContext old = senderTo("kept")) {
+            succeed("backup monday");
+            stop(1);
+            Path backup = data(1).resolve("backups/monday");
+            assertThat(run("cluster", "found", "--data", backup.toString()).status())
+                    .isZero();
+            start(amongOthers(1).with(Settings.NODE_DATA, Optional.of(backup)));
+            start(amongOthers(2));
+            start(amongOthers(3));
+            join(2);
+
+            assertRefused(old, "kept");
+        }
+        stop(1);
+        consume("kept", 1);
+    }
+
+    @Test
+    void foundingAClusterKeepsConnectionsButRecoveryRefusesThemAlsoWhereNoReplicaIsLeft() throws Exception {
+        String data = data(1).toString();
+        start(alone(1));
+        succeed("queue create gone --layout 2");
+        try (JMSContext old = senderTo("gone")) {
+            stop(1);
+            assertThat(run("cluster", "found", "--data", data).status()).isZero();
+            start(amongOthers(1));
+            old.createProducer().send(old.createQueue("gone"), "hello");
+            stop(1);
+            assertThat(run("server", "mark-restored", "--data", data).err()).contains("cluster recover");
+            Directories.delete(data(1).resolve("partition-1"));
+            Directories.delete(data(1).resolve("partition-2"));
+            assertThat(run("cluster", "recover", "--data", data, "--yes").status())
+                    .isZero();
+            start(amongOthers(1));
+
+            assertRefused(old, "gone");
+        }
+        send("gone", 1);
+        consume("gone", 1);
+    }
+
+    @Test
+    void aMarkedCopyRefusesEarlierConnectionsOnce() throws Exception {
+        start(alone(1));
+        try (JMSContext old = senderTo("kept")) {
+            stop(1);
+            assertThat(run("server", "mark-restored", "--data", data(1).toString())
+                            .status())
+                    .isZero();
+            start(alone(1));
+            assertRefused(old, "kept");
+        }
+        try (JMSContext later = senderTo("kept")) {
+            stop(1);
+            start(alone(1));
+            later.createProducer().send(later.createQueue("kept"), "hello");
+        }
+        consume("kept", 3);
     }
 
     @Test

@@ -48,7 +48,9 @@ public enum ErrorCode {
     /** The node is shutting down. */
     SHUTTING_DOWN(21),
     /** The partition does not know this producer; the client must reopen it. */
-    PRODUCER_UNKNOWN(22);
+    PRODUCER_UNKNOWN(22),
+    /** The data was restored from a backup, or the cluster recovered, after this connection used it; open a new one. */
+    RESTORED(23);
 
     private static final ErrorCode[] BY_NUMBER = byNumber();
 

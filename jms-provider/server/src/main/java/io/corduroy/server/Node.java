@@ -236,9 +236,14 @@ public final class Node implements AutoCloseable {
         DiskThreads disks = DiskThreads.start("corduroy");
         Loops loops = Loops.start("corduroy", loopCount(given));
         try {
-            NodeAtRest.requireKind(given, NodeIdentity.establish(storage, given), storage);
+            NodeIdentity found = NodeIdentity.establish(storage, given);
+            Restoration.markIfOlderBackup(given, found, storage);
+            NodeAtRest.requireKind(given, found, storage);
             NodeIdentity identity = NodeIdentity.read(storage);
             boolean alone = given.get(Settings.CLUSTER_NODES).isEmpty();
+            if (alone) {
+                Restoration.completeIfMarked(given, identity, storage);
+            }
             NodePartitions host = new NodePartitions(
                     given, identity, storage, loops, disks, alone ? clockMs : System::currentTimeMillis);
             if (!alone) {

@@ -22,11 +22,13 @@ import java.util.List;
  */
 public final class NodeAtRest implements AutoCloseable {
     private final Storage storage;
+    private final NodeConfig config;
     private NodeIdentity identity;
     private final ReplicasAtRest replicas;
 
     private NodeAtRest(Storage storage, NodeIdentity identity, NodeConfig config) {
         this.storage = storage;
+        this.config = config;
         this.identity = identity;
         replicas =
                 new ReplicasAtRest(storage, identity.node(), () -> this.identity.counts(), NodeLogs.durableLog(config));
@@ -51,7 +53,9 @@ public final class NodeAtRest implements AutoCloseable {
         }
         Storage storage = FileStorage.open(directory);
         try {
-            return new NodeAtRest(storage, NodeIdentity.read(storage), config);
+            NodeIdentity identity = NodeIdentity.read(storage);
+            Restoration.markIfOlderBackup(config, identity, storage);
+            return new NodeAtRest(storage, identity, config);
         } catch (IOException | RuntimeException e) {
             storage.close();
             throw e;
@@ -83,7 +87,22 @@ public final class NodeAtRest implements AutoCloseable {
             throw new ConfigException(storage.location() + " already belongs to a cluster node. If its other nodes"
                     + " are permanently lost, see \"corduroy cluster recover --help\"");
         }
+        Restoration.completeIfMarked(config, identity, storage);
         claim();
+    }
+
+    /**
+     * Declares a standalone server's directory to be an earlier copy, so that its next start refuses the clients from
+     * before. A backup needs no such step.
+     *
+     * @throws ConfigException if it belongs to a cluster
+     */
+    public void markRestored() throws IOException {
+        if (identity.kind() != Kind.ALONE || replicas.areOfCluster()) {
+            throw new ConfigException(storage.location() + " belongs to a cluster node. To go on from earlier copies of"
+                    + " its directories, see \"corduroy cluster recover --help\"");
+        }
+        Restoration.mark(storage);
     }
 
     /**
@@ -117,6 +136,7 @@ public final class NodeAtRest implements AutoCloseable {
         }
         identity.as(Kind.UNDECIDED).write(storage);
         replicas.takeBest(others.stream().map(other -> other.replicas).toList());
+        Restoration.complete(config, identity, storage);
     }
 
     /**

@@ -69,6 +69,7 @@ final class NodeLogs {
 
             @Override
             public void write(Storage directory, PartitionCounts counts) throws IOException {
+                Restoration.mark(directory);
                 identity.as(Kind.ALONE).with(counts).write(directory);
             }
         };

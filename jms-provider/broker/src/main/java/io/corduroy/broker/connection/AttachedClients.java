@@ -33,6 +33,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class AttachedClients {
     private static final Logger LOG = LoggerFactory.getLogger(AttachedClients.class);
+    private static final String RESTORED = "the broker's data was restored to an earlier state, so this connection"
+            + " cannot resume: its recent sends and acknowledgments may be undone; open a new connection";
 
     private final int partition;
     private final PartitionSettings config;
@@ -202,6 +204,12 @@ public final class AttachedClients {
     }
 
     public void onAttach(AttachedClient client, Attach command, Runnable whenAttached) {
+        if (state.isFromBeforeRestore(command.client())) {
+            LOG.warn("refused a client from before the restore: partition={} client={}", partition, client.instance);
+            client.link.send(new ServerFrame.Refused(ErrorCode.RESTORED, RESTORED));
+            detach(client);
+            return;
+        }
         Client durable = client.client;
         boolean known = durable != null && durable.number() == command.client();
         client.consumers.forEach(consumer -> {

@@ -55,5 +55,8 @@ public final class RecordType {
     public static final int REPLAY_ADVANCED = 81;
     public static final int SUBSCRIPTION_CREATED_AT = 82;
 
+    // Cluster level 3
+    public static final int RESTORED = 90;
+
     private RecordType() {}
 }

@@ -37,6 +37,11 @@ public final class RecordWriter {
         return numbers(RecordType.LEVEL_RAISED, newLevel);
     }
 
+    /** The log is an earlier copy: records that once followed here may be lost. */
+    public ByteBuffer restored(long timeMs) {
+        return numbers(RecordType.RESTORED, timeMs);
+    }
+
     /** A MESSAGE record without the message's bytes. */
     public ByteBuffer messageHead(
             Send send, long transaction, boolean repeated, boolean hasDuplicateId, long baseTimestampMs) {

@@ -60,11 +60,12 @@
  * 60 ACCESS_POLICY         version:v  text:s (replaces the whole policy)
  * 61 CLIENT_OWNER          instance:8 8  user:s
  * 62 SUBSCRIPTION_OWNER    clientId:s  name:s  user:s (of a durable subscription, unless it has one)
- * 70 BATCH_APPENDED        see BatchRecord; its MESSAGE records follow in the same batch, with producer 0
+ * 70 BATCH_APPENDED        see BatchRecord; its MESSAGE records follow in the same batch, with a producer number that no session has
  * 71 GROUP_GENERATION, 72 GROUP_OFFSETS, 73 GROUP_OFFSETS_DELETED, 74 GROUP_DELETED  see GroupRecord
  * 80 REPLAY_STARTED        subscription:v  kind:v (0 rewind, 2 and 3 fork)  target:v  selector:s  count:v { lane:v  from:v }
  * 81 REPLAY_ADVANCED       subscription:v  kind:v  ranges  lane:v  next:v (the replay ends when every lane is at its end)
  * 82 SUBSCRIPTION_CREATED_AT lane:v  from:v, then as SUBSCRIPTION_CREATED (starts a replay of kind 1)
+ * 90 RESTORED              time:v (level 3; ends all clients and group members, and raises client and producer numbers)
  *
  *  ranges                  count:v  { lane:v  first:v  length:v }
  *  settings                count:v  { key:s  value:s }
@@ -72,7 +73,7 @@
  * </pre>
  *
  * <p>Numbers of clients, producers, destinations and subscriptions are given by the state machine when it applies the
- * record that creates them: 1, 2, 3 …, never used twice.
+ * record that creates them: 1, 2, 3 …, never used twice. RESTORED skips client and producer numbers.
  *
  * <p>Internal; not a supported API.
  */

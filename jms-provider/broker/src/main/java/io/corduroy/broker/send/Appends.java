@@ -196,14 +196,15 @@ final class Appends {
 
     private void write(Destination stream, BatchRecord batch, Append append, Contents contents) {
         long baseMs = journal.reserve(1 + batch.count(), (int) contents.logBytes);
-        // Producer 0 and this number form the JMSMessageID. It is unique, since each record advances the position.
+        // The batch producer and this number form the JMSMessageID. It is unique, since each record advances the
+        // position.
         long sequence = journal.endPosition();
         journal.append(batch.encode(), stream);
         MessageBatch messages = new MessageBatch(append.messages());
         for (int i = 0; messages.next(); i++) {
             Send send = new Send(
                     partition,
-                    0,
+                    state.batchProducer(),
                     sequence + i,
                     stream.id(),
                     0,

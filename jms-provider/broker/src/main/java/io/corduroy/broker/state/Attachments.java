@@ -9,9 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Who is attached: the clients, and the producers of their sessions. */
 final class Attachments {
+    /** A partition gives out fewer than 2^10 client numbers, and as many producer numbers, per millisecond. */
+    private static final int TIME_SHIFT = 10;
+
+    private static final long MIN_SKIP = 1L << 32;
+
     private final Lanes lanes;
     long nextClient = 1;
     long nextProducer = 1;
+
+    /** Below all client and producer numbers given since the latest restore, and above all earlier ones; 0 if there was none. */
+    long restoreNumber;
+
     final NumberMap<Client> clients = new NumberMap<>();
     final NumberMap<Producer> producers = new NumberMap<>();
     private final Map<ClientInstanceId, Client> clientsByInstance = new HashMap<>(); // for look-ups only
@@ -34,6 +43,21 @@ final class Attachments {
             add(client);
             history.onAttached(client);
         }
+    }
+
+    /**
+     * Skips the numbers that the lost end of the log may have used. That end may itself have begun with a restore of the
+     * same backup, so the new numbers depend on the time, even if the clock is behind.
+     */
+    void onRestored(long timeMs) {
+        long byTime = timeMs << TIME_SHIFT;
+        restoreNumber = Math.max(byTime, Math.max(nextClient, nextProducer) + MIN_SKIP + byTime % MIN_SKIP);
+        nextClient = restoreNumber + 1;
+        nextProducer = restoreNumber + 1;
+    }
+
+    boolean isFromBeforeRestore(long client) {
+        return restoreNumber != 0 && client != 0 && (client <= restoreNumber || client >= nextClient);
     }
 
     void add(Client client) {

@@ -163,6 +163,7 @@ public final class PartitionState {
             case RecordType.PARTITION_CREATED -> logId = record.getLong();
             case RecordType.EPOCH_STARTED -> applyEpochStarted(Varints.get(record));
             case RecordType.LEVEL_RAISED -> raiseLevel(Varints.getInt(record));
+            case RecordType.RESTORED -> applyRestored(Varints.get(record));
             case RecordType.CLIENT_ATTACHED -> attachments.applyClientAttached(record, dispatchHistory);
             case RecordType.CLIENT_DETACHED -> applyClientDetached(Varints.get(record));
             case RecordType.PRODUCER_OPENED -> attachments.applyProducerOpened(record);
@@ -258,6 +259,15 @@ public final class PartitionState {
         destinations.onEpochStarted();
     }
 
+    private void applyRestored(long timeMs) {
+        for (long client : attachments.clients.sortedKeys()) {
+            applyClientDetached(client);
+        }
+        attachments.onRestored(timeMs);
+        groups.onRestored(timeMs);
+        dispatchHistory.setEpochEnding(false); // no client will say what it has not seen
+    }
+
     private void applyClientDetached(long number) {
         Client client = attachments.remove(number);
         if (client != null) {
@@ -351,6 +361,16 @@ public final class PartitionState {
 
     public @Nullable Client client(ClientInstanceId instance) {
         return attachments.client(instance);
+    }
+
+    /** Whether a client number was given in a history that a restore has cut off, where sequences meant other messages. */
+    public boolean isFromBeforeRestore(long client) {
+        return attachments.isFromBeforeRestore(client);
+    }
+
+    /** The producer number in the IDs of messages that are appended in batches: no session has it, and a restore changes it. */
+    public long batchProducer() {
+        return attachments.restoreNumber;
     }
 
     public NumberMap<Client> clients() {

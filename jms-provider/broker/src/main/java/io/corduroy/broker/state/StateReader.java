@@ -63,6 +63,7 @@ public final class StateReader {
         int type = Varints.getInt(in);
         switch (type) {
             case StateWriter.HEADER -> header(in);
+            case StateWriter.RESTORED -> state.attachments.restoreNumber = Varints.get(in);
             case StateWriter.CLIENT -> client(in);
             case StateWriter.PRODUCER -> producer(in);
             case StateWriter.DESTINATION -> destination(in);

@@ -99,6 +99,12 @@ import java.util.Set;
  * 84 ZONES          indexedFrom count { key:4, first position delta, low, high - low, last - first }
  * 85 REMOVED_ENTRIES count { deltas:z of address, 30 * destination + lane, sequence }
  * </pre>
+ *
+ * <p>From version 3:
+ *
+ * <pre>
+ * 90 RESTORED       the number below those of all clients and producers since the latest restore
+ * </pre>
  */
 final class StateWriter extends ItemWriter {
     static final int VERSION = 3;
@@ -160,6 +166,7 @@ final class StateWriter extends ItemWriter {
     static final int ZONES = 84;
     static final int REMOVED_ENTRIES = 85;
     static final int FORK_TARGET = 86;
+    static final int RESTORED = 90;
 
     private static final int COUNTS_PER_ITEM = 4_096;
     private static final int PIECES_PER_ITEM = 4_096;
@@ -182,6 +189,10 @@ final class StateWriter extends ItemWriter {
     StateSnapshot snapshot() {
         state.destinations.all.forEach(this::lanes);
         header();
+        if (state.attachments.restoreNumber != 0) {
+            begin(RESTORED, 0);
+            Varints.put(out, state.attachments.restoreNumber);
+        }
         state.attachments.clients.forEach(this::client);
         state.attachments.producers.forEach(this::producer);
         state.destinations.all.forEach(this::destination);

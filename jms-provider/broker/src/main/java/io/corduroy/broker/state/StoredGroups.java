@@ -2,6 +2,7 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.record.GroupRecord;
 import io.corduroy.protocol.group.GroupOffset;
+import io.corduroy.protocol.group.GroupState;
 import io.corduroy.protocol.group.GroupView;
 import io.corduroy.protocol.group.GroupWriter;
 import java.nio.ByteBuffer;
@@ -51,6 +52,25 @@ public final class StoredGroups {
 
     void applyDeleted(ByteBuffer in) {
         groups.remove(GroupRecord.read(in).name());
+    }
+
+    /** Removes all members: the offsets that they would commit may be given to other messages. */
+    void onRestored(long timeMs) {
+        for (Stored group : groups.values()) {
+            GroupView last = group.generation;
+            if (!last.members().isEmpty()) {
+                group.generation = new GroupView(
+                        last.name(),
+                        GroupState.EMPTY,
+                        last.generation() + 1,
+                        timeMs,
+                        last.protocolType(),
+                        "",
+                        "",
+                        List.of(),
+                        List.of());
+            }
+        }
     }
 
     private Stored store(GroupView view) {

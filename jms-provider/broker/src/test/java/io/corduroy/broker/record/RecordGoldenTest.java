@@ -83,6 +83,8 @@ class RecordGoldenTest {
         add("CLIENT_OWNER", write.clientOwner(new ClientInstanceId(1, 2), "u"));
         add("SUBSCRIPTION_OWNER", write.subscriptionOwner("c", "s", "u"));
 
+        add("RESTORED", write.restored(1_700_000_000_000L));
+
         assertThat(written).containsExactlyEntriesOf(golden());
     }
 

@@ -1,0 +1,56 @@
+package io.corduroy.broker.storage;
+
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.RecordWriter;
+import io.corduroy.log.Durability;
+import io.corduroy.log.FlushTask;
+import io.corduroy.log.LogFullException;
+import io.corduroy.log.MaintenanceTask;
+import io.corduroy.log.OpenedLog;
+import io.corduroy.log.PartitionLog;
+import java.io.IOException;
+
+/** Records in an offline log that it is an earlier copy, before any client can reach it (decisions/0041). */
+public final class RestoredLog {
+    private static final int ROOM_BYTES = 64 << 10;
+
+    private RestoredLog() {}
+
+    /**
+     * Raises the log to cluster level 3 and appends the record, in a new epoch. Blocks until both are fsynced. Doing it
+     * again is harmless.
+     *
+     * @param opened not read yet; the caller closes it
+     */
+    public static void append(OpenedLog opened, long nowMs) throws IOException {
+        PartitionLog log = opened.log();
+        opened.restore(entry -> {});
+        opened.inspect(batch -> {});
+        makeRoom(log, nowMs);
+        log.beginEpoch(log.epoch() + 1);
+        RecordWriter write = new RecordWriter();
+        try {
+            log.append(nowMs, write.levelRaised(ClusterLevel.L3), Durability.FORCED);
+            log.append(nowMs, write.restored(nowMs), Durability.FORCED);
+        } catch (LogFullException e) {
+            throw new IOException("cannot record the restore: " + e.getMessage(), e);
+        }
+        for (FlushTask task = log.takeForcedFlush(); task != null; task = log.takeForcedFlush()) {
+            log.onFlushed(task.run());
+        }
+    }
+
+    private static void makeRoom(PartitionLog log, long nowMs) throws IOException {
+        while (log.preparedBytes() < ROOM_BYTES) {
+            MaintenanceTask task = log.takeMaintenance(nowMs);
+            if (task == null) {
+                return;
+            }
+            MaintenanceTask.Result result = task.run();
+            log.onMaintained(result);
+            if (result.failure().isPresent()) {
+                throw result.failure().get();
+            }
+        }
+    }
+}

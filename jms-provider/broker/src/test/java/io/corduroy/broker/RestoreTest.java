@@ -1,0 +1,192 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.StateReader;
+import io.corduroy.log.sim.SimulatedDisk;
+import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.BranchState;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.group.GroupError;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A partition starts on an earlier copy of its disk, while its clients go on. */
+class RestoreTest {
+    private final TestPartition partition = new TestPartition();
+
+    private static void assertRefused(TestPartition partition, TestClient client) {
+        partition.connect(client);
+        ServerFrame.Refused refusal = client.ask(
+                new ClientFrame.Attach(1, client.nextRequest(), client.attachedAs()), ServerFrame.Refused.class);
+        assertThat(refusal.code()).isEqualTo(ErrorCode.RESTORED);
+        assertThat(client.received).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {ClusterLevel.L1, ClusterLevel.L2, ClusterLevel.L3})
+    void clientsFromBeforeAndAfterTheBackupAreRefusedForGood(int level) {
+        TestPartition old = TestPartition.atLevel(level);
+        TestClient early = TestClient.attached(old);
+        SimulatedDisk backup = old.disk.copy(1);
+        TestClient late = TestClient.attached(old);
+
+        old.restore(backup);
+        TestClient fresh = TestClient.attached(old);
+
+        assertRefused(old, early);
+        assertRefused(old, late);
+        old.assertRebuilt();
+        old.crash();
+        assertRefused(old, early);
+        assertThat(fresh.attach().known()).isTrue();
+    }
+
+    @Test
+    void aRefusedClientCannotAcknowledgeTheMessageThatGotItsSequence() {
+        TestClient old = TestClient.attached(partition);
+        int queue = old.open(TestClient.ORDERS);
+        old.consume(1, queue, 10);
+        SimulatedDisk backup = partition.disk.copy(1);
+        old.send(old.producer(1), queue, "lost");
+        List<ServerFrame.Deliver> held = old.takeDeliveries();
+        partition.restore(backup);
+        TestClient fresh = TestClient.attached(partition);
+        fresh.send(fresh.producer(1), queue, "new");
+
+        assertRefused(partition, old);
+        old.tell(old.consumer(1, 1, queue, SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(held)));
+        old.tell(old.acknowledgment(1, 0, held));
+
+        fresh.consume(1, queue, 10);
+        assertThat(fresh.takeTexts()).containsExactly("new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_000, -1_000})
+    void aSecondRestoreOfTheSameBackupRefusesTheClientsOfTheFirst(long clockChangeMs) {
+        SimulatedDisk backup = partition.disk.copy(1);
+        partition.restore(backup);
+        TestClient first = TestClient.attached(partition);
+        long producer = first.producer(1);
+
+        partition.nowMs += clockChangeMs;
+        partition.restore(backup);
+
+        assertThat(TestClient.attached(partition).producer(1)).isNotEqualTo(producer);
+        assertRefused(partition, first);
+    }
+
+    @Test
+    void whatClientsHeldIsFreeAtOnceAndOnlyPreparedWorkStays() {
+        BranchId branch = new BranchId(7, new byte[] {1}, new byte[] {1});
+        DestinationName temporary = new DestinationName(DestinationName.Kind.TEMPORARY_QUEUE, "reply");
+        TestClient old = TestClient.attached(partition);
+        int queue = old.open(TestClient.ORDERS);
+        old.open(temporary);
+        long producer = old.producer(1);
+        old.send(producer, queue, "taken by the branch", "held");
+        old.consume(1, queue, 2);
+        old.done(old.acknowledgment(1, 2, old.takeDeliveries().subList(0, 1)));
+        old.sendIn(2, producer, queue, "prepared");
+        old.done(old.prepare(branch, 1, 2, 1, 1, 1));
+        old.sendIn(3, producer, queue, "uncommitted");
+        partition.engine.prepareTransfer();
+        partition.settle();
+
+        partition.restore(partition.disk);
+
+        TestClient fresh = TestClient.attached(partition);
+        fresh.consume(1, queue, 10);
+        assertThat(fresh.deliveries()).allMatch(each -> each.deliveryCount() > 1);
+        assertThat(fresh.takeTexts()).containsExactly("held");
+        assertThat(partition.engine.state().destination(temporary)).isNull();
+        assertThat(fresh.recover()).containsExactly(new ServerFrame.BranchEntry(branch, BranchState.PREPARED));
+        assertThat(fresh.decide(branch, true)).isEqualTo(BranchState.COMMITTED);
+        assertThat(fresh.takeTexts()).containsExactly("prepared");
+        assertThat(partition.engine.state().transactions().size()).isZero();
+    }
+
+    @Test
+    void appendedMessagesGetNewIdsAtReusedPositions() {
+        new StreamAppender(partition);
+        SimulatedDisk backup = partition.disk.copy(1);
+        List<String> ids = new ArrayList<>();
+
+        for (int restores = 0; restores < 2; restores++) {
+            partition.nowMs++;
+            partition.restore(backup);
+            StreamAppender appender = new StreamAppender(partition);
+            appender.client.subscribe(
+                    1, appender.stream, new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "s", false), "");
+            appender.append(-1, -1, -1, "a");
+            appender.client.deliveries().forEach(each -> ids.add(each.producer() + "-" + each.producerSequence()));
+        }
+
+        assertThat(ids).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void anIdempotentProducerIsDeduplicatedOnlyAgainstTheBackupAndLearnsOfTheGap() {
+        StreamAppender before = new StreamAppender(partition);
+        before.append(7, 0, 0, "kept");
+        SimulatedDisk backup = partition.disk.copy(1);
+        before.append(7, 0, 1, "lost");
+
+        partition.restore(backup);
+
+        StreamAppender after = new StreamAppender(partition);
+        assertThat(after.append(7, 0, 0, "kept")).isEqualTo("DUPLICATE 0");
+        assertThat(after.append(7, 0, 2, "next")).isEqualTo("OUT_OF_ORDER -1");
+        assertThat(after.append(7, 1, 0, "next")).isEqualTo("STORED 1");
+        assertThat(after.readAll()).containsExactly("kept", "next");
+    }
+
+    @Test
+    void aGroupMemberCannotCommitAnOffsetOfTheLostHistory() {
+        GroupClient member = new GroupClient(partition, "ada");
+        member.join().await();
+        member.ask(member.syncRequest());
+        assertThat(member.commit(5)).isEqualTo(GroupError.NONE);
+
+        partition.restore(partition.disk);
+        member.reconnect(partition);
+
+        assertThat(member.commit(500)).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
+        assertThat(member.committed()).containsExactly(5L);
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void theRestoredStateKeepsItsFormat() throws IOException {
+        String numbers = "818080adf9e78b03".repeat(2);
+        String golden = "01030000000000c0ffee03" + numbers + "01010103" + "5a808080adf9e78b03" + "0b";
+        partition.nowMs = 1_700_000_000_000L;
+        partition.restore(partition.disk);
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+
+        partition.engine.state().snapshot().writeTo(entry -> {
+            while (entry.hasRemaining()) {
+                written.write(entry.get());
+            }
+        });
+
+        assertThat(HexFormat.of().formatHex(written.toByteArray())).isEqualTo(golden);
+        PartitionState read = partition.rebuilt(new SimulatedDisk(1));
+        new StateReader(read).accept(ByteBuffer.wrap(HexFormat.of().parseHex(golden)));
+        assertThat(read.isFromBeforeRestore(1)).isTrue();
+    }
+}

@@ -1,0 +1,40 @@
+package io.corduroy.cli;
+
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code corduroy server mark-restored}. */
+@Command(
+        name = "mark-restored",
+        description = {
+            "Declare that a standalone server's directory is an earlier copy, such as a disk snapshot.",
+            "The next start then refuses connections from before, which could acknowledge new messages by reused"
+                    + " numbers. A directory written by \"corduroy backup\" does not need this."
+        },
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {"  corduroy server mark-restored --data /var/lib/corduroy"})
+final class ServerMarkRestored implements Callable<Integer> {
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    private CommandSpec spec;
+
+    @Mixin
+    private final RestingDirectory directory = new RestingDirectory();
+
+    @Override
+    public Integer call() {
+        directory.with(node -> {
+            node.markRestored();
+            PrintWriter out = spec.commandLine().getOut();
+            out.println(node.location() + " is marked as restored. Start the server as usual.");
+            out.flush();
+        });
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,69 @@
+package io.corduroy.server;
+
+import io.corduroy.broker.storage.RestoredLog;
+import io.corduroy.log.OpenedLog;
+import io.corduroy.log.PartitionLog;
+import io.corduroy.log.storage.Storage;
+import io.corduroy.server.config.NodeConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Turns an earlier copy of a data directory into one that may serve clients. A marker file says that this is due, and
+ * is deleted once every log has recorded the restore. Blocks on the disk.
+ */
+final class Restoration {
+    static final String MARKER = "restore-pending";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
+    private static final String MARKER_TEXT =
+            "This directory is an earlier copy. The first start records that in its logs and deletes this file.\n";
+
+    private Restoration() {}
+
+    static void mark(Storage directory) throws IOException {
+        directory.replace(MARKER, ByteBuffer.wrap(MARKER_TEXT.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /**
+     * Releases before cluster level 3 do not mark their backups. But a backup has no directories for transient logs,
+     * which every start creates; so call this before anything opens one.
+     */
+    static void markIfOlderBackup(NodeConfig config, NodeIdentity identity, Storage storage) throws IOException {
+        if (identity.kind() == NodeIdentity.Kind.ALONE
+                && config.dataDirectory().filter(Restoration::wasNeverStarted).isPresent()) {
+            mark(storage);
+        }
+    }
+
+    private static boolean wasNeverStarted(Path directory) {
+        return Files.isDirectory(directory.resolve("partition-1")) && Files.notExists(directory.resolve("transient-1"));
+    }
+
+    static void completeIfMarked(NodeConfig config, NodeIdentity identity, Storage storage) throws IOException {
+        if (storage.list().contains(MARKER)) {
+            complete(config, identity, storage);
+        }
+    }
+
+    /** Also creates the logs that are missing, so that they refuse their former clients too. */
+    static void complete(NodeConfig config, NodeIdentity identity, Storage storage) throws IOException {
+        for (int partition = 1; partition <= identity.counts().created(); partition++) {
+            OpenedLog opened = PartitionLog.open(NodeLogs.durable(storage, partition), NodeLogs.durableLog(config));
+            try {
+                RestoredLog.append(opened, System.currentTimeMillis());
+            } finally {
+                opened.log().close();
+            }
+            NodeLogs.transients(storage, partition); // no longer looks like a backup
+        }
+        storage.delete(MARKER);
+        storage.forceDirectory();
+        LOG.info("restore recorded; earlier connections will be refused: directory={}", storage.location());
+    }
+}
