@@ -81,7 +81,7 @@ class FailedCallsTest {
     }
 
     @Test
-    void receiveNoWaitReportsALostBrokerInsteadOfAnEmptyQueue() throws JMSException {
+    void receiveNoWaitThrowsOnceTheReconnectHasFailed() throws JMSException {
         send("a", "b", "c", "d");
         try (Connection impatient =
                 new CorduroyConnectionFactory(url + "?reconnectTimeoutMs=1000").createConnection()) {
@@ -91,10 +91,9 @@ class FailedCallsTest {
             connection.close();
             node.close();
 
-            // The prefetched messages wait for an acknowledgment that cannot be written.
             assertThatThrownBy(() -> {
-                        for (int left = 3; left >= 0; left--) {
-                            assertThat(consumer.receiveNoWait()).isNotNull();
+                        while (!Thread.currentThread().isInterrupted()) {
+                            consumer.receiveNoWait(); // returns null while the client reconnects
                         }
                     })
                     .isInstanceOf(JMSException.class);

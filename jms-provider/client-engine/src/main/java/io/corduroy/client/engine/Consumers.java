@@ -243,7 +243,12 @@ final class Consumers {
         List<ConsumerState> others =
                 shares.stream().filter(share -> share != asked).toList();
         credits.grant(asked, true);
-        if (!others.isEmpty()) {
+        if (others.isEmpty()) {
+            return;
+        }
+        if (!openings.attached(asked.partition())) {
+            ask(others, first); // it gets its credit when it is attached again
+        } else {
             drain(
                     asked,
                     Completion.of(

@@ -156,7 +156,11 @@ public class CorduroyContext implements JMSContext {
     public void close() {
         RuntimeExceptions.run(() -> {
             try {
-                session.close();
+                if (!closed.get() && users.get() == 1) {
+                    connection.close(); // closes the session too, within one deadline
+                } else {
+                    session.close();
+                }
             } finally {
                 if (session.isClosed()) { // else a listener was told that it cannot
                     leaveConnection();

@@ -230,9 +230,10 @@ public final class ConnectionCore implements EngineOutbox {
      * closed: that is no failure of this one (Jakarta Messaging 3.1, 6.1.8). The same holds for a failed connection,
      * which the ExceptionListener is told about.
      */
-    public void askToClose(long timeoutMs, BiConsumer<ClientEngine, Completion<Nothing>> question) throws JMSException {
+    public void askToClose(CloseDeadline deadline, BiConsumer<ClientEngine, Completion<Nothing>> question)
+            throws JMSException {
         try {
-            askQuietly(timeoutMs, question);
+            askQuietly(deadline.remainingMs(), question);
         } catch (JMSException e) {
             if (!JmsExceptions.isClosed(e) && !JmsExceptions.isConnectionLost(e)) {
                 throw e;
@@ -273,18 +274,25 @@ public final class ConnectionCore implements EngineOutbox {
         targets.remove(consumerId);
     }
 
-    /** Says good-bye and returns when the link has ended, or after a while. Nothing may be posted afterwards. */
-    public void close() {
+    /** Says good-bye without waiting. Every pending and later request fails. */
+    public void shutDown() {
         post(ending -> {
             closing = true;
             ending.close();
+            targets.values().forEach(target -> target.onClosed(Failure.closed()));
+            status.onEnded();
             timer.ifPresent(Cancellable::cancel);
             if (links.isEmpty()) {
                 linkEnded.countDown();
             }
         });
+    }
+
+    /** Says good-bye and returns when the link has ended, or after a while. Nothing may be posted afterwards. */
+    public void close(long timeoutMs) {
+        shutDown();
         boolean interrupted = false;
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GOODBYE_TIMEOUT_MS);
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Math.min(timeoutMs, GOODBYE_TIMEOUT_MS));
         while (true) {
             try {
                 linkEnded.await(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -376,6 +384,7 @@ public final class ConnectionCore implements EngineOutbox {
         public void onFrame(Link<Frame> from, Frame frame) {
             executor.enter();
             if (frame instanceof ServerFrame said && links.get(number) == this) {
+                status.onFrame();
                 if (said instanceof ServerFrame.Welcome welcome && welcome.timeMs() != 0) {
                     brokerClock = brokerClock.withSample(welcome.timeMs(), nowMs() - openedMs, localClockMs(), nowMs());
                 } else if (said instanceof ServerFrame.Clock clock) {

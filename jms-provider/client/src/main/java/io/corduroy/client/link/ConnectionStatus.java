@@ -16,6 +16,8 @@ public final class ConnectionStatus {
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile CountDownLatch reconnected = new CountDownLatch(0);
+    private volatile long interruptedNs;
+    private volatile boolean silent;
     private boolean everConnected;
     private long failures;
 
@@ -31,12 +33,34 @@ public final class ConnectionStatus {
 
     void onInterrupted() {
         if (reconnected.getCount() == 0) {
+            interruptedNs = System.nanoTime();
             reconnected = new CountDownLatch(1);
         }
     }
 
     void onReconnected() {
         reconnected.countDown();
+    }
+
+    /** How long the current reconnect has lasted, at least 1; 0 if there is none. */
+    public long reconnectingMs() {
+        return reconnected.getCount() == 0 ? 0 : 1 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - interruptedNs);
+    }
+
+    /** An application thread has given up waiting for a response. */
+    public void onResponseOverdue() {
+        silent = true;
+    }
+
+    void onFrame() {
+        if (silent) {
+            silent = false;
+        }
+    }
+
+    /** Whether no frame has arrived since a response was overdue. */
+    public boolean isSilent() {
+        return silent;
     }
 
     /** The connection is closed or has failed permanently. */

@@ -44,15 +44,20 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion {
         LockSupport.unpark(waiter);
     }
 
+    public boolean isDone() {
+        return result != null;
+    }
+
     /**
      * Waits for the outcome and preserves the interrupt status. The engine fails every request when the connection is
      * closed or its reconnect timeout expires, which bounds the wait.
      */
     public T await() throws JMSException {
+        BrokerWait wait = new BrokerWait();
         boolean interrupted = false;
         Object end = result;
         while (end == null) {
-            LockSupport.park(this);
+            LockSupport.park(wait);
             interrupted |= Thread.interrupted();
             end = result;
         }
@@ -64,6 +69,7 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion {
 
     /** Gives up shortly after an interrupt. Only for requests whose outcome changes no state of the session. */
     public T awaitInterruptibly() throws JMSException {
+        BrokerWait wait = new BrokerWait();
         Object end = result;
         while (end == null) {
             if (Thread.currentThread().isInterrupted()) {
@@ -72,7 +78,7 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion {
                                 "interrupted while waiting for the broker; the request may still take effect",
                                 "INTERRUPTED"));
             }
-            LockSupport.park(this);
+            LockSupport.park(wait);
             end = result;
         }
         return valueOf(end);
@@ -85,10 +91,11 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion {
      */
     public Optional<T> awaitQuietly(long timeoutMs) throws JMSException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        BrokerWait wait = new BrokerWait();
         boolean interrupted = false;
         Object end = result;
         while (end == null && deadlineNs - System.nanoTime() > 0) {
-            LockSupport.parkNanos(this, deadlineNs - System.nanoTime());
+            LockSupport.parkNanos(wait, deadlineNs - System.nanoTime());
             interrupted |= Thread.interrupted();
             end = result;
         }

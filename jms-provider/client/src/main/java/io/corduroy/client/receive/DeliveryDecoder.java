@@ -3,8 +3,10 @@ package io.corduroy.client.receive;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.large.BodyDownload;
 import io.corduroy.client.large.LargeBodyFetcher;
 import io.corduroy.client.message.CorduroyMessage;
+import io.corduroy.client.message.LargeBody;
 import io.corduroy.client.message.MessageDecoder;
 import io.corduroy.client.message.ProviderHeaders;
 import io.corduroy.client.naming.DestinationNames;
@@ -14,6 +16,8 @@ import io.corduroy.protocol.message.BodyType;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
 import jakarta.jms.JMSException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Makes messages of deliveries: decoded, with the provider's headers, and the whole of a large body at hand. */
 public final class DeliveryDecoder {
@@ -31,7 +35,19 @@ public final class DeliveryDecoder {
         this.strictPropertyNames = strictPropertyNames;
     }
 
-    public CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination) throws JMSException {
+    /** Begins the download for a delivery whose body is in pieces. */
+    public BodyDownload download(Delivery delivery) throws JMSException {
+        boolean toFile = delivery.bodyBytes() > largeMessageBytes && isBytes(delivery);
+        return toFile ? largeBodies.inFile(delivery) : largeBodies.inMemory(delivery);
+    }
+
+    /**
+     * Decodes a delivery.
+     *
+     * @param body the complete download of a large body; null to fetch that now, however long it takes
+     */
+    public CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination, @Nullable BodyDownload body)
+            throws JMSException {
         boolean wildcard = delivery.origin().reason().equals(Origin.WILDCARD);
         String topic = wildcard ? delivery.origin().destination() : "";
         ProviderHeaders headers = new ProviderHeaders(
@@ -47,7 +63,7 @@ public final class DeliveryDecoder {
                 delivery.deliveryTimeMs(),
                 delivery.deliveryCount(),
                 wildcard ? Origin.HERE : delivery.origin());
-        CorduroyMessage message = decode(delivery, headers);
+        CorduroyMessage message = decode(delivery, headers, body);
         message.setStrictPropertyNames(strictPropertyNames);
         if (delivery.fromStream()) {
             message.setStreamPosition(delivery.streamPartition(), delivery.offset());
@@ -55,14 +71,20 @@ public final class DeliveryDecoder {
         return message;
     }
 
-    private CorduroyMessage decode(Delivery delivery, ProviderHeaders headers) throws JMSException {
+    private CorduroyMessage decode(Delivery delivery, ProviderHeaders headers, @Nullable BodyDownload fetched)
+            throws JMSException {
         if (delivery.pieces() == 0) {
             return decoder.decode(delivery.message(), headers);
         }
-        boolean toFile = delivery.bodyBytes() > largeMessageBytes && isBytes(delivery);
-        return toFile
-                ? decoder.decodeLarge(delivery.message(), headers, largeBodies.inFile(delivery))
-                : decoder.decode(largeBodies.inMemory(delivery), headers);
+        BodyDownload body = fetched;
+        if (body == null) {
+            body = download(delivery);
+            body.proceed(piece -> Optional.of(piece.await()));
+        }
+        Optional<LargeBody> file = body.file();
+        return file.isPresent()
+                ? decoder.decodeLarge(delivery.message(), headers, file.get())
+                : decoder.decode(body.message(), headers);
     }
 
     private static boolean isBytes(Delivery delivery) throws JMSException {

@@ -1,8 +1,11 @@
 package io.corduroy.client.receive;
 
+import io.corduroy.client.link.BrokerWait;
+import io.corduroy.client.link.CloseDeadline;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +18,9 @@ public final class ListenerExecutor {
 
     private static final Logger LOG = LoggerFactory.getLogger(ListenerExecutor.class);
 
+    /** How often a closing thread looks at a listener; a wait for the broker that is shorter counts as work. */
+    private static final long CHECK_MS = 50;
+
     private final DeliveryGate gate;
     private final Source source;
     private final String threadName;
@@ -24,6 +30,11 @@ public final class ListenerExecutor {
     private @Nullable Thread thread;
     private @Nullable Thread listening;
     private boolean inCallback;
+    /** A stop or close no longer waits for the current turn. */
+    private boolean abandoned;
+
+    /** Whether the current turn is within onMessage, and not before or after it. */
+    private volatile boolean inOnMessage;
 
     /** Where the session's thread finds its work; called with the lock held. */
     public interface Source {
@@ -69,10 +80,8 @@ public final class ListenerExecutor {
     }
 
     /** Waits until no message listener of this session runs, unless on its own thread. */
-    public void awaitQuiet() {
-        synchronized (gate.lock) {
-            gate.awaitWhile(this::isListenedElsewhere);
-        }
+    public void awaitQuiet(CloseDeadline deadline) {
+        awaitWhile(this::isListenedElsewhere, deadline);
     }
 
     /** Waits until everything to be called back has been, unless on the session's own thread. */
@@ -83,10 +92,43 @@ public final class ListenerExecutor {
     }
 
     /** Waits until no listener of any kind runs or is to be called back. */
-    public void awaitEnd() {
+    public void awaitEnd(CloseDeadline deadline) {
+        awaitWhile(() -> isListenedElsewhere() || hasCallbacksElsewhere(), deadline);
+    }
+
+    /**
+     * The application's code is always waited for (6.1.5, 6.1.8). A turn that only waits for the broker, for a large body
+     * or an acknowledgment, is abandoned at the deadline.
+     */
+    private void awaitWhile(BooleanSupplier busy, CloseDeadline deadline) {
         synchronized (gate.lock) {
-            gate.awaitWhile(() -> isListenedElsewhere() || hasCallbacksElsewhere());
+            while (busy.getAsBoolean()) {
+                Thread working = listening != null ? listening : thread;
+                long blockedMs = working == null ? 0 : BrokerWait.elapsedMs(working);
+                if (deadline.remainingMs() == 0) {
+                    if (blockedMs >= CHECK_MS && !inOnMessage && !inCallback) {
+                        abandoned = true;
+                        return;
+                    }
+                    deadline.onListenerOverdue(blockedMs);
+                }
+                long startNs = System.nanoTime();
+                gate.awaitWhile(busy, CHECK_MS);
+                if (blockedMs < CHECK_MS) {
+                    deadline.onListenerWorked(System.nanoTime() - startNs);
+                }
+            }
         }
+    }
+
+    /** With the lock held, before onMessage. False if the turn was abandoned: then the listener must not be called. */
+    public boolean enterOnMessage() {
+        inOnMessage = !abandoned;
+        return !abandoned;
+    }
+
+    public void leaveOnMessage() {
+        inOnMessage = false;
     }
 
     /** Waits until everything to be called back has been; a message listener, on whose thread that would be, does it itself. */
@@ -147,6 +189,7 @@ public final class ListenerExecutor {
     public void endTurn() {
         synchronized (gate.lock) {
             listening = null;
+            abandoned = false;
             gate.lock.notifyAll();
         }
     }
@@ -194,6 +237,7 @@ public final class ListenerExecutor {
         synchronized (gate.lock) {
             inCallback = false;
             listening = null;
+            abandoned = false;
             gate.signal();
         }
     }

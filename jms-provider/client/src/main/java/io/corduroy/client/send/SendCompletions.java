@@ -2,6 +2,7 @@ package io.corduroy.client.send;
 
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.link.BrokerWait;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.Message;
 import java.util.ArrayDeque;
@@ -143,7 +144,7 @@ public final class SendCompletions {
         boolean interrupted = false;
         while (!calls.isEmpty()) {
             try {
-                wait();
+                BrokerWait.on(this);
             } catch (InterruptedException e) {
                 interrupted = true;
             }

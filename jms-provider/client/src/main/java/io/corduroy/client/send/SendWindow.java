@@ -1,6 +1,8 @@
 package io.corduroy.client.send;
 
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.link.BrokerWait;
+import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -16,6 +18,7 @@ public final class SendWindow {
     private final Runnable onFull;
     private int count;
     private long bytes;
+    private boolean closed;
 
     public SendWindow(int maxCount, long maxBytes) {
         this(() -> maxCount, maxBytes, () -> {});
@@ -34,9 +37,12 @@ public final class SendWindow {
 
     public synchronized void acquire(int messageBytes) throws JMSException {
         while (count > 0 && (count >= maxCount.getAsInt() || bytes + messageBytes > maxBytes)) {
+            if (closed) {
+                throw new IllegalStateException("the session is closed; the message was not sent");
+            }
             onFull.run();
             try {
-                wait();
+                BrokerWait.on(this);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw JmsExceptions.withCause(
@@ -48,6 +54,12 @@ public final class SendWindow {
         }
         count++;
         bytes += messageBytes;
+    }
+
+    /** A send that finds no room fails from now on, also one that is waiting. */
+    public synchronized void close() {
+        closed = true;
+        notifyAll();
     }
 
     public void release(int messageBytes) {

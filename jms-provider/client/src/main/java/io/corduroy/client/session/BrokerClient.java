@@ -53,7 +53,7 @@ final class BrokerClient implements ConnectionCore.Observer {
                     (engine, completion) -> engine.open(System.nanoTime() / 1_000_000, completion));
             return made;
         } catch (JMSException e) {
-            made.end();
+            made.end(Long.MAX_VALUE);
             throw e;
         }
     }
@@ -86,8 +86,20 @@ final class BrokerClient implements ConnectionCore.Observer {
         }
     }
 
+    /** Fails all calls and says good-bye, unless another connection uses it too; returns whether it did. */
+    boolean shutDownIfUnshared() {
+        synchronized (this) {
+            if (userCount != 1) {
+                return false;
+            }
+            failure = Failure.closed();
+        }
+        core.shutDown();
+        return true;
+    }
+
     /** The last one to leave ends it, and with it what is not prepared. */
-    void leave(CorduroyConnection connection) {
+    void leave(CorduroyConnection connection, long timeoutMs) {
         Runnable told;
         synchronized (this) {
             connections =
@@ -99,11 +111,11 @@ final class BrokerClient implements ConnectionCore.Observer {
             told = whenLeft;
         }
         told.run();
-        end();
+        end(timeoutMs);
     }
 
-    private void end() {
-        core.close();
+    private void end(long timeoutMs) {
+        core.close(timeoutMs);
         ClientLoops.release();
     }
 

@@ -11,6 +11,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.error.RuntimeExceptions;
 import io.corduroy.client.large.LargeBodyFetcher;
+import io.corduroy.client.link.BrokerWait;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.receive.ConsumerQueue;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -185,7 +186,7 @@ final class CorduroyBrowser implements QueueBrowser {
                         return arrival;
                     }
                     try {
-                        lock.wait();
+                        BrokerWait.on(lock);
                     } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                         throw JmsExceptions.withCause(

@@ -9,6 +9,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.message.ObjectAllowList;
 import io.corduroy.client.routing.ConsumerTarget;
@@ -307,7 +308,8 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
             all = List.copyOf(sessions.values());
             connectionConsumers.all().forEach(CorduroyConnectionConsumer::stop);
         }
-        all.forEach(CorduroySession::stop);
+        CloseDeadline deadline = new CloseDeadline(options.closeTimeoutMs(), core.status());
+        all.forEach(session -> session.stop(deadline));
     }
 
     void requireNotInListener(String what) throws IllegalStateException {
@@ -330,30 +332,41 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         requireNotInListener("close");
         if (!closed.compareAndSet(false, true)) {
             ending.awaitQuietly();
-        } else {
-            try {
-                closeParts();
-            } finally {
-                leave(!failed);
-                ending.over();
-            }
+            return;
+        }
+        CloseDeadline deadline = new CloseDeadline(options.closeTimeoutMs(), core.status(), this::failCalls);
+        List<CorduroySession> closing = sessions();
+        try {
+            closeParts(deadline);
+        } finally {
+            deadline.allowGrace();
+            leave(!failed, deadline.remainingMs());
+            ending.over(); // first: a completion listener may call close too
+            deadline.allowGrace();
+            closing.forEach(session -> session.awaitFailedSends(deadline));
+        }
+    }
+
+    private void failCalls() {
+        if (client.shutDownIfUnshared()) {
+            failed = true;
         }
     }
 
     /** Closes every part, also after one has failed, and then throws the first failure. */
-    private void closeParts() throws JMSException {
+    private void closeParts(CloseDeadline deadline) throws JMSException {
         List<JMSException> failures = new ArrayList<>();
         for (CorduroyConnectionConsumer consumer : connectionConsumers.all()) {
             try {
-                consumer.closeNow(!failed);
+                consumer.closeNow(!failed, deadline);
             } catch (JMSException e) {
                 failures.add(e);
             }
         }
-        closeSessions(failures);
-        closeSessions(failures); // a listener that had not returned may have opened another one
+        closeSessions(deadline, failures);
+        closeSessions(deadline, failures); // a listener that had not returned may have opened another one
         if (!failed) {
-            temporaries.deleteAll(options.closeTimeoutMs());
+            temporaries.deleteAll(deadline);
         }
         if (!failures.isEmpty()) {
             JMSException first = failures.remove(0);
@@ -362,10 +375,10 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         }
     }
 
-    private void closeSessions(List<JMSException> failures) {
+    private void closeSessions(CloseDeadline deadline, List<JMSException> failures) {
         for (CorduroySession session : sessions.values()) {
             try {
-                session.closeNow(!failed);
+                session.closeNow(deadline);
             } catch (JMSException e) {
                 failures.add(e);
             }
@@ -376,14 +389,15 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
      * Nobody needs the connection any more.
      *
      * @param reachable whether the broker is still there
+     * @param timeoutMs how long to wait for the link to end, at most
      */
-    public void leave(boolean reachable) {
-        end();
+    public void leave(boolean reachable, long timeoutMs) {
+        end(timeoutMs);
     }
 
     /** Leaves the broker; what is not prepared ends with its session, or the last connection. */
-    public void end() {
-        client.leave(this);
+    public void end(long timeoutMs) {
+        client.leave(this, timeoutMs);
     }
 
     // Failure

@@ -7,6 +7,7 @@ import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.LaneRangeSet;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.DeliveryTarget;
 import io.corduroy.client.receive.ActiveGroups;
@@ -165,10 +166,10 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
     /** What was loaded stays with its sessions, which may acknowledge it; what was not goes back. */
     @Override
     public void close() throws JMSException {
-        closeNow(true);
+        closeNow(true, new CloseDeadline(closeTimeoutMs, core.status()));
     }
 
-    void closeNow(boolean reachable) throws JMSException {
+    void closeNow(boolean reachable, CloseDeadline deadline) throws JMSException {
         List<LaneRange> unseen;
         synchronized (lock) {
             if (closed) {
@@ -179,7 +180,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         }
         try {
             if (reachable) {
-                core.askToClose(closeTimeoutMs, (engine, completion) -> engine.closeConsumer(id, unseen, completion));
+                core.askToClose(deadline, (engine, completion) -> engine.closeConsumer(id, unseen, completion));
             }
         } finally {
             core.unregister(id);

@@ -5,10 +5,15 @@ import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.LaneRangeSet;
+import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.large.BodyDownload;
 import io.corduroy.client.large.LargeBodyFetcher;
+import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.receive.ConsumerQueue;
+import io.corduroy.client.receive.ReceiveDeadline;
 import io.corduroy.client.receive.RedeliveryNotice;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -37,6 +42,10 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private final int id;
     private final int prefetch;
     final ConsumerQueue queue;
+
+    // What a receive that ran out of time leaves for the next one
+    volatile @Nullable PendingResponse<Nothing> overduePoll;
+    private volatile @Nullable BodyDownload suspended;
 
     // Guarded by the session's lock
     private @Nullable MessageListener listener;
@@ -238,22 +247,28 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         requireNoListener();
         deliveries.beginReceive();
         try {
-            return receiveOne(timeoutMs, condition);
+            return receiveOne(new ReceiveDeadline(timeoutMs, core.status()), condition);
         } finally {
             deliveries.endReceive();
         }
     }
 
-    private @Nullable Message receiveOne(long timeoutMs, Condition condition) throws JMSException {
+    private @Nullable Message receiveOne(ReceiveDeadline deadline, Condition condition) throws JMSException {
         while (true) {
-            Optional<Delivery> next = deliveries.take(this, timeoutMs);
+            Optional<Delivery> next = deliveries.take(this, deadline);
             if (next.isEmpty()) {
                 return null;
             }
             Message message;
             try {
                 RedeliveryNotice.send(core, next.get());
-                message = session.messageOf(next.get(), destination);
+                BodyDownload body = downloadOf(next.get());
+                if (body != null && !body.proceed(deadline::await)) {
+                    suspended = body;
+                    deliveries.putBack(this, next.get());
+                    return null;
+                }
+                message = session.messageOf(next.get(), destination, body);
             } catch (JMSException e) {
                 if (LargeBodyFetcher.isLost(e)) {
                     onTaken();
@@ -269,9 +284,22 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
                 deliveries.putBack(this, next.get());
                 throw new MessageFormatException("the message has no body of the requested type and was not consumed");
             }
-            deliveries.seen.onReceived(this, next.get());
+            deliveries.seen.onReceived(this, next.get(), deadline);
             return message;
         }
+    }
+
+    /** Continues the suspended download if it is this delivery's; null for a message that came whole. */
+    private @Nullable BodyDownload downloadOf(Delivery delivery) throws JMSException {
+        BodyDownload earlier = suspended;
+        if (earlier != null) {
+            suspended = null;
+            if (earlier.isOf(delivery)) {
+                return earlier;
+            }
+            earlier.discard();
+        }
+        return delivery.pieces() == 0 ? null : session.download(delivery);
     }
 
     private boolean holds(Condition condition, Message message, Delivery delivery) throws JMSException {
@@ -306,11 +334,11 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
             unseen = queue.close();
             flush();
         }
-        deliveries.listening.awaitQuiet();
+        CloseDeadline deadline = session.newCloseDeadline();
+        deliveries.listening.awaitQuiet(deadline);
         deliveries.remove(this);
         try {
-            core.askToClose(
-                    session.closeTimeoutMs(), (engine, completion) -> engine.closeConsumer(id, unseen, completion));
+            core.askToClose(deadline, (engine, completion) -> engine.closeConsumer(id, unseen, completion));
         } finally {
             core.unregister(id);
         }

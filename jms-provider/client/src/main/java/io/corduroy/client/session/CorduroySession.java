@@ -5,7 +5,9 @@ import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.large.BodyDownload;
 import io.corduroy.client.large.LargeBodyFetcher;
+import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.message.CorduroyBytesMessage;
 import io.corduroy.client.message.CorduroyMapMessage;
@@ -141,8 +143,8 @@ public class CorduroySession extends SessionOverloads {
         return connection.names();
     }
 
-    int closeTimeoutMs() {
-        return options.closeTimeoutMs();
+    CloseDeadline newCloseDeadline() {
+        return new CloseDeadline(options.closeTimeoutMs(), core.status());
     }
 
     /** Whether opening a destination may create it: not a temporary one, unless this connection has it. */
@@ -178,9 +180,21 @@ public class CorduroySession extends SessionOverloads {
         deliveries.listening.awaitCallbacks();
     }
 
-    /** What the application gets for a delivery. */
-    CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination) throws JMSException {
-        CorduroyMessage message = messages.messageOf(delivery, destination);
+    /** After the connection has ended: waits for the completion listeners of the sends that this has failed (7.3.4). */
+    void awaitFailedSends(CloseDeadline deadline) {
+        if (sends.awaitFailures(deadline)) {
+            deliveries.listening.awaitEnd(deadline);
+        }
+    }
+
+    BodyDownload download(Delivery delivery) throws JMSException {
+        return messages.download(delivery);
+    }
+
+    /** What the application gets for a delivery; see {@link DeliveryDecoder#messageOf}. */
+    CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination, @Nullable BodyDownload body)
+            throws JMSException {
+        CorduroyMessage message = messages.messageOf(delivery, destination, body);
         if (!options.jmsxProperties().names().isEmpty()) { // saves reading the clock
             message.setDeliveryValues(
                     options.jmsxProperties().ofDelivery(core.wallClockMs(), transactionName.current()));
@@ -190,7 +204,7 @@ public class CorduroySession extends SessionOverloads {
 
     /** The same, for a browser: nothing is consumed by looking at it. */
     CorduroyMessage browsedMessageOf(Delivery delivery, CorduroyDestination destination) throws JMSException {
-        return messages.messageOf(delivery, destination);
+        return messages.messageOf(delivery, destination, null);
     }
 
     /** What a message says of who sends it by this session now. */
@@ -252,8 +266,8 @@ public class CorduroySession extends SessionOverloads {
         deliveries.start();
     }
 
-    void stop() {
-        deliveries.stop();
+    void stop(CloseDeadline deadline) {
+        deliveries.stop(deadline);
     }
 
     @Override
@@ -263,36 +277,38 @@ public class CorduroySession extends SessionOverloads {
             throw new IllegalStateException("a message listener cannot close its own session (6.2.15)");
         }
         requireNotInCompletion("close");
-        closeNow(connection.isReachable());
+        closeNow(newCloseDeadline());
     }
 
     /** Returns when it is closed, by whomever. */
-    void closeNow(boolean reachable) throws JMSException {
+    void closeNow(CloseDeadline deadline) throws JMSException {
         if (!closed.compareAndSet(false, true)) {
+            deliveries.stop(deadline); // this deadline may have to unblock the listener that the other thread awaits
             ending.awaitQuietly();
             return;
         }
         try {
-            closeFirst(reachable);
+            closeFirst(deadline);
         } finally {
             connection.onSessionClosed(this);
             ending.over();
         }
     }
 
-    private void closeFirst(boolean reachable) throws JMSException {
-        deliveries.stop();
+    private void closeFirst(CloseDeadline deadline) throws JMSException {
+        deliveries.stop(deadline);
+        boolean reachable = connection.isReachable();
         if (reachable) {
-            sends.close(options.closeTimeoutMs());
+            sends.close(deadline);
         }
         List<CorduroyConsumer> closing = deliveries.consumers();
         closing.forEach(CorduroyConsumer::closeWithSession);
-        deliveries.awaitReceives(options.closeTimeoutMs());
-        deliveries.close();
+        deliveries.awaitReceives(deadline.remainingMs());
+        deliveries.close(deadline);
         leaveBranchIfAny();
         loaded().close();
         if (reachable) {
-            leave(closing);
+            leave(closing, deadline);
         }
     }
 
@@ -300,9 +316,9 @@ public class CorduroySession extends SessionOverloads {
     public void leaveBranchIfAny() {}
 
     /** The broker forgets the session. */
-    public void leave(List<CorduroyConsumer> closing) throws JMSException {
+    public void leave(List<CorduroyConsumer> closing, CloseDeadline deadline) throws JMSException {
         try {
-            core.askToClose(options.closeTimeoutMs(), (engine, completion) -> engine.closeSession(id, completion));
+            core.askToClose(deadline, (engine, completion) -> engine.closeSession(id, completion));
         } finally {
             closing.forEach(CorduroyConsumer::unregister);
         }

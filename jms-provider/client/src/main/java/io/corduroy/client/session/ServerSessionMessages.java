@@ -165,16 +165,24 @@ public final class ServerSessionMessages {
             return;
         }
         boolean automatic;
+        boolean entered;
         synchronized (deliveries.lock) {
-            if (deliveries.fence.pausesListeners()) {
+            entered = !deliveries.fence.pausesListeners() && deliveries.listening.enterOnMessage();
+            automatic = deliveries.seen.isAutomatic();
+            if (entered) {
+                deliveries.fence.onWork();
+                deliveries.seen.remember(loaded.from().id(), loaded.delivery());
+            } else if (!deliveries.isClosed()) {
                 waiting.addFirst(loaded);
                 return;
             }
-            deliveries.fence.onWork();
-            automatic = deliveries.seen.isAutomatic();
-            deliveries.seen.remember(loaded.from().id(), loaded.delivery());
+        }
+        if (!entered) {
+            loaded.from().putBack(List.of(loaded.delivery()));
+            return;
         }
         boolean returned = listen(loaded, message.get(), present);
+        deliveries.listening.leaveOnMessage();
         if (automatic) {
             finishAutomatic(loaded, returned);
         } else if (deliveries.seen.mode() != Session.SESSION_TRANSACTED) {

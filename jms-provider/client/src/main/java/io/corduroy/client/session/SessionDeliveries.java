@@ -3,13 +3,16 @@ package io.corduroy.client.session;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.large.LargeBodyFetcher;
+import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.receive.DeliveryGate;
 import io.corduroy.client.receive.ListenerExecutor;
+import io.corduroy.client.receive.ReceiveDeadline;
 import io.corduroy.client.receive.RedeliveryNotice;
 import io.corduroy.client.transaction.TransactionFence;
 import jakarta.jms.JMSException;
@@ -32,11 +35,6 @@ import org.slf4j.LoggerFactory;
 final class SessionDeliveries implements ListenerExecutor.Source {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionDeliveries.class);
-
-    /** How long a receive that has found nothing waits to hear from the broker that there is nothing. */
-    private static final long DRAIN_TIMEOUT_MS = 5_000;
-
-    private static final long DRAIN_CHECK_MS = 100;
 
     private final ConnectionCore core;
     private final CorduroySession session;
@@ -111,15 +109,15 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     }
 
     /** Returns when no listener runs any more. */
-    void stop() {
+    void stop(CloseDeadline deadline) {
         gate.stop();
-        listening.awaitQuiet();
+        listening.awaitQuiet(deadline);
     }
 
     /** Wakes receivers and the listeners' thread, and waits until that has run what was to be called back. */
-    void close() {
+    void close(CloseDeadline deadline) {
         gate.close();
-        listening.awaitEnd();
+        listening.awaitEnd(deadline);
     }
 
     boolean isClosed() {
@@ -152,10 +150,9 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     /**
      * Takes the next message of a consumer.
      *
-     * @param timeoutMs 0: waits for ever; −1: does not wait
      * @return empty if none came in time, or the consumer was closed
      */
-    Optional<Delivery> take(CorduroyConsumer consumer, long timeoutMs) throws JMSException {
+    Optional<Delivery> take(CorduroyConsumer consumer, ReceiveDeadline deadline) throws JMSException {
         boolean pulls = consumer.prefetch() == 0;
         boolean prefetched;
         int recalls;
@@ -172,16 +169,14 @@ final class SessionDeliveries implements ListenerExecutor.Source {
             if (prefetched) {
                 gate.yieldToWrite();
             }
-            taken = await(consumer, timeoutMs);
-            boolean mustLook = timeoutMs != 0;
+            taken = await(consumer, deadline.remainingMs());
+            boolean mustLook = deadline.isTimed();
             while (taken.isEmpty() && mustLook) {
-                if (canLook(consumer)) {
-                    look(consumer);
-                }
+                boolean answered = !canLook(consumer) || look(consumer, deadline);
                 int recallsAfterLook = recallCount(consumer);
                 taken = await(consumer, -1); // also reports a failure that has just closed the consumer
                 // A recall takes the credit and the prefetch, so finding nothing proves nothing.
-                mustLook = recallCount(consumer) != recalls;
+                mustLook = answered && recallCount(consumer) != recalls;
                 recalls = recallsAfterLook;
             }
             return taken;
@@ -192,23 +187,33 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    /** Returns when the broker has delivered what it can; a consumer that is closed meanwhile gets nothing more. */
-    private void look(CorduroyConsumer consumer) throws JMSException {
+    /**
+     * Waits until the broker has delivered what it can; a consumer that is closed meanwhile gets nothing more. A consumer
+     * has one such poll under way at most.
+     *
+     * @return false if the broker did not respond in time
+     */
+    private boolean look(CorduroyConsumer consumer, ReceiveDeadline deadline) throws JMSException {
+        if (deadline.isInOutage()) {
+            return false;
+        }
         try {
-            PendingResponse<Nothing> drained =
-                    core.request((engine, completion) -> engine.drain(consumer.id(), completion));
-            // An unavailable partition must not hold back what the others have delivered.
-            for (long waitedMs = 0; waitedMs < DRAIN_TIMEOUT_MS; waitedMs += DRAIN_CHECK_MS) {
-                if (drained.awaitQuietly(DRAIN_CHECK_MS).isPresent() || canTake(consumer)) {
-                    return;
-                }
+            PendingResponse<Nothing> poll = consumer.overduePoll;
+            boolean overdue = poll != null && !poll.isDone();
+            if (poll == null || !overdue) {
+                poll = core.request((engine, completion) -> engine.drain(consumer.id(), completion));
             }
+            // An unavailable partition must not hold back what the others have delivered.
+            boolean answered = deadline.awaitPoll(poll, overdue, () -> canTake(consumer) || !canLook(consumer));
+            consumer.overduePoll = overdue || !answered ? poll : null;
+            return answered;
         } catch (JMSException e) {
             synchronized (lock) {
                 if (!consumer.queue.isClosed()) {
                     throw e;
                 }
             }
+            return true;
         }
     }
 
@@ -235,8 +240,9 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         synchronized (lock) {
             while (true) {
                 if (consumer.queue.isClosed()) {
-                    if (consumer.queue.failure().isPresent()) {
-                        throw JmsExceptions.of(consumer.queue.failure().get());
+                    Optional<Failure> failure = consumer.queue.failure();
+                    if (failure.isPresent() && failure.get().kind() != Failure.Kind.CLOSED) {
+                        throw JmsExceptions.of(failure.get());
                     }
                     return Optional.empty();
                 }
@@ -371,7 +377,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     Optional<Message> read(Delivery delivery, CorduroyDestination destination) {
         try {
             RedeliveryNotice.send(core, delivery);
-            return Optional.of(session.messageOf(delivery, destination));
+            return Optional.of(session.messageOf(delivery, destination, null));
         } catch (JMSException | RuntimeException | Error e) {
             if (e instanceof JMSException said && LargeBodyFetcher.isLost(said)) {
                 LOG.debug(
@@ -383,11 +389,11 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    /** Returns false if the session was fenced meanwhile; the message then waits for the next transaction. */
+    /** Returns false if the session was fenced or stopped meanwhile; the message then stays the next one. */
     private boolean show(CorduroyConsumer consumer, Delivery delivery, Message message, MessageListener listener) {
         boolean automatic;
         synchronized (lock) {
-            if (fence.pausesListeners()) {
+            if (fence.pausesListeners() || !listening.enterOnMessage()) {
                 putBack(consumer, delivery);
                 return false;
             }
@@ -413,6 +419,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
                     automatic ? "will be redelivered" : "stays unacknowledged",
                     e);
         }
+        listening.leaveOnMessage();
         if (automatic) {
             seen.onListened(consumer, delivery, returned);
         }

@@ -13,6 +13,7 @@ import io.corduroy.client.engine.SendCompletion;
 import io.corduroy.client.engine.SendRequest;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.large.ChunkSource;
+import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.message.CorduroyBytesMessage;
@@ -44,6 +45,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -99,6 +101,9 @@ public final class SessionSends {
     private final BodyCompression compression;
     private final ReentrantLock sendLock = new ReentrantLock();
     private volatile boolean closing;
+    /** The latest request that a sender has made with the send lock held. */
+    private volatile @Nullable PendingResponse<?> lookup;
+
     private final SessionRoutes routes = new SessionRoutes();
     private final ConcurrentMap<Integer, Lane> lanes = new ConcurrentHashMap<>();
     private final SendCompletions completions;
@@ -374,8 +379,7 @@ public final class SessionSends {
         Route known = routes.get(name);
         if (known == null) {
             long invalidations = routes.invalidations();
-            known = core.<Route>askInterruptibly(
-                    (engine, completion) -> engine.route(sessionId, name, session.creates(name), completion));
+            known = lookUp((engine, completion) -> engine.route(sessionId, name, session.creates(name), completion));
             known = routes.continuing(name, known);
             routes.put(name, known);
             if (routes.invalidations() != invalidations) {
@@ -388,12 +392,20 @@ public final class SessionSends {
     private Lane laneOf(int partition) throws JMSException {
         Lane known = lanes.get(partition);
         if (known == null) {
-            ProducerIdentity identity = core.askInterruptibly(
-                    (engine, completion) -> engine.openProducer(sessionId, partition, completion));
+            ProducerIdentity identity =
+                    lookUp((engine, completion) -> engine.openProducer(sessionId, partition, completion));
             known = new Lane(identity);
             lanes.put(partition, known);
         }
         return known;
+    }
+
+    /** Makes a request that {@link #close} can fail. */
+    private <T> T lookUp(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
+        PendingResponse<T> response = core.request(question);
+        lookup = response;
+        requireNotClosing();
+        return response.awaitInterruptibly();
     }
 
     private static void setHeaders(
@@ -481,20 +493,33 @@ public final class SessionSends {
         }
     }
 
-    /** Sends nothing more; waits for what another thread is about to send, so that its end is waited for, too (7.3.4). */
-    void close(long timeoutMs) {
+    /**
+     * Sends nothing more; waits for what another thread is about to send, so that its end is waited for, too (7.3.4).
+     * A sender that is still blocked at the deadline fails.
+     */
+    void close(CloseDeadline deadline) {
         closing = true;
         boolean locked = false;
         try {
-            locked = sendLock.tryLock(timeoutMs, TimeUnit.MILLISECONDS);
+            locked = sendLock.tryLock(deadline.remainingMs(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // closing goes on
-        } finally {
-            if (locked) {
-                sendLock.unlock();
+        }
+        if (locked) {
+            sendLock.unlock();
+        } else {
+            window.close();
+            PendingResponse<?> blocked = lookup;
+            if (blocked != null && !blocked.isDone()) {
+                blocked.onFailed(Failure.closed());
             }
         }
-        awaitConfirmations(timeoutMs);
+        awaitConfirmations(deadline.remainingMs());
+    }
+
+    /** Waits until the end of the connection has failed the unconfirmed sends; returns whether it has. */
+    boolean awaitFailures(CloseDeadline deadline) {
+        return window.awaitEmpty(deadline.remainingMs());
     }
 
     /** Waits until every send has been confirmed or has failed, or the time is over. */

@@ -3,6 +3,7 @@ package io.corduroy.client.session;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The temporary destinations of a connection, which live as long as it does (Jakarta Messaging 3.1, 6.2.2). */
@@ -85,19 +85,13 @@ final class TemporaryDestinations {
      * The broker deletes them when the link ends; whoever has seen close() return shall find them gone (6.2.2), unless the
      * broker is away for longer than closing waits.
      */
-    void deleteAll(int timeoutMs) {
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    void deleteAll(CloseDeadline deadline) {
         for (DestinationName each : present) {
-            long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
             try {
-                boolean answered = core.<List<Map<String, String>>>askQuietly(
-                                Math.max(0, leftMs), (engine, completion) -> delete(engine, each, completion))
-                        .isPresent();
-                if (!answered) {
-                    return;
-                }
+                core.<List<Map<String, String>>>askQuietly(
+                        deadline.remainingMs(), (engine, completion) -> delete(engine, each, completion));
             } catch (JMSException e) {
-                return; // no broker to ask: it does it by itself
+                // it is gone already, or the broker deletes it when the link ends
             }
         }
     }

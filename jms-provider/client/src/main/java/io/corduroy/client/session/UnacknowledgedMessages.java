@@ -8,6 +8,7 @@ import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.receive.DeliveryGate;
+import io.corduroy.client.receive.ReceiveDeadline;
 import io.corduroy.protocol.LaneRange;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
@@ -136,7 +137,7 @@ final class UnacknowledgedMessages {
      * The application gets a message by receive. Atomic with the end of a transaction by another thread: the message is
      * either part of that transaction or not received.
      */
-    void onReceived(CorduroyConsumer consumer, Delivery delivery) throws JMSException {
+    void onReceived(CorduroyConsumer consumer, Delivery delivery, ReceiveDeadline deadline) throws JMSException {
         boolean isLast;
         synchronized (gate.lock) {
             isLast = consumer.queue.isEmpty();
@@ -159,6 +160,8 @@ final class UnacknowledgedMessages {
                 && !delivery.readByOffset()) {
             // Probably a reply, and the next request follows.
             core.defer(engine -> send(engine, delivery, 1, Completion.ignored()));
+        } else if (ownMode == Session.AUTO_ACKNOWLEDGE && ackSync && deadline.isTimed() && !delivery.readByOffset()) {
+            acknowledgeWithin(deadline, delivery);
         } else {
             acknowledge(consumer, delivery);
         }
@@ -222,7 +225,7 @@ final class UnacknowledgedMessages {
             try {
                 core.<Nothing>ask((engine, completion) -> send(engine, delivery, taken, completion));
             } catch (JMSException e) {
-                LOG.warn("an acknowledgment was not confirmed; the message may be redelivered: {}", e.getMessage());
+                warnUnconfirmed(e);
             }
         } else if (durable && ownMode == Session.AUTO_ACKNOWLEDGE && core.isRemote()) {
             gate.beginWrite();
@@ -233,6 +236,34 @@ final class UnacknowledgedMessages {
         } else {
             core.post(engine -> send(engine, delivery, taken, Completion.ignored()));
         }
+    }
+
+    /** If the deadline ends the wait for the confirmation, the next message waits for it instead. */
+    private void acknowledgeWithin(ReceiveDeadline deadline, Delivery delivery) {
+        PendingResponse<Nothing> reply = new PendingResponse<>();
+        gate.beginWrite();
+        core.post(engine -> send(
+                engine,
+                delivery,
+                1,
+                Completion.of(
+                        done -> {
+                            gate.endWrite();
+                            reply.onDone(done);
+                        },
+                        failure -> {
+                            gate.endWrite();
+                            reply.onFailed(failure);
+                        })));
+        try {
+            deadline.await(reply);
+        } catch (JMSException e) {
+            warnUnconfirmed(e);
+        }
+    }
+
+    private static void warnUnconfirmed(JMSException e) {
+        LOG.warn("an acknowledgment was not confirmed; the message may be redelivered: {}", e.getMessage());
     }
 
     private void send(ClientEngine engine, Delivery delivery, int taken, Completion<Nothing> completion) {

@@ -79,11 +79,11 @@ public final class CorduroyXAConnection extends CorduroyConnection implements XA
                 return;
             }
         }
-        endOnce();
+        endOnce(Long.MAX_VALUE);
     }
 
     @Override
-    public void leave(boolean reachable) {
+    public void leave(boolean reachable, long timeoutMs) {
         synchronized (workLock) {
             left = true;
             if (reachable && !undecided.isEmpty()) {
@@ -93,7 +93,7 @@ public final class CorduroyXAConnection extends CorduroyConnection implements XA
                 return;
             }
         }
-        endOnce();
+        endOnce(timeoutMs);
     }
 
     private void giveUp() {
@@ -105,10 +105,10 @@ public final class CorduroyXAConnection extends CorduroyConnection implements XA
             abandoned = Set.copyOf(undecided);
         }
         abandoned.forEach(CorduroyXASession::abandon); // others may go on over the same links
-        endOnce();
+        endOnce(Long.MAX_VALUE);
     }
 
-    private void endOnce() {
+    private void endOnce(long timeoutMs) {
         synchronized (workLock) {
             if (ended) {
                 return;
@@ -118,6 +118,6 @@ public final class CorduroyXAConnection extends CorduroyConnection implements XA
                 limit.cancel(false);
             }
         }
-        end();
+        end(timeoutMs);
     }
 }

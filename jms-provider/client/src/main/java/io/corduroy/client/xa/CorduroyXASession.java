@@ -4,6 +4,7 @@ import io.corduroy.client.ContainerSession;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
+import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.message.ObjectAllowList;
 import io.corduroy.client.session.CorduroyConsumer;
@@ -218,7 +219,7 @@ public final class CorduroyXASession extends CorduroySession
 
     /** The application is done with the session; its work in branches may wait for the transaction manager. */
     @Override
-    public void leave(List<CorduroyConsumer> consumers) throws JMSException {
+    public void leave(List<CorduroyConsumer> consumers, CloseDeadline deadline) throws JMSException {
         synchronized (workLock) {
             left = true;
             closing = consumers;
@@ -226,6 +227,6 @@ public final class CorduroyXASession extends CorduroySession
                 return;
             }
         }
-        super.leave(consumers);
+        super.leave(consumers, deadline);
     }
 }

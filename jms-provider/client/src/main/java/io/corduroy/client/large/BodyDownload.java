@@ -1,0 +1,112 @@
+package io.corduroy.client.large;
+
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.error.JmsExceptions;
+import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.link.PendingResponse;
+import io.corduroy.client.message.LargeBody;
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The transfer of one large body into memory or a file. It can be suspended and continued, by one thread at a time. */
+public final class BodyDownload {
+
+    /** Pieces asked for ahead, so that the way to the broker is not walked once per piece. */
+    private static final int PIECES_AHEAD = 4;
+
+    private final ConnectionCore core;
+    private final Delivery delivery;
+    private final @Nullable ByteBuffer whole;
+    private final @Nullable BodyFile file;
+    private final ArrayDeque<PendingResponse<ByteBuffer>> asked = new ArrayDeque<>();
+    private int nextPiece;
+
+    /** How the caller waits for a piece. */
+    public interface PieceWait {
+        /** Empty to suspend the download. */
+        Optional<ByteBuffer> await(PendingResponse<ByteBuffer> piece) throws JMSException;
+    }
+
+    /** Exactly one of {@code whole} and {@code file} is given. */
+    BodyDownload(ConnectionCore core, Delivery delivery, @Nullable ByteBuffer whole, @Nullable BodyFile file) {
+        this.core = core;
+        this.delivery = delivery;
+        this.whole = whole;
+        this.file = file;
+    }
+
+    /** Whether it belongs to this very delivery; a redelivery of the message is another one. */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isOf(Delivery other) {
+        return delivery == other;
+    }
+
+    /** Continues the transfer; returns false if it was suspended. After an exception it cannot be continued. */
+    public boolean proceed(PieceWait wait) throws JMSException {
+        try {
+            return fetch(wait);
+        } catch (IOException e) {
+            discard();
+            throw JmsExceptions.withCause(new JMSException("a large body cannot be written: " + e.getMessage()), e);
+        } catch (JMSException | RuntimeException e) {
+            discard();
+            throw e;
+        }
+    }
+
+    private boolean fetch(PieceWait wait) throws JMSException, IOException {
+        while (nextPiece < delivery.pieces() || !asked.isEmpty()) {
+            while (nextPiece < delivery.pieces() && asked.size() < PIECES_AHEAD) {
+                asked.add(ask(nextPiece++));
+            }
+            Optional<ByteBuffer> piece = wait.await(asked.element());
+            if (piece.isEmpty()) {
+                return false;
+            }
+            asked.remove();
+            if (file != null) {
+                file.append(piece.get());
+            } else {
+                inMemory().put(piece.get());
+            }
+        }
+        if (file != null) {
+            file.requireLength(delivery.bodyBytes());
+        } else if (inMemory().hasRemaining()) {
+            throw new JMSException(
+                    "the body of a large message ends " + inMemory().remaining() + " bytes too early");
+        }
+        return true;
+    }
+
+    private PendingResponse<ByteBuffer> ask(int piece) throws JMSException {
+        return core.request((engine, reply) ->
+                engine.fetchPiece(delivery.consumerId(), delivery.lane(), delivery.sequence(), piece, reply));
+    }
+
+    private ByteBuffer inMemory() {
+        return Objects.requireNonNull(whole);
+    }
+
+    /** The complete body, if it went to a file. */
+    public Optional<LargeBody> file() {
+        return Optional.ofNullable(file);
+    }
+
+    /** The complete message, if its body did not go to a file. */
+    public ByteBuffer message() {
+        return inMemory().duplicate().flip();
+    }
+
+    /** Frees the file of a body that will not be used. */
+    public void discard() {
+        if (file != null) {
+            file.discard();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.corduroy.client.receive;
+
+import io.corduroy.client.link.ConnectionStatus;
+import io.corduroy.client.link.PendingResponse;
+import jakarta.jms.JMSException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The timeout of one call of receive, and how far past it the call waits for a response. It has to wait at all because
+ * a short timeout must not hide the messages of a broker that works. A slow broker looks like a silent one, so the first
+ * call waits longer than those that follow it into the same silence.
+ */
+public final class ReceiveDeadline {
+    /** A broker that works responds within this time. */
+    private static final long RESPONSE_MS = 1_500;
+
+    /** The least time for a poll, which follows a wait in which the broker has delivered nothing. */
+    private static final long MIN_POLL_MS = 250;
+
+    /** The time for a response when an earlier one is overdue. */
+    private static final long OVERDUE_RESPONSE_MS = 100;
+
+    /** A reconnect that takes longer is an outage, and no response is waited for. */
+    private static final long QUICK_RECONNECT_MS = 250;
+
+    private static final long CHECK_MS = 20;
+
+    private final ConnectionStatus status;
+    private final long timeoutMs;
+    private final long startNs;
+
+    /**
+     * Begins now.
+     *
+     * @param timeoutMs 0: waits for ever; −1: does not wait
+     */
+    public ReceiveDeadline(long timeoutMs, ConnectionStatus status) {
+        this.status = status;
+        this.timeoutMs = timeoutMs;
+        this.startNs = timeoutMs > 0 ? System.nanoTime() : 0;
+    }
+
+    public boolean isTimed() {
+        return timeoutMs != 0;
+    }
+
+    /** What is left of the timeout, in the same convention. */
+    public long remainingMs() {
+        if (timeoutMs <= 0) {
+            return timeoutMs;
+        }
+        long leftMs = timeoutMs - elapsedMs(startNs);
+        return leftMs > 0 ? leftMs : -1;
+    }
+
+    /** Whether the broker is known to be unreachable. */
+    public boolean isInOutage() {
+        return status.reconnectingMs() >= QUICK_RECONNECT_MS;
+    }
+
+    /** Waits for a response that the call needs; empty if the call has to return without it. */
+    public <T> Optional<T> await(PendingResponse<T> response) throws JMSException {
+        return isTimed() ? await(response, RESPONSE_MS, () -> false) : Optional.of(response.await());
+    }
+
+    /**
+     * Waits for the response to a poll, after the timeout.
+     *
+     * @param overdue whether an earlier call has given up on the same poll
+     * @param needless whether the call no longer needs the response
+     * @return whether the response came, or is needless
+     */
+    public boolean awaitPoll(PendingResponse<?> poll, boolean overdue, BooleanSupplier needless) throws JMSException {
+        long patienceMs = overdue ? OVERDUE_RESPONSE_MS : Math.max(MIN_POLL_MS, RESPONSE_MS - Math.max(0, timeoutMs));
+        return await(poll, patienceMs, needless).isPresent() || needless.getAsBoolean();
+    }
+
+    private <T> Optional<T> await(PendingResponse<T> response, long patienceMs, BooleanSupplier needless)
+            throws JMSException {
+        long sinceNs = System.nanoTime();
+        Optional<T> result = response.awaitQuietly(0);
+        while (result.isEmpty() && !needless.getAsBoolean()) {
+            if (remainingMs() < 0
+                    && (isInOutage() || elapsedMs(sinceNs) >= (status.isSilent() ? OVERDUE_RESPONSE_MS : patienceMs))) {
+                status.onResponseOverdue();
+                break;
+            }
+            result = response.awaitQuietly(CHECK_MS);
+        }
+        return result;
+    }
+
+    private static long elapsedMs(long sinceNs) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNs);
+    }
+}
