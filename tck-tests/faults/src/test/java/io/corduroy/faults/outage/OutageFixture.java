@@ -32,7 +32,7 @@ abstract class OutageFixture {
 
     final OutageProxy proxy = new OutageProxy(directUrl);
     final String name = "q" + UUID.randomUUID();
-    final AdminConnection direct = (AdminConnection) new CorduroyConnectionFactory(directUrl).createConnection();
+    final AdminConnection direct = (AdminConnection) connectDirectly();
     final Session directSession = direct.createSession();
     final Queue queue = directSession.createQueue(name);
     private final List<Connection> opened = new ArrayList<>();
@@ -63,6 +63,10 @@ abstract class OutageFixture {
         }
         direct.close();
         proxy.close();
+    }
+
+    static Connection connectDirectly() throws JMSException {
+        return new CorduroyConnectionFactory(directUrl).createConnection();
     }
 
     final Connection connect(String options) throws JMSException {

@@ -1,4 +1,4 @@
-/** How long calls take while the broker is unreachable. */
+/** What clients do when the broker is unreachable. */
 @NullMarked
 package io.corduroy.faults.outage;
 
