@@ -167,6 +167,22 @@ final class ChannelLink<F> implements Link<F> {
     }
 
     @Override
+    public void raiseReadIdle(int silenceMs) {
+        Multiplexer<F> on = carrier;
+        if (on != null) {
+            on.socket().raiseReadIdle(silenceMs);
+        }
+    }
+
+    @Override
+    public void lowerWriteIdle(int idleMs) {
+        Multiplexer<F> on = carrier;
+        if (on != null) {
+            on.socket().lowerWriteIdle(idleMs);
+        }
+    }
+
+    @Override
     public void close(String reason) {
         ending = true;
         loop.runOnLoop(() -> end(new CloseReason(Kind.LOCAL, reason)));

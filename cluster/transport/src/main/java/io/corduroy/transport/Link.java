@@ -111,6 +111,12 @@ public interface Link<F> {
      */
     void setReadIdle(int silenceMs);
 
+    /** Raises {@link LinkOptions#readIdleMs()} to at least this, for all links of the socket. Without a meaning in-VM. */
+    default void raiseReadIdle(int silenceMs) {}
+
+    /** Lowers {@link LinkOptions#writeIdleMs()} to at most this, for all links of the socket. Without a meaning in-VM. */
+    default void lowerWriteIdle(int idleMs) {}
+
     /**
      * Closes the link now; what was not yet written is lost. Harmless when closed before: the first reason counts.
      *

@@ -172,6 +172,24 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     }
 
     @Override
+    public void raiseReadIdle(int silenceMs) {
+        loop.runOnLoop(() -> {
+            if (readIdle.idleMs() != 0 && silenceMs > readIdle.idleMs()) {
+                readIdle.restart(silenceMs);
+            }
+        });
+    }
+
+    @Override
+    public void lowerWriteIdle(int idleMs) {
+        loop.runOnLoop(() -> {
+            if (idleMs > 0 && (writeIdle.idleMs() == 0 || idleMs < writeIdle.idleMs())) {
+                writeIdle.restart(idleMs);
+            }
+        });
+    }
+
+    @Override
     public void close(String reason) {
         ending = true;
         loop.runOnLoop(() -> end(new CloseReason(Kind.LOCAL, reason)));

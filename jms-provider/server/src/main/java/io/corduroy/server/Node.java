@@ -4,6 +4,7 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.replication.Release;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.admin.AdminService;
@@ -587,12 +588,16 @@ public final class Node implements AutoCloseable {
         return wanted > 0 ? wanted : processors <= FEW_PROCESSORS ? 1 : Math.min(processors, MAX_LOOPS);
     }
 
-    /** In a cluster there is another node to go to, if clients notice soon that this one is silent. */
+    /**
+     * In a cluster there is another node to go to, if clients notice soon that this one is silent. Clients adopt the
+     * interval, so it also has to fit the idle timeout.
+     */
     private static int heartbeatMs(NodeConfig config) {
         boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
-        return alone || config.isSet(Settings.LISTEN_HEARTBEAT)
-                ? Math.toIntExact(config.get(Settings.LISTEN_HEARTBEAT))
+        long wantedMs = alone || config.isSet(Settings.LISTEN_HEARTBEAT)
+                ? config.get(Settings.LISTEN_HEARTBEAT)
                 : HEARTBEAT_IN_CLUSTER_MS;
+        return Math.toIntExact(Math.min(wantedMs, config.get(Settings.LISTEN_IDLE_TIMEOUT) / Heartbeat.MISSED_AT_MOST));
     }
 
     private static LinkOptions linkOptions(NodeConfig config) {

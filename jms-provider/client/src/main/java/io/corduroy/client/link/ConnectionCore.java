@@ -47,9 +47,6 @@ import org.slf4j.LoggerFactory;
 /** Connects a connection's engine to its links, timers and application threads. */
 public final class ConnectionCore implements EngineOutbox {
 
-    /** A server that has said nothing for so many of its heartbeats is dead. */
-    private static final int HEARTBEATS_MISSED = 3;
-
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionCore.class);
 
     private static final long GOODBYE_TIMEOUT_MS = 3_000;
@@ -86,6 +83,7 @@ public final class ConnectionCore implements EngineOutbox {
 
     // Guarded by the executor's lock
     private final Map<Integer, EngineLink> links = new HashMap<>();
+    private final Heartbeats heartbeats = new Heartbeats();
     private Optional<Cancellable> timer = Optional.empty();
     private final AcknowledgmentWrites acknowledgmentWrites;
     private final List<Frame> gathered = new ArrayList<>();
@@ -383,7 +381,9 @@ public final class ConnectionCore implements EngineOutbox {
         @Override
         public void onFrame(Link<Frame> from, Frame frame) {
             executor.enter();
-            if (frame instanceof ServerFrame said && links.get(number) == this) {
+            if (frame instanceof ServerFrame.Refused refusal && heartbeats.takeTimeout(refusal)) {
+                from.close(refusal.text());
+            } else if (frame instanceof ServerFrame said && links.get(number) == this) {
                 status.onFrame();
                 if (said instanceof ServerFrame.Welcome welcome && welcome.timeMs() != 0) {
                     brokerClock = brokerClock.withSample(welcome.timeMs(), nowMs() - openedMs, localClockMs(), nowMs());
@@ -464,7 +464,7 @@ public final class ConnectionCore implements EngineOutbox {
         Link<Frame> link = link(number);
         if (link != null) {
             link.raiseFrameLimit();
-            link.setReadIdle(HEARTBEATS_MISSED * welcome.heartbeatMs());
+            heartbeats.onWelcome(link, welcome);
         }
     }
 

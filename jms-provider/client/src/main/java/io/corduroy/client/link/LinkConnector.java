@@ -8,6 +8,7 @@ import io.corduroy.protocol.EmbeddedNodes;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -64,7 +65,10 @@ public interface LinkConnector extends AutoCloseable {
     private static LinkConnector overTcp(BrokerUrl url, ClientOptions options, Object factory) throws JMSException {
         LinkOptions linkOptions = LinkOptions.defaults()
                 .withConnectTimeoutMs(options.connectTimeoutMs())
-                .withIdle(3 * options.heartbeatMs(), options.heartbeatMs());
+                // Until Welcome names the server's interval; the server sends nothing while it checks the login.
+                .withIdle(
+                        Math.max(Heartbeat.MISSED_AT_MOST * options.heartbeatMs(), options.connectTimeoutMs()),
+                        options.heartbeatMs());
         if (url.scheme() == BrokerUrl.Scheme.TLS) {
             linkOptions = linkOptions.withTls(ClientTls.of(options, System.getProperties()));
         }

@@ -35,7 +35,10 @@ public record UrlOption(String name, String defaultValue, String description) {
                     "0",
                     "How long a synchronous send waits for its confirmation, in milliseconds; 0 is unlimited."
                             + " After a timeout the message may still be delivered."),
-            new UrlOption("heartbeatMs", "10000", "Interval of heartbeats on an idle connection, in milliseconds."),
+            new UrlOption(
+                    "heartbeatMs",
+                    "10000",
+                    "Longest interval of the client's heartbeats on an idle connection, in milliseconds. The server's interval is used if it is shorter."),
             new UrlOption("closeTimeoutMs", "10000", "How long close waits for the broker, in milliseconds."),
             new UrlOption(
                     "prefetch",

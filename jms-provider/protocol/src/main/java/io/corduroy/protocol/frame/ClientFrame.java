@@ -49,7 +49,8 @@ public sealed interface ClientFrame extends Frame {
      * @param clientId JMS client identifier, empty if none
      * @param user empty for anonymous
      * @param password empty if none
-     * @param heartbeatMs the client promises to send something at least this often; 0: no promise
+     * @param heartbeatMs the client promises to send something at least this often; 0: no promise. From version 3 it
+     *     also keeps the interval in Welcome, if that is shorter
      * @param resumable whether the client may come back after a loss of the link and resume its sessions. False for
      *     clients in the broker's own process, which die with it: nobody waits for them after a restart
      * @param product name and version, for logs

@@ -5,6 +5,9 @@ public record Heartbeat() implements Frame {
     /** The only one needed. */
     public static final Heartbeat INSTANCE = new Heartbeat();
 
+    /** A peer that is silent for this many intervals is taken for dead. */
+    public static final int MISSED_AT_MOST = 3;
+
     @Override
     public int typeNumber() {
         return 1;

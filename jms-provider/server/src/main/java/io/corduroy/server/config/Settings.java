@@ -193,14 +193,16 @@ public final class Settings {
             "listen.heartbeat",
             ValueType.durationMs("100ms", "10m"),
             10_000L,
-            "Interval of heartbeats to clients, which use them to detect a failed server. In a cluster the default is 1s.");
+            "Interval of heartbeats on idle connections, in both directions; at most a third of listen.idle-timeout is used."
+                    + " A client that misses three reconnects. In a cluster the default is 1s.");
 
     /** Silence. */
     public static final Setting<Long> LISTEN_IDLE_TIMEOUT = Setting.of(
             "listen.idle-timeout",
             ValueType.durationMs("1s", "1h"),
             30_000L,
-            "A client that sends nothing for this long is disconnected. Clients send heartbeats at a third of this interval.");
+            "A client that sends nothing for this long is disconnected, and reconnects. A client before protocol version 3"
+                    + " gets at least three times its heartbeatMs.");
 
     /** Bytes queued to a link. */
     public static final Setting<Long> LISTEN_WRITE_BUFFER = Setting.of(

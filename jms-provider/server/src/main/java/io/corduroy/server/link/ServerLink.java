@@ -55,6 +55,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     private static final long CLOCK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** The longest interval that a client's URL can set. */
+    private static final int MAX_HEARTBEAT_MS = 3_600_000;
+
     /** What a link comes over. */
     enum Kind {
         TCP,
@@ -165,7 +168,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     @Override
     public void onFault(Link<Frame> from, CloseReason reason) {
-        refuseNow(ErrorCode.PROTOCOL, reason.text());
+        // A refusal is final. A peer that was only slow or cut off sees its link close, and reconnects.
+        if (reason.kind() != CloseReason.Kind.READ_IDLE && reason.kind() != CloseReason.Kind.HANDSHAKE_TIMEOUT) {
+            refuseNow(ErrorCode.PROTOCOL, reason.text());
+        }
     }
 
     @Override
@@ -243,6 +249,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             audit(AuditLog.Outcome.DENIED, hello.user(), "authentication failed");
             refuseNow(ErrorCode.AUTHENTICATION_FAILED, "wrong user name or password, or anonymous access is disabled");
             return;
+        }
+        if (version < ProtocolVersion.V3) { // it keeps its own interval, whatever Welcome says
+            link().raiseReadIdle(Heartbeat.MISSED_AT_MOST * Math.min(hello.heartbeatMs(), MAX_HEARTBEAT_MS));
         }
         Identity identity = result.identity();
         ClientLogin client = new ClientLogin(

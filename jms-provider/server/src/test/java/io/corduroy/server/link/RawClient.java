@@ -74,6 +74,14 @@ public final class RawClient implements LinkHandler<Frame> {
         }
     }
 
+    /** Waits for the end of the link; anything but heartbeats before it fails. */
+    public void expectEndWithoutRefusal() throws InterruptedException {
+        Frame frame = next();
+        if (frame != END) {
+            throw new AssertionError("expected the end of the link, got " + frame);
+        }
+    }
+
     /** Why the link ended. */
     public String closeReason() {
         return closeReason;

@@ -1,0 +1,87 @@
+package io.corduroy.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
+import io.corduroy.server.link.RawClient;
+import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.Loops;
+import io.corduroy.transport.TcpTransport;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What a server with an idle timeout of one second does with silent clients. */
+@Timeout(60)
+class IdleTimeoutTest {
+    private static final NodeConfig CONFIG = NodeConfig.defaults()
+            .withAssignment("listen.address=127.0.0.1:0")
+            .with(Settings.LISTEN_IDLE_TIMEOUT, 1_000L);
+
+    private final Loops loops = Loops.start("client", 1);
+
+    @AfterEach
+    void stop() {
+        loops.close();
+    }
+
+    private RawClient connect(Node node) throws IOException {
+        TcpTransport<Frame> tcp = new TcpTransport<>(ProtocolCodec.ofClient(1 << 20), LinkOptions.defaults());
+        InetSocketAddress address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), URI.create(node.listen()).getPort());
+        return new RawClient(handler -> tcp.connect(loops.next(), address, handler));
+    }
+
+    private static ClientFrame.Hello hello(int version, int heartbeatMs) {
+        return new ClientFrame.Hello(1, version, new ClientInstanceId(7, 1), "", "", "", heartbeatMs, true, "test");
+    }
+
+    @Test
+    void announcesAThirdOfTheTimeoutAndClosesASilentLinkWithoutARefusal() throws Exception {
+        try (Node node = Node.start(CONFIG)) {
+            RawClient client = connect(node);
+
+            client.say(hello(ProtocolVersion.V3, 3_600_000));
+
+            assertThat(client.expect(ServerFrame.Welcome.class).heartbeatMs()).isEqualTo(333);
+            client.expectEndWithoutRefusal();
+        }
+    }
+
+    @Test
+    void anOlderClientMayMissThreeOfItsOwnHeartbeats() throws Exception {
+        try (Node node = Node.start(CONFIG)) {
+            RawClient client = connect(node);
+            long startNs = System.nanoTime();
+
+            client.say(hello(ProtocolVersion.V2, 700));
+
+            client.expect(ServerFrame.Welcome.class);
+            client.expectEndWithoutRefusal();
+            assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isGreaterThan(Duration.ofSeconds(2));
+        }
+    }
+
+    @Test
+    void aSlowHandshakeIsNotRefusedEither() throws Exception {
+        try (Node node = Node.start(CONFIG.with(Settings.LISTEN_HANDSHAKE_TIMEOUT, 100L))) {
+            RawClient client = connect(node);
+
+            client.expectEndWithoutRefusal();
+
+            assertThat(client.closeReason()).contains("PEER");
+        }
+    }
+}
