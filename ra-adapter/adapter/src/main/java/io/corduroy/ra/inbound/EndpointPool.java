@@ -194,7 +194,7 @@ final class EndpointPool implements ServerSessionPool {
         unused.forEach(each -> each.session().close());
     }
 
-    /** Lets the bean finish what it works on. */
+    /** Lets the bean finish what it works on. Idle sessions stay until {@link #closeIdle}. */
     void close(int timeoutMs) {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         synchronized (this) {
@@ -211,6 +211,5 @@ final class EndpointPool implements ServerSessionPool {
                 }
             }
         }
-        closeIdle(0);
     }
 }

@@ -121,6 +121,8 @@ record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer co
             connection.close();
         } catch (JMSException e) {
             LOG.debug("could not close the connection of a message-driven bean", e);
+        } finally {
+            pool.closeIdle(0); // last: the connection has closed their sessions within one deadline
         }
     }
 }
