@@ -21,6 +21,7 @@
         <!-- The longest suites first, for the parallel build. -->
         <module>faults</module>
         <module>scale</module>
+        <module>model</module>
         <module>conformance</module>
         <module>compatibility</module>
         <module>architecture</module>

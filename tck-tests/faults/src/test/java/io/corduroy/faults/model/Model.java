@@ -7,11 +7,12 @@ import jakarta.jms.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** What an application may conclude from the results of its calls. Messages are numbers. */
 final class Model {
-    private final Set<Integer> available = new TreeSet<>();
+    private final SortedSet<Integer> available = new TreeSet<>();
     private final List<Integer> unacknowledged = new ArrayList<>();
     private final List<Integer> uncommitted = new ArrayList<>();
     private final Set<Integer> sent = new TreeSet<>();
@@ -34,8 +35,9 @@ final class Model {
 
     void onReceived(Message message) throws JMSException {
         int number = numberOf(message);
-        assertThat(available.remove(number)).as("duplicate: message %d", number).isTrue();
-        assertThat(number).as("order of first deliveries").isLessThanOrEqualTo(seenCount);
+        assertThat(available).as("duplicate: message %d", number).contains(number);
+        assertThat(number).as("order, redeliveries included").isEqualTo(available.first());
+        available.remove(number);
         assertThat(message.getJMSRedelivered())
                 .as("JMSRedelivered of message %d", number)
                 .isEqualTo(number < seenCount);

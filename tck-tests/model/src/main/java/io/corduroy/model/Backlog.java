@@ -1,0 +1,422 @@
+package io.corduroy.model;
+
+import io.corduroy.model.History.Kind;
+import io.corduroy.model.History.Layout;
+import io.corduroy.model.History.Redelivery;
+import io.corduroy.model.History.Source;
+import io.corduroy.model.Model.Consumer;
+import io.corduroy.model.Model.Session;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The unacknowledged messages of one queue or subscription, and the rules for their delivery. Prefetch is invisible to
+ * an application, so a message is either held by a session or waiting. Numbers are sections of Jakarta Messaging 3.1.
+ */
+final class Backlog {
+    private static final class Copy {
+        final Sent sent;
+        final String address;
+        final int priority;
+        final boolean owed;
+        final long sentAt;
+        final @Nullable Group group;
+        long waitingSince;
+        long notBeforeMs;
+        boolean delayed;
+        boolean uncounted;
+        int count;
+
+        @Nullable
+        Session holder;
+
+        @Nullable
+        Session returnedBy;
+
+        /** The sessions that received a later message while this one waited. */
+        long passedBy;
+
+        /** The sessions that may do so, because this one comes back from a competitor. */
+        long mayPass;
+
+        Copy(Sent sent, String address, int priority, boolean owed, long sentAt, @Nullable Group group) {
+            this.sent = sent;
+            this.address = address;
+            this.priority = priority;
+            this.owed = owed;
+            this.sentAt = sentAt;
+            this.group = group;
+        }
+    }
+
+    private static final class Group {
+        @Nullable
+        Consumer owner;
+
+        int held;
+        boolean pinned;
+
+        /** Messages with JMSXGroupSeq=-1 that were seen and are not acknowledged. */
+        int ends;
+
+        boolean endedLast;
+
+        /** Messages sent before this time waited for the group to move, while those of other groups went on. */
+        long movedAt;
+
+        /** Set where {@link Deviation#GROUP_MOVES_EARLY} applies. */
+        boolean unjudged;
+    }
+
+    final Source source;
+    final long createdAt;
+    private final Model model;
+    private final Layout layout;
+    private boolean groupsPass;
+    private final List<Consumer> consumers = new ArrayList<>();
+    private final Map<Integer, Copy> copies = new HashMap<>();
+    private final Map<Session, List<Copy>> held = new HashMap<>();
+    private final Map<String, Group> groups = new HashMap<>();
+    private final NavigableSet<Copy> waiting = new TreeSet<>(
+            Comparator.<Copy>comparingInt(copy -> -copy.priority).thenComparingInt(copy -> copy.sent.id()));
+
+    Backlog(Model model, Source source) {
+        this.model = model;
+        this.source = source;
+        createdAt = model.tick();
+        layout = model.history.layout();
+    }
+
+    /** Takes a message if it belongs here. One that is not owed may arrive, and is judged if it does. */
+    void add(Sent sent, long notBeforeMs, boolean owed) {
+        for (String address : sent.addresses()) {
+            if (source.addresses().contains(address) && source.selector().selects(sent)) {
+                Group group = sent.group() == null ? null : groups.computeIfAbsent(sent.group(), name -> new Group());
+                int priority = layout == Layout.STREAM ? 0 : sent.priority();
+                Copy copy = new Copy(sent, address, priority, owed, model.tick(), group);
+                copy.waitingSince = copy.sentAt;
+                copy.notBeforeMs = notBeforeMs;
+                copy.delayed = sent.delayMs() > 0;
+                copies.put(sent.id(), copy);
+                waiting.add(copy);
+                if (group != null && sent.closesGroup()) {
+                    group.unjudged |= deviates(Deviation.GROUP_MOVES_EARLY);
+                }
+            }
+        }
+    }
+
+    void open(Consumer consumer) {
+        if (consumers.isEmpty()) { // nothing is prefetched, so everything is in order again
+            for (Copy copy : waiting) {
+                copy.passedBy = 0;
+                copy.mayPass = 0;
+            }
+        }
+        consumers.add(consumer);
+        groupsPass |= consumers.size() > 1 && deviates(Deviation.GROUP_PASSES_OTHERS);
+    }
+
+    /** Returns whether it was the last consumer. */
+    boolean close(Consumer consumer) {
+        consumers.remove(consumer);
+        releasePrefetch(consumer);
+        if (deviates(Deviation.CLOSE_FORGETS) || delaysPrefetch()) {
+            forgetOrder(deviates(Deviation.CLOSE_FORGETS));
+        }
+        for (Group group : groups.values()) {
+            if (group.owner == consumer && group.held > 0) {
+                group.movedAt = Long.MAX_VALUE;
+                group.unjudged |= deviates(Deviation.GROUP_MOVES_EARLY);
+            }
+        }
+        return consumers.isEmpty();
+    }
+
+    private void releasePrefetch(Consumer consumer) {
+        long competitors = 0;
+        for (Consumer other : consumers) {
+            competitors |= other == consumer ? 0 : other.session.bit;
+        }
+        for (Copy copy : waiting) {
+            copy.mayPass |= consumer.selector.selects(copy.sent) ? competitors : 0;
+        }
+    }
+
+    private boolean delaysPrefetch() {
+        return deviates(Deviation.DELAY_HOLDS_PREFETCH) && model.history.redelivery() == Redelivery.DELAYED;
+    }
+
+    /** For peers only. */
+    private void forgetOrder(boolean andCount) {
+        for (Copy copy : waiting) {
+            copy.delayed = true;
+            copy.uncounted |= andCount;
+            copy.notBeforeMs = andCount ? 0 : copy.notBeforeMs;
+            if (copy.group != null) {
+                copy.group.unjudged = true;
+            }
+        }
+    }
+
+    Sent deliver(Consumer consumer, int id, boolean redelivered, int count, long nowMs) {
+        Session session = consumer.session;
+        Copy copy = copies.get(id);
+        if (copy == null) {
+            throw new Violation("unexpected", consumer + " got #" + id + ", which is acknowledged or not sent to it");
+        }
+        releaseIfClosing(copy.holder, session);
+        require(consumers.contains(consumer) && session.running, "stopped", consumer, copy, "while stopped or closed");
+        require(copy.holder == null, "duplicate", consumer, copy, "while a session holds it");
+        require(consumer.selector.selects(copy.sent), "selector", consumer, copy, "against its selector");
+        require(nowMs >= copy.notBeforeMs, "early", consumer, copy, "before its delay ended");
+        boolean counted = model.overcounts ? count > copy.count : count == copy.count + 1; // 3.4.7, 3.5.11
+        if (redelivered != count > 1 || !(counted || copy.uncounted || closingForgets())) {
+            String seen = "with JMSRedelivered=" + redelivered + " and count " + count + " after count " + copy.count;
+            throw violation("count", consumer, copy, seen);
+        }
+        if (copy.group != null) {
+            judgeGroup(consumer, copy, copy.group);
+        }
+        judgeOrder(consumer, copy);
+        waiting.remove(copy);
+        held.computeIfAbsent(session, absent -> new ArrayList<>()).add(copy);
+        copy.holder = session;
+        copy.count = count;
+        return copy.sent;
+    }
+
+    private boolean closingForgets() {
+        return deviates(Deviation.CLOSE_FORGETS) && consumers.stream().anyMatch(any -> any.closing);
+    }
+
+    /** A competitor can get a session's messages before its {@code close} returns. */
+    private void releaseIfClosing(@Nullable Session holder, Session receiver) {
+        if (holder != null && holder != receiver && holder.closing) {
+            release(holder, 0);
+        }
+    }
+
+    private void judgeGroup(Consumer consumer, Copy copy, Group group) {
+        Consumer owner = group.owner;
+        if (owner != null && owner != consumer) {
+            releaseIfClosing(owner.session, consumer.session);
+            group.unjudged |= owner.closing && group.held > 0 && deviates(Deviation.GROUP_MOVES_EARLY);
+            boolean free = group.held == 0 || owner.session == consumer.session;
+            boolean ended = !group.pinned || owner.closing || model.restarted;
+            require(group.unjudged || (free && ended), "group", consumer, copy, "while " + owner + " has the group");
+        }
+        group.owner = consumer;
+        group.held++;
+        group.endedLast = copy.sent.closesGroup();
+        group.ends += copy.sent.closesGroup() && copy.count == 0 ? 1 : 0;
+        group.pinned = group.ends == 0;
+    }
+
+    /**
+     * An earlier message that still waits is a violation at once if no competitor can have prefetched it, or if it is
+     * of the same group. Otherwise it is one if that message later arrives at the same session (4.1.2, 6.2.9, 6.2.10).
+     */
+    private void judgeOrder(Consumer consumer, Copy copy) {
+        if ((copy.passedBy & consumer.session.bit) != 0 && !copy.delayed && !mayPass(consumer, copy)) {
+            throw violation("order", consumer, copy, "after a later message");
+        }
+        for (Copy ahead : waiting.headSet(copy, false)) {
+            if (!consumer.selector.selects(ahead.sent)) {
+                continue;
+            }
+            if (precedesInGroup(ahead, copy) && isOwed(ahead)) {
+                throw violation("group order", consumer, copy, "before " + ahead.sent);
+            }
+            if (precedes(ahead, copy)) {
+                if (isOwed(ahead) && isOnlyTaker(consumer, ahead) && !mayPass(consumer, ahead)) {
+                    throw violation("order", consumer, copy, "before " + ahead.sent);
+                }
+                ahead.passedBy |= consumer.session.bit;
+            } else if (outranks(ahead, copy, consumer) && isOnlyTaker(consumer, ahead) && !mayPass(consumer, ahead)) {
+                throw violation("priority", consumer, copy, "before " + ahead.sent);
+            }
+        }
+    }
+
+    /** 6.2.9.2: only a higher priority, another delivery mode or a delay lets a session's later message pass. */
+    private boolean precedes(Copy first, Copy second) {
+        return first.sent.producer() == second.sent.producer()
+                && first.sent.id() < second.sent.id()
+                && first.address.equals(second.address)
+                && (first.sent.persistent() == second.sent.persistent() || layout == Layout.STREAM)
+                && !first.delayed
+                && !second.delayed
+                && (first.group == second.group || !(model.partitioned || groupsPass));
+    }
+
+    /** A group keeps its order across consumers, redelivery delays and the topics of a pattern. */
+    private boolean precedesInGroup(Copy first, Copy second) {
+        return first.group != null
+                && first.group == second.group
+                && !first.group.unjudged
+                && first.sent.producer() == second.sent.producer()
+                && (first.address.equals(second.address) || layout != Layout.COMPOSITE);
+    }
+
+    /** 3.4.10: a backlog that was stored before its consumer opened is delivered by priority. */
+    private boolean outranks(Copy first, Copy second, Consumer consumer) {
+        return first.priority > second.priority
+                && (layout == Layout.QUEUE || layout == Layout.TOPIC)
+                && !model.partitioned
+                && first.waitingSince < consumer.openedAt
+                && first.sent.persistent()
+                && !first.delayed
+                && isOwed(first);
+    }
+
+    private boolean mayPass(Consumer consumer, Copy copy) {
+        return (copy.mayPass & consumer.session.bit) != 0
+                || (copy.group != null && (copy.sentAt < copy.group.movedAt || copy.group.unjudged))
+                || consumers.stream().anyMatch(other -> other != consumer && other.closing);
+    }
+
+    private boolean isOnlyTaker(Consumer consumer, Copy copy) {
+        for (Consumer other : consumers) {
+            if (other != consumer && other.selector.selects(copy.sent)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** 7.7, 8.3: a restart may lose non-persistent messages and those of a non-durable subscription. */
+    private boolean isOwed(Copy copy) {
+        boolean stored = copy.sent.persistent() || layout == Layout.STREAM;
+        boolean durable = source.kind().outlivesConsumers() || source.kind() == Kind.READER;
+        return copy.owed && (!model.restarted || (stored && durable));
+    }
+
+    void acknowledge(Session session) {
+        for (Copy copy : settle(session)) {
+            copies.remove(copy.sent.id());
+            Group group = copy.group;
+            if (group != null && copy.sent.closesGroup()) {
+                group.ends--;
+                group.owner = group.endedLast ? null : group.owner;
+            }
+        }
+    }
+
+    /** Returns what a session holds: by a rollback at the given time, or by its close. */
+    void release(Session session, long nowMs) {
+        Redelivery redelivery = model.history.redelivery();
+        for (Copy copy : settle(session)) {
+            copy.holder = null;
+            copy.returnedBy = session;
+            copy.waitingSince = model.tick();
+            copy.notBeforeMs = redelivery == Redelivery.IMMEDIATE ? 0 : nowMs + History.REDELIVERY_DELAY_MS;
+            copy.passedBy = 0;
+            copy.mayPass |= ~session.bit;
+            copy.delayed |= redelivery == Redelivery.DELAYED;
+            if (copy.group != null && copy.delayed) {
+                copy.group.movedAt = Long.MAX_VALUE;
+                copy.group.unjudged |= deviates(Deviation.GROUP_MOVES_EARLY);
+            }
+            waiting.add(copy);
+        }
+        if (delaysPrefetch()) {
+            forgetOrder(false);
+        }
+        if (deviates(Deviation.ROLLBACK_RELEASES_PREFETCH)) {
+            consumers.stream().filter(own -> own.session == session).forEach(this::releasePrefetch);
+        }
+    }
+
+    private List<Copy> settle(Session session) {
+        List<Copy> settled = held.getOrDefault(session, List.of());
+        held.remove(session);
+        for (Copy copy : settled) {
+            Group group = copy.group;
+            if (group != null) {
+                group.held--;
+                if (copy.sent.closesGroup() && consumers.size() > 1) {
+                    group.movedAt = Math.max(group.movedAt, model.tick());
+                }
+            }
+        }
+        return settled;
+    }
+
+    /** A waiting message is due if a running consumer selects it, and no stopped consumer or group can hold it. */
+    Optional<Sent> due(@Nullable Session at) {
+        if (deviates(Deviation.GROUP_BLOCKS_OTHERS)
+                && !groups.isEmpty()
+                && consumers.size() > 1
+                && (at != null || consumers.stream().anyMatch(any -> !any.session.running))) {
+            return Optional.empty();
+        }
+        Set<Group> blocked = new HashSet<>();
+        for (Copy copy : waiting) {
+            if (copy.group != null && (isBlocked(copy.group) || mayBeWithStopped(copy))) {
+                blocked.add(copy.group);
+            }
+        }
+        for (Copy copy : waiting) {
+            if (isOwed(copy) && !blocked.contains(copy.group) && !mayBeWithStopped(copy)) {
+                for (Consumer consumer : consumers) {
+                    if (consumer.session.running
+                            && consumer.selector.selects(copy.sent)
+                            && (at == null || (consumer.session == at && isOnlyTaker(consumer, copy)))) {
+                        return Optional.of(copy.sent);
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isBlocked(Group group) {
+        Consumer owner = group.owner;
+        if (group.unjudged && consumers.stream().anyMatch(any -> !any.session.running)) {
+            return true;
+        }
+        if (owner == null) {
+            return false;
+        }
+        boolean moving = owner.closing || (group.ends > 0 && consumers.size() > 1);
+        return (moving && group.held > 0) || (!owner.closing && !owner.session.running);
+    }
+
+    private boolean mayBeWithStopped(Copy copy) {
+        for (Consumer consumer : consumers) {
+            Session session = consumer.session;
+            if (!session.running
+                    && consumer.selector.selects(copy.sent)
+                    && (copy.waitingSince < session.stoppedAt
+                            || copy.returnedBy == session
+                            || deviates(Deviation.PREFETCH_WHILE_STOPPED))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean deviates(Deviation deviation) {
+        return model.deviations.contains(deviation);
+    }
+
+    private static void require(boolean condition, String rule, Consumer consumer, Copy copy, String otherwise) {
+        if (!condition) {
+            throw violation(rule, consumer, copy, otherwise);
+        }
+    }
+
+    private static Violation violation(String rule, Consumer consumer, Copy copy, String how) {
+        return new Violation(rule, consumer + " got " + copy.sent + " " + how);
+    }
+}

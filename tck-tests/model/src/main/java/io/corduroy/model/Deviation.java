@@ -1,0 +1,42 @@
+package io.corduroy.model;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A rule of the model that a peer does not keep; see docs/model.md. Corduroy is judged without any. */
+enum Deviation {
+    /** A rollback or recovery passes the session's prefetched messages to its competitors, out of order. */
+    ROLLBACK_RELEASES_PREFETCH,
+    /** A group moves on while its earlier messages are prefetched, unacknowledged or waiting for redelivery. */
+    GROUP_MOVES_EARLY,
+    /** A consumer keeps prefetching while its connection is stopped. */
+    PREFETCH_WHILE_STOPPED,
+    /** In CLIENT_ACKNOWLEDGE, a recovery or close counts a prefetched message as delivered. */
+    RECOVER_COUNTS_PREFETCH,
+    /** A redelivery delay applies to prefetched messages too, so later ones pass them. */
+    DELAY_HOLDS_PREFETCH,
+    /** Among competing consumers, a group passes earlier messages outside it. */
+    GROUP_PASSES_OTHERS,
+    /** A group whose consumer is busy or stopped holds up the messages behind it. */
+    GROUP_BLOCKS_OTHERS,
+    /** A shared non-durable subscription is deleted after its last close has returned. The driver takes a new name. */
+    SHARED_ENDS_LATE,
+    /** What a closed consumer leaves behind loses its order and its delivery count. */
+    CLOSE_FORGETS,
+    /** A listener's rollback restarts a connection that is being stopped. The driver keeps the two apart. */
+    ROLLBACK_UNDOES_STOP,
+    /** A listener's rollback blocks a session that has other consumers. Such listeners do not fail. */
+    ROLLBACK_BLOCKS_SESSION,
+    /** A DUPS_OK_ACKNOWLEDGE listener that fails does not get its message again. Such listeners do not fail. */
+    DUPS_OK_DROPS_FAILED,
+    /** Closing a consumer returns what its session holds. The driver closes the connection with it. */
+    CONSUMER_CLOSE_RECOVERS;
+
+    /** The given deviations, without the one that {@code model.strict} names, which shows that a peer needs it. */
+    static Set<Deviation> unlessStrict(Deviation... deviations) {
+        String strict = System.getProperty("model.strict");
+        Deviation judged = strict == null ? null : valueOf(strict);
+        return Stream.of(deviations).filter(deviation -> deviation != judged).collect(Collectors.toSet());
+    }
+}

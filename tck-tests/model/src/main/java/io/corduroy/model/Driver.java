@@ -1,0 +1,235 @@
+package io.corduroy.model;
+
+import io.corduroy.model.History.Action;
+import io.corduroy.model.History.Client;
+import io.corduroy.model.History.Mode;
+import io.corduroy.model.History.Selector;
+import io.corduroy.model.History.Step;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.transaction.xa.XAException;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one history on a provider. It waits only while the model says that a message is due. */
+final class Driver {
+    /** How long a due message may take while nothing else arrives. */
+    static final long PATIENCE_MS = 1000 * Long.getLong("model.patience", 60);
+
+    private static final AtomicInteger RUNS = new AtomicInteger();
+
+    /** Why a run failed, and the events until then. */
+    record Failure(Throwable cause, String events) {}
+
+    final History history;
+    final Provider provider;
+    final Model model;
+    final Names names;
+    final Trace trace = new Trace();
+    private final List<Connection> connections = new ArrayList<>();
+    private final List<Sender> senders = new ArrayList<>();
+    private final Map<Integer, Receiver> receivers = new TreeMap<>();
+    private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
+    private volatile boolean disrupted;
+    private int nextId;
+
+    Driver(History history, Provider provider) {
+        this.history = history;
+        this.provider = provider;
+        model = new Model(history, provider.partitions(), provider.deviations());
+        String prefix = "h" + Long.toUnsignedString(history.seed()) + "r" + RUNS.incrementAndGet();
+        names = new Names(prefix, history.layout(), provider.anyWords());
+    }
+
+    /** Runs the history, and calls {@code atFault} at its fault step. */
+    void run(Runnable atFault) {
+        try {
+            trace.add("destinations: " + names.prefix());
+            provider.prepare(history, names.prefix());
+            for (Mode mode : history.producers()) {
+                senders.add(new Sender(this, mode));
+            }
+            for (Step step : history.steps()) {
+                if (step.action() == Action.FAULT) {
+                    atFault.run();
+                }
+                perform(step);
+            }
+            finish();
+        } catch (JMSException | XAException | InterruptedException | RuntimeException | Violation e) {
+            fail(e);
+        }
+        for (Connection connection : connections) {
+            try {
+                connection.close();
+            } catch (JMSException e) {
+                fail(e);
+            }
+        }
+    }
+
+    private void perform(Step step) throws JMSException, XAException, InterruptedException {
+        if (hasFailed()) {
+            return;
+        }
+        Action action = step.action();
+        Receiver receiver = receivers.get(step.actor());
+        if (action == Action.SEND || action == Action.SEND_AND_ROLL_BACK) {
+            List<Sent> messages = Generator.messages(history, step, nextId);
+            trace.add(step + ": " + (step.count() <= 12 ? messages : "#" + nextId + " and on"));
+            nextId += step.count();
+            senders.get(step.actor()).send(messages, action == Action.SEND);
+        } else if (action == Action.OPEN || action == Action.OPEN_STOPPED) {
+            trace.add(step.toString());
+            open(step.actor(), history.clients().get(step.actor()), step.seed(), action == Action.OPEN);
+        } else if (action == Action.DRAIN) {
+            trace.add(step.toString());
+            receive(receivers.values(), null, Integer.MAX_VALUE);
+        } else if (receiver != null && action != Action.FAULT) {
+            trace.add(step.toString());
+            boolean closesAll = action == Action.CLOSE_CONSUMERS && deviates(Deviation.CONSUMER_CLOSE_RECOVERS);
+            switch (closesAll ? Action.CLOSE : action) {
+                case CLOSE -> {
+                    receivers.remove(step.actor());
+                    receiver.close(true);
+                }
+                case CLOSE_CONSUMERS -> receiver.close(false);
+                case STOP -> receiver.stop();
+                case START -> receiver.start();
+                case RECEIVE -> receive(List.of(receiver), receiver.session, step.count());
+                case PREPARE -> receiver.prepare();
+                default -> receiver.settleFromOutside(action == Action.COMMIT);
+            }
+        }
+    }
+
+    private void open(int number, Client client, long seed, boolean start) throws JMSException, InterruptedException {
+        Receiver receiver = receivers.get(number);
+        if (receiver != null) {
+            receiver.open();
+            return;
+        }
+        receiver = new Receiver(this, "c" + number, client, seed);
+        receivers.put(number, receiver);
+        receiver.open();
+        if (start) {
+            receiver.start();
+        }
+    }
+
+    /** Receives until the limit, or until nothing is due at the session, or at any session for null. */
+    private void receive(Collection<Receiver> all, Model.@Nullable Session at, int limit)
+            throws JMSException, XAException, InterruptedException {
+        List<Receiver> asked = all.stream().filter(Receiver::receives).toList();
+        int before = trace.deliveries();
+        int idleRounds = 0;
+        while (trace.deliveries() - before < limit && !hasFailed()) {
+            boolean received = false;
+            long timeoutMs = Math.min(idleRounds, 50);
+            for (Receiver receiver : asked) {
+                // A stopped consumer is asked once, and must have nothing.
+                if (receiver.isStarted() || idleRounds == 0) {
+                    received |= receiver.receive(received ? 0 : timeoutMs);
+                }
+            }
+            idleRounds = received ? 0 : idleRounds + 1;
+            if (!received) {
+                Optional<String> due = model.due(at);
+                if (due.isEmpty()) {
+                    return;
+                }
+                if (trace.idleMs() > PATIENCE_MS) {
+                    throw new Violation("stuck", due.get() + " did not arrive within " + PATIENCE_MS + " ms");
+                }
+                if (asked.stream().noneMatch(Receiver::isStarted)) {
+                    Thread.sleep(timeoutMs + 1); // only listeners can take it
+                }
+            }
+        }
+    }
+
+    /**
+     * Lets the open consumers take everything, then closes them and drains each queue and durable subscription with a
+     * new consumer. A message that should be gone would arrive before the sentinels, so absence needs no timeout.
+     */
+    private void finish() throws JMSException, XAException, InterruptedException {
+        List<Integer> open = List.copyOf(receivers.keySet());
+        for (int number : open) {
+            perform(new Step(Action.START, number, 0, 0));
+        }
+        drainWithSentinels();
+        for (int number : open) {
+            perform(new Step(Action.COMMIT, number, 0, 0));
+            perform(new Step(Action.CLOSE, number, 0, 0));
+        }
+        trace.add("final drain");
+        for (History.Source source : history.sources()) {
+            if (source.kind().outlivesConsumers() && !hasFailed()) {
+                int number = 0; // the first client of an unshared subscription has its client ID
+                while (!history.clients().get(number).sources().contains(source)) {
+                    number++;
+                }
+                open(number, new Client(Mode.AUTO, false, List.of(source), Selector.NONE), 0, true);
+                drainWithSentinels();
+                perform(new Step(Action.CLOSE, number, 0, 0));
+            }
+        }
+    }
+
+    private void drainWithSentinels() throws JMSException, XAException, InterruptedException {
+        if (hasFailed()) {
+            return;
+        }
+        List<Sent> sentinels = new ArrayList<>();
+        history.targets().forEach(target -> sentinels.add(Generator.sentinel(nextId++, 0, target)));
+        trace.add("sentinels from #" + sentinels.get(0).id());
+        senders.get(0).send(sentinels, true);
+        receive(receivers.values(), null, Integer.MAX_VALUE);
+    }
+
+    /** A first connect does not wait for a broker that is down, so the application repeats it. */
+    Connection connect(Mode mode) throws JMSException, InterruptedException {
+        while (true) {
+            try {
+                Connection connection = provider.connect(history, mode == Mode.XA);
+                connections.add(connection);
+                return connection;
+            } catch (JMSException e) {
+                if (!disrupted || trace.idleMs() > PATIENCE_MS) {
+                    throw e;
+                }
+                Thread.sleep(100);
+            }
+        }
+    }
+
+    /** Announces that a broker is about to be stopped or killed. */
+    void onFault(boolean crash) {
+        disrupted = true;
+        model.fault(crash);
+        trace.add(crash ? "a broker may crash from now on" : "the broker restarts");
+    }
+
+    boolean deviates(Deviation deviation) {
+        return model.deviations.contains(deviation);
+    }
+
+    void fail(Throwable cause) {
+        failure.compareAndSet(null, new Failure(cause, trace.toString()));
+    }
+
+    boolean hasFailed() {
+        return failure.get() != null;
+    }
+
+    Optional<Failure> failure() {
+        return Optional.ofNullable(failure.get());
+    }
+}

@@ -1,0 +1,185 @@
+package io.corduroy.model;
+
+import io.corduroy.model.History.Kind;
+import io.corduroy.model.History.Layout;
+import io.corduroy.model.History.Selector;
+import io.corduroy.model.History.Source;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the calls of an application, and knows which subscription is owed which message. {@link Backlog} judges the
+ * deliveries. Listeners run concurrently, so a call is reported before it is made if it allows deliveries, and after
+ * it has returned if it forbids them.
+ */
+final class Model {
+    /** A session with a connection of its own. */
+    static final class Session {
+        final String name;
+        final long bit;
+        boolean running;
+        boolean closing;
+        long stoppedAt;
+
+        private Session(String name, int number) {
+            this.name = name;
+            bit = 1L << number;
+        }
+    }
+
+    static final class Consumer {
+        final Session session;
+        final Backlog backlog;
+        final Selector selector;
+        final long openedAt;
+        boolean closing;
+
+        private Consumer(Session session, Backlog backlog, Selector selector, long openedAt) {
+            this.session = session;
+            this.backlog = backlog;
+            this.selector = selector;
+            this.openedAt = openedAt;
+        }
+
+        @Override
+        public String toString() {
+            return session.name + " on s" + backlog.source.number();
+        }
+    }
+
+    /** A published message, and whether it may still be on its way to the topic. */
+    private record Publication(Sent sent, long notBeforeMs, boolean inTransit) {}
+
+    final History history;
+    final boolean partitioned;
+    final Set<Deviation> deviations;
+
+    /** Set by a restart or failover, which may lose what is not persistent and durable, and move groups. */
+    boolean restarted;
+
+    /** Set by a crash, after which a message may be counted as delivered although no application saw it. */
+    boolean overcounts;
+
+    private final int partitions;
+    private final Map<Source, Backlog> backlogs = new LinkedHashMap<>();
+    private final List<Publication> published = new ArrayList<>();
+    private int sessions;
+    private long clock;
+
+    Model(History history, int partitions, Set<Deviation> deviations) {
+        this.history = history;
+        this.partitions = partitions;
+        this.deviations = deviations;
+        partitioned = history.partitioned() && partitions > 1;
+        overcounts = deviations.contains(Deviation.RECOVER_COUNTS_PREFETCH)
+                && history.clients().stream().anyMatch(client -> client.mode() == History.Mode.CLIENT);
+        history.sources().stream().filter(s -> s.kind() == Kind.QUEUE).forEach(this::backlog);
+    }
+
+    /** Logical time: orders the events of the model. */
+    long tick() {
+        return ++clock;
+    }
+
+    /** Before a send, or before the commit of its transaction. */
+    synchronized void send(Sent sent, long sentAtMs, boolean transacted) {
+        boolean inTransit = !sent.persistent()
+                || (partitions > 1 && (transacted || sent.addresses().size() > 1))
+                || (sent.delayMs() > 0 && history.layout() == Layout.STREAM);
+        long notBeforeMs = sent.delayMs() == 0 ? 0 : sentAtMs + sent.delayMs();
+        published.add(new Publication(sent, notBeforeMs, inTransit));
+        backlogs.values().forEach(backlog -> backlog.add(sent, notBeforeMs, true));
+    }
+
+    synchronized Session connect(String name) {
+        if (sessions == Long.SIZE) {
+            throw new IllegalStateException("a history has at most " + Long.SIZE + " sessions");
+        }
+        return new Session(name, sessions++);
+    }
+
+    /** Before a consumer is created. */
+    synchronized Consumer open(Session session, Source source, Selector selector) {
+        Backlog backlog = backlog(source);
+        Consumer consumer = new Consumer(session, backlog, source.kind().isQueue() ? selector : Selector.NONE, tick());
+        backlog.open(consumer);
+        return consumer;
+    }
+
+    private Backlog backlog(Source source) {
+        return backlogs.computeIfAbsent(source, absent -> {
+            Backlog backlog = new Backlog(this, source);
+            boolean reader = source.kind() == Kind.READER;
+            for (Publication earlier : published) {
+                if (reader || earlier.inTransit()) { // 4.2.3: a subscription takes effect with some latency
+                    backlog.add(earlier.sent(), earlier.notBeforeMs(), reader);
+                }
+            }
+            return backlog;
+        });
+    }
+
+    /** Before a connection is started. */
+    synchronized void start(Session session) {
+        session.running = true;
+    }
+
+    /** After a connection has stopped. */
+    synchronized void stopped(Session session) {
+        session.stoppedAt = session.running ? tick() : session.stoppedAt;
+        session.running = false;
+    }
+
+    /** Before consumers are closed, alone or with their session. */
+    synchronized void closing(Session session, List<Consumer> consumers, boolean withSession) {
+        session.closing = withSession;
+        consumers.forEach(consumer -> consumer.closing = true);
+    }
+
+    /** After that call. */
+    synchronized void closed(Session session, List<Consumer> consumers) {
+        if (session.closing) {
+            backlogs.values().forEach(backlog -> backlog.release(session, 0));
+            session.running = false;
+        }
+        for (Consumer consumer : consumers) {
+            Backlog backlog = consumer.backlog;
+            if (backlog.close(consumer) && !backlog.source.kind().outlivesConsumers()) {
+                backlogs.remove(backlog.source);
+            }
+        }
+    }
+
+    /** Judges a delivery, and returns the message as it was sent. */
+    synchronized Sent deliver(Consumer consumer, int id, boolean redelivered, int count, long nowMs) {
+        return consumer.backlog.deliver(consumer, id, redelivered, count, nowMs);
+    }
+
+    /** Before a commit or an acknowledgment, also an automatic one. */
+    synchronized void acknowledge(Session session) {
+        backlogs.values().forEach(backlog -> backlog.acknowledge(session));
+    }
+
+    /** Before a rollback, a recovery, or an exception in a listener that acknowledges automatically. */
+    synchronized void rollBack(Session session, long nowMs) {
+        backlogs.values().forEach(backlog -> backlog.release(session, nowMs));
+    }
+
+    /** Before a broker is stopped or killed. */
+    synchronized void fault(boolean crash) {
+        restarted = true;
+        overcounts |= crash;
+    }
+
+    /** Names a message that must arrive without a further step: at the given session, or else at any. */
+    synchronized Optional<String> due(@Nullable Session session) {
+        return backlogs.values().stream()
+                .flatMap(backlog -> backlog.due(session).stream().map(sent -> sent + " of " + backlog.source))
+                .findFirst();
+    }
+}

@@ -1,0 +1,34 @@
+package io.corduroy.model;
+
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.util.Set;
+
+/** A running JMS provider, which many histories use at once. */
+interface Provider extends AutoCloseable {
+    /** Opens a connection with the history's redelivery policy; an XAConnection if asked for. */
+    Connection connect(History history, boolean xa) throws JMSException;
+
+    /** Creates and configures the destinations that need it. Their names start with the prefix. */
+    default void prepare(History history, String prefix) throws JMSException {}
+
+    default int partitions() {
+        return 1;
+    }
+
+    /** The wildcard for any number of words. */
+    default String anyWords() {
+        return ">";
+    }
+
+    default boolean sendsAsynchronously() {
+        return true;
+    }
+
+    default Set<Deviation> deviations() {
+        return Set.of();
+    }
+
+    @Override
+    void close();
+}

@@ -1,0 +1,225 @@
+package io.corduroy.model;
+
+import io.corduroy.model.History.Client;
+import io.corduroy.model.History.Kind;
+import io.corduroy.model.History.Mode;
+import io.corduroy.model.History.Source;
+import jakarta.jms.BytesMessage;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import javax.transaction.xa.XAException;
+
+/** A consuming connection, from its creation to its close. It reports each call and each delivery to the model. */
+final class Receiver {
+    /** What a listener throws on purpose. */
+    private static final class ListenerFailure extends RuntimeException {
+        ListenerFailure() {
+            super("a listener fails on purpose", null, false, false);
+        }
+    }
+
+    final Model.Session session;
+    private final Driver driver;
+    private final Model model;
+    private final Client client;
+    private final Work work;
+    private final SplittableRandom script;
+    private final List<MessageConsumer> consumers = new ArrayList<>();
+    private final List<Model.Consumer> modelled = new ArrayList<>();
+    private boolean started;
+    private int heard;
+    private int turn;
+
+    /** Held from a listener's decision to fail until its rollback is known to be over. */
+    private final Semaphore failing = new Semaphore(1);
+
+    private boolean thrown;
+
+    Receiver(Driver driver, String name, Client client, long seed) throws JMSException, InterruptedException {
+        this.driver = driver;
+        this.client = client;
+        model = driver.model;
+        script = new SplittableRandom(seed);
+        session = model.connect(name);
+        Connection connection = driver.connect(client.mode());
+        for (Source source : client.sources()) {
+            if (source.kind() == Kind.DURABLE) {
+                connection.setClientID(driver.names.prefix() + "-" + name);
+                break;
+            }
+        }
+        work = new Work(connection, client.mode());
+    }
+
+    void open() throws JMSException, InterruptedException {
+        if (!consumers.isEmpty()) {
+            return;
+        }
+        boolean pause = started && client.listens(); // 6.2.5: a running listener's session belongs to its thread
+        if (pause) {
+            stop();
+        }
+        for (Source source : client.sources()) {
+            Model.Consumer judged = model.open(session, source, client.selector());
+            long generation = driver.deviates(Deviation.SHARED_ENDS_LATE) ? judged.backlog.createdAt : 0;
+            MessageConsumer consumer = driver.names.consumer(work.session, source, client.selector(), generation);
+            modelled.add(judged);
+            consumers.add(consumer);
+            if (client.listens()) {
+                consumer.setMessageListener(message -> onMessage(judged, message));
+            }
+        }
+        if (pause) {
+            start();
+        }
+    }
+
+    void start() throws JMSException {
+        model.start(session);
+        work.connection.start();
+        started = true;
+    }
+
+    void stop() throws JMSException, InterruptedException {
+        boolean excluded = excludeFailures();
+        work.connection.stop();
+        failing.release(excluded ? 1 : 0);
+        model.stopped(session);
+        started = false;
+    }
+
+    void close(boolean withConnection) throws JMSException, XAException, InterruptedException {
+        boolean excluded = excludeFailures();
+        if (withConnection && client.mode() == Mode.XA) { // a branch outlives its connection
+            settle(work.isPrepared());
+        }
+        model.closing(session, modelled, withConnection);
+        if (withConnection) {
+            work.connection.close();
+        } else {
+            for (MessageConsumer consumer : consumers) {
+                consumer.close();
+            }
+        }
+        model.closed(session, modelled);
+        consumers.clear();
+        modelled.clear();
+        failing.release(excluded ? 1 : 0);
+    }
+
+    /** The rollback after an exception is invisible if its message goes to a competitor, hence the timeout. */
+    private boolean excludeFailures() throws InterruptedException {
+        return driver.deviates(Deviation.ROLLBACK_UNDOES_STOP) && failing.tryAcquire(2, TimeUnit.SECONDS);
+    }
+
+    private boolean mayFail() {
+        return !(driver.deviates(Deviation.ROLLBACK_BLOCKS_SESSION)
+                        && client.sources().size() > 1)
+                && !(driver.deviates(Deviation.DUPS_OK_DROPS_FAILED) && client.mode() == Mode.DUPS_OK)
+                && failing.tryAcquire();
+    }
+
+    boolean receives() {
+        return !client.listens() && !consumers.isEmpty();
+    }
+
+    boolean isStarted() {
+        return started;
+    }
+
+    /** Asks each consumer in turn until one has a message, and returns whether one had. */
+    boolean receive(long timeoutMs) throws JMSException, XAException {
+        if (work.isPrepared()) {
+            settle(true);
+        }
+        work.begin();
+        for (int tries = consumers.size(); tries > 0; tries--) {
+            turn = (turn + 1) % consumers.size();
+            MessageConsumer consumer = consumers.get(turn);
+            Message message = timeoutMs == 0 ? consumer.receiveNoWait() : consumer.receive(timeoutMs);
+            if (message != null) {
+                judge(modelled.get(turn), message);
+                if (client.mode().isAutomatic()) {
+                    model.acknowledge(session);
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
+    void prepare() throws XAException {
+        work.prepare();
+    }
+
+    /** Ends the unit of work, unless a running listener or the acknowledgment mode does that. */
+    void settleFromOutside(boolean commit) throws JMSException, XAException {
+        if (!client.mode().isAutomatic() && !(client.listens() && started)) {
+            settle(commit);
+        }
+    }
+
+    private void settle(boolean commit) throws JMSException, XAException {
+        if (commit) {
+            model.acknowledge(session);
+            work.commit();
+        } else {
+            model.rollBack(session, System.currentTimeMillis());
+            work.rollBack();
+        }
+    }
+
+    private void onMessage(Model.Consumer consumer, Message message) {
+        if (driver.hasFailed()) {
+            return;
+        }
+        boolean automatic = client.mode().isAutomatic();
+        failing.release(thrown ? 1 : 0);
+        boolean fails = script.nextInt(heard++ < 20 ? 5 : 100) == 0 && mayFail();
+        boolean throwing = fails && script.nextBoolean();
+        try {
+            judge(consumer, message);
+            if (throwing) { // 8.7: only the automatic modes redeliver
+                driver.trace.add(session.name + " throws");
+                if (automatic) {
+                    model.rollBack(session, System.currentTimeMillis());
+                }
+            } else if (automatic && !fails) {
+                model.acknowledge(session);
+            } else if (fails || script.nextInt(heard < 20 ? 2 : 10) == 0) {
+                driver.trace.add(session.name + (fails ? " rolls back" : " commits"));
+                settle(!fails);
+            }
+        } catch (JMSException | XAException | RuntimeException | Violation e) {
+            driver.fail(e);
+        }
+        thrown = fails && automatic;
+        failing.release(fails && !automatic ? 1 : 0);
+        if (throwing) {
+            throw new ListenerFailure();
+        }
+    }
+
+    private void judge(Model.Consumer consumer, Message message) throws JMSException {
+        int id = message.getIntProperty("id");
+        int count = message.getIntProperty("JMSXDeliveryCount");
+        driver.trace.delivered(consumer, id, count);
+        Sent sent = model.deliver(consumer, id, message.getJMSRedelivered(), count, System.currentTimeMillis());
+        work.received(message);
+        BytesMessage bytes = (BytesMessage) message;
+        bytes.reset();
+        byte[] body = new byte[(int) bytes.getBodyLength()];
+        bytes.readBytes(body);
+        if (!Arrays.equals(body, Sender.body(sent)) || message.getJMSPriority() != sent.priority()) {
+            throw new Violation("content", consumer + " got " + sent + " with another body or priority");
+        }
+    }
+}

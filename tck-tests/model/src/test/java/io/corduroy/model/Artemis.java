@@ -1,0 +1,82 @@
+package io.corduroy.model;
+
+import io.corduroy.model.History.Client;
+import io.corduroy.model.History.Layout;
+import io.corduroy.model.History.Redelivery;
+import io.corduroy.model.History.Trait;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.nio.file.Path;
+import java.util.Set;
+import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
+import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+
+/** An embedded Artemis without persistence, and clients with default settings. */
+final class Artemis implements Provider {
+    private final EmbeddedActiveMQ server;
+    private final ActiveMQConnectionFactory factory = new ActiveMQConnectionFactory("vm://0");
+
+    Artemis(Path directory) throws Exception {
+        ConfigurationImpl configuration = new ConfigurationImpl();
+        configuration.setBrokerInstance(directory.toFile());
+        configuration
+                .setSecurityEnabled(false)
+                .setPersistenceEnabled(false)
+                .setJMXManagementEnabled(false)
+                .addAcceptorConfiguration("vm", "vm://0")
+                .addAddressSetting("#", new AddressSettings().setMaxDeliveryAttempts(-1));
+        server = new EmbeddedActiveMQ().setConfiguration(configuration).start();
+    }
+
+    static boolean runs(History history) {
+        return Set.of(Layout.QUEUE, Layout.TOPIC, Layout.WILDCARD).contains(history.layout())
+                && history.redelivery() != Redelivery.BLOCKING
+                // Closing a listener fails while a large message arrives.
+                && !(history.traits().contains(Trait.LARGE_BODIES)
+                        && history.clients().stream().anyMatch(Client::listens));
+    }
+
+    @Override
+    public Connection connect(History history, boolean xa) throws JMSException {
+        return xa ? factory.createXAConnection() : factory.createConnection();
+    }
+
+    @Override
+    public void prepare(History history, String prefix) {
+        if (history.redelivery() == Redelivery.DELAYED) {
+            AddressSettings delayed = new AddressSettings().setRedeliveryDelay(History.REDELIVERY_DELAY_MS);
+            server.getActiveMQServer().getAddressSettingsRepository().addMatch(prefix + ".#", delayed);
+        }
+    }
+
+    @Override
+    public String anyWords() {
+        return "#";
+    }
+
+    @Override
+    public Set<Deviation> deviations() {
+        return Deviation.unlessStrict(
+                Deviation.ROLLBACK_RELEASES_PREFETCH,
+                Deviation.GROUP_MOVES_EARLY,
+                Deviation.GROUP_PASSES_OTHERS,
+                Deviation.GROUP_BLOCKS_OTHERS,
+                Deviation.SHARED_ENDS_LATE,
+                Deviation.RECOVER_COUNTS_PREFETCH,
+                Deviation.DELAY_HOLDS_PREFETCH,
+                Deviation.ROLLBACK_UNDOES_STOP,
+                Deviation.ROLLBACK_BLOCKS_SESSION);
+    }
+
+    @Override
+    public void close() {
+        factory.close();
+        try {
+            server.stop();
+        } catch (Exception e) {
+            throw new IllegalStateException("Artemis does not stop", e);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.corduroy.model;
+
+import io.corduroy.model.History.Layout;
+import io.corduroy.model.History.Redelivery;
+import io.corduroy.model.History.Trait;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.nio.file.Path;
+import java.util.Set;
+import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.ActiveMQXAConnectionFactory;
+import org.apache.activemq.broker.BrokerService;
+import org.apache.activemq.broker.region.policy.PolicyEntry;
+import org.apache.activemq.broker.region.policy.PolicyMap;
+
+/** An embedded ActiveMQ Classic without persistence, for its destination syntax and its blocking redelivery delay. */
+final class Classic implements Provider {
+    private static final String URL = "vm://model?create=false";
+
+    private final BrokerService broker = new BrokerService();
+
+    Classic(Path directory) throws Exception {
+        PolicyEntry policy = new PolicyEntry();
+        policy.setMaxPageSize(100_000); // by default, selectors and groups see only the first 200 messages
+        policy.setPrioritizedMessages(true);
+        PolicyMap policies = new PolicyMap();
+        policies.setDefaultEntry(policy);
+        broker.setDestinationPolicy(policies);
+        broker.setBrokerName("model");
+        broker.setPersistent(false);
+        broker.setUseJmx(false);
+        broker.setUseShutdownHook(false);
+        broker.setDataDirectoryFile(directory.toFile());
+        broker.start();
+    }
+
+    static boolean runs(History history) {
+        return (Set.of(Layout.WILDCARD, Layout.VIRTUAL_TOPIC, Layout.COMPOSITE).contains(history.layout())
+                        || (history.layout() == Layout.QUEUE && history.redelivery() == Redelivery.BLOCKING))
+                && history.redelivery() != Redelivery.DELAYED
+                && !history.traits().contains(Trait.DELAYS)
+                && history.sources().stream().noneMatch(source -> source.kind().isShared());
+    }
+
+    @Override
+    public Connection connect(History history, boolean xa) throws JMSException {
+        ActiveMQConnectionFactory factory =
+                xa ? new ActiveMQXAConnectionFactory(URL) : new ActiveMQConnectionFactory(URL);
+        long delayMs = history.redelivery() == Redelivery.BLOCKING ? History.REDELIVERY_DELAY_MS : 0;
+        factory.getRedeliveryPolicy().setInitialRedeliveryDelay(delayMs);
+        factory.getRedeliveryPolicy().setRedeliveryDelay(delayMs);
+        factory.getRedeliveryPolicy().setMaximumRedeliveries(-1);
+        return factory.createConnection();
+    }
+
+    @Override
+    public boolean sendsAsynchronously() {
+        return false;
+    }
+
+    @Override
+    public Set<Deviation> deviations() {
+        return Deviation.unlessStrict(
+                Deviation.PREFETCH_WHILE_STOPPED,
+                Deviation.GROUP_MOVES_EARLY,
+                Deviation.CLOSE_FORGETS,
+                Deviation.ROLLBACK_UNDOES_STOP,
+                Deviation.DUPS_OK_DROPS_FAILED,
+                Deviation.CONSUMER_CLOSE_RECOVERS);
+    }
+
+    @Override
+    public void close() {
+        try {
+            broker.stop();
+        } catch (Exception e) {
+            throw new IllegalStateException("Classic does not stop", e);
+        }
+    }
+}
