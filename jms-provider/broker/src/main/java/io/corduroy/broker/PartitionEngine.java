@@ -183,7 +183,7 @@ public final class PartitionEngine {
                 (to, version, copy) -> shell.toPartition(to, new PartitionMessage.Wildcard(partition, version, copy)));
         copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
         DeadLetterRouter removals = new DeadLetterRouter(state, journal, placement, outboxes, copies);
-        redelivery = new Redelivery(state, journal, removals);
+        redelivery = new Redelivery(state, journal, removals, dispatcher);
         inDoubt = new InDoubtTransactions(state, journal, effects);
         TransactionCoordinator decider = new TransactionCoordinator(state.preparations(), journal, effects);
         transactions = new Transactions(partition, state, journal, inDoubt, decider, redelivery);

@@ -7,6 +7,7 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.MessageFields;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +53,50 @@ class GroupTest {
         client.acknowledge(1, first);
         client.credit(1, 10);
         assertThat(client.takeTexts()).containsExactly("a2", "a3");
+    }
+
+    private void close(String group, String text) {
+        MessageFields fields = new MessageFields().text(text).groupId(group).groupSeq(-1);
+        client.tell(client.draft(producer, queue, text)
+                .groupId(group)
+                .message(fields)
+                .frame());
+        partition.settle();
+    }
+
+    @Test
+    void aNegativeSequenceClosesAGroupOnceItsMessageIsSettled() {
+        client.consume(1, queue, 2);
+        sendTo("a", "a1");
+        client.acknowledge(1, client.takeDeliveries());
+        other.consume(1, queue, 10);
+        close("a", "last");
+        sendTo("a", "reopened");
+        assertThat(other.takeTexts()).isEmpty();
+
+        client.acknowledge(1, client.takeDeliveries());
+
+        assertThat(other.takeTexts()).containsExactly("reopened");
+    }
+
+    @Test
+    void aGroupIsClosedByAMessageThatWasDeliveredBeforeARestart() {
+        client.consume(1, queue, 1);
+        close("a", "last");
+        sendTo("a", "reopened");
+        List<ServerFrame.Deliver> held = client.takeDeliveries();
+        partition.crash();
+        client.attach();
+        client.done(client.consumer(1, 1, queue, SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(held)));
+        client.resumed();
+        other.attach();
+        other.resumed();
+        other.consume(1, queue, 10);
+        assertThat(other.takeTexts()).isEmpty();
+
+        client.acknowledge(1, held);
+
+        assertThat(other.takeTexts()).containsExactly("reopened");
     }
 
     @Test

@@ -177,7 +177,9 @@ class OrderAcrossEpochsTest {
         client.resumed();
         client.credit(1, 1_000);
 
-        assertThat(client.takeDeliveries()).hasSize(297).allMatch(each -> each.deliveryCount() == 1);
+        List<Deliver> rest = client.takeDeliveries();
+        assertThat(rest).hasSize(297).allMatch(each -> each.deliveryCount() == 1);
+        client.acknowledge(1, rest);
         client.release(1, true, arrived);
         assertThat(client.takeDeliveries()).extracting(Deliver::deliveryCount).containsExactly(2, 2, 2);
         partition.assertRebuilt();

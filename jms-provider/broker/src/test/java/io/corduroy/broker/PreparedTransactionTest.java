@@ -229,11 +229,15 @@ class PreparedTransactionTest {
         List<ServerFrame.Deliver> in = work();
         prepare();
 
-        other.done(other.rollback(1));
+        other.tell(other.rollback(1));
         other.release(1, true, in);
         assertThat(partitions.of(2).engine.state().transactions().size()).isEqualTo(1);
+        assertThat(other.all(ServerFrame.Done.class))
+                .as("the rollback waits for the outcome")
+                .isEmpty();
         decider.done(decider.rollback(1));
         partitions.settle();
+        other.take(ServerFrame.Done.class);
 
         other.credit(1, 1);
         List<ServerFrame.Deliver> back = other.takeDeliveries();
@@ -248,9 +252,10 @@ class PreparedTransactionTest {
         prepare();
         other.credit(1, 1);
 
-        other.done(other.rollback(1));
+        other.tell(other.rollback(1));
         decider.done(decider.rollback(1));
         partitions.settle();
+        other.take(ServerFrame.Done.class);
         assertThat(other.takeTexts()).as("its release may be on the way").isEmpty();
         other.release(1, true, in);
 
@@ -315,7 +320,7 @@ class PreparedTransactionTest {
         other.done(other.acknowledgment(1, 1, both.subList(0, 1)));
         other.done(other.prepare(1, 0, 1, 1, 1, 2));
 
-        other.done(other.rollback(1));
+        other.tell(other.rollback(1));
 
         assertThat(other.all(ServerFrame.Recall.class)).hasSize(1);
     }
@@ -326,9 +331,10 @@ class PreparedTransactionTest {
         prepare();
         decider.done(decider.commit(1, 1, 0));
 
-        other.done(other.rollback(1));
+        other.tell(other.rollback(1));
         partitions.settle();
 
+        other.take(ServerFrame.Done.class);
         assertThat(left(2)).containsExactly("out");
         assertNothingIsRemembered();
     }

@@ -7,6 +7,7 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -295,8 +296,24 @@ class RecallTest {
                 .toList());
 
         idle.release(1, true, failed);
+        idle.release(1, false, List.of()); // responds to the recall that follows a rollback
         idle.credit(1, 1);
 
         assertThat(idle.takeTexts()).containsExactly(TestClient.textOf(failed.get(0)));
+    }
+
+    @Test
+    void theDiagnosisNamesTheConsumerThatMessagesAreReservedFor() {
+        share(2, idle);
+        partition.advance(STALL_MS);
+        release(pushedAhead.subList(1, 4));
+
+        assertThat(idle.rows("queue.diagnose", Map.of("name", "orders")))
+                .filteredOn(row -> "reserved".equals(row.get("reason")))
+                .singleElement()
+                .satisfies(row -> {
+                    assertThat(row).containsEntry("messages", "3");
+                    assertThat(row.get("detail")).contains("consumer 1 of connection " + slow.id);
+                });
     }
 }

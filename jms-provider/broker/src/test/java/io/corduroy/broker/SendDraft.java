@@ -1,6 +1,9 @@
 package io.corduroy.broker;
 
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.message.MessageEncoder;
+import io.corduroy.protocol.message.MessageFields;
+import java.nio.ByteBuffer;
 
 /** A Send in the making: like another one but for what is said. {@link TestClient#draft} begins with a plain one. */
 final class SendDraft {
@@ -11,6 +14,7 @@ final class SendDraft {
     private long deliveryDelayMs;
     private String groupId;
     private int pieces;
+    private ByteBuffer message;
 
     private SendDraft(ClientFrame.Send like) {
         this.like = like;
@@ -20,6 +24,7 @@ final class SendDraft {
         deliveryDelayMs = like.deliveryDelayMs();
         groupId = like.groupId();
         pieces = like.pieces();
+        message = like.message();
     }
 
     static SendDraft like(ClientFrame.Send send) {
@@ -51,6 +56,11 @@ final class SendDraft {
         return this;
     }
 
+    SendDraft message(MessageFields fields) {
+        message = MessageEncoder.encode(fields);
+        return this;
+    }
+
     SendDraft pieces(int value) {
         pieces = value;
         return this;
@@ -71,6 +81,6 @@ final class SendDraft {
                 deliveryDelayMs,
                 groupId,
                 pieces,
-                like.message());
+                message);
     }
 }

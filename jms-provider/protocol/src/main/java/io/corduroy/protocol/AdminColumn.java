@@ -170,7 +170,7 @@ public enum AdminColumn {
     /** A diagnosis. */
     REASON(
             "reason",
-            "empty, paused, no-consumer, no-selector-matches, held, in-transaction, delayed, not-receiving, recovering or flowing."),
+            "empty, paused, no-consumer, no-selector-matches, held, reserved, in-transaction, delayed, not-receiving, recovering or flowing."),
     /** A cluster. */
     PARTITION_COUNT("partition-count", "Number of active log partitions."),
     /** A cluster. */

@@ -22,13 +22,13 @@ import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
 import io.corduroy.protocol.frame.ClientFrame.FetchPiece;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 import io.corduroy.protocol.frame.ClientFrame.Release;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -276,7 +276,7 @@ public final class Deliveries {
             if (delivery != null) {
                 boolean responds = endsRecall && consumer.isRecalled();
                 endsRecall &= !(responds && delivery.repeatRecallIfAmbiguous(consumer, held));
-                delivery.onGivenBack(consumer, held, responds);
+                delivery.onGivenBack(consumer, held);
             }
             returnUnseen(consumer, held);
             if (endsRecall) {
@@ -324,9 +324,10 @@ public final class Deliveries {
             }
         }
         List<LaneRange> counting = latest.build();
-        redelivery.release(delivery.subscription(), policy, counting);
+        redelivery.release(delivery.subscription(), policy, counting, consumer.sessionName()::isFollowedBy);
         counting.forEach(range -> letGo(delivery, range, Holder.Nobody.RETURNING));
         returnUnseen(consumer, former.build());
+        delivery.onReleased(former.build(), consumer.sessionName()::isFollowedBy);
     }
 
     /**
@@ -360,6 +361,7 @@ public final class Deliveries {
         if (delivery == null || delivery.subscription().isDeleted()) {
             return;
         }
+        delivery.onReleasing(held, consumer);
         for (LaneRange range : held) {
             letGo(delivery, range, Holder.Nobody.RETURNING);
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
@@ -369,35 +371,12 @@ public final class Deliveries {
         delivery.forgetIfIdle(consumer);
     }
 
-    /** The messages of some ranges, in order, that are not in others. */
-    private static List<LaneRange> without(List<LaneRange> others, List<LaneRange> ordered) {
-        List<LaneRange> left = new ArrayList<>(others);
-        left.sort(Comparator.comparingInt(LaneRange::lane).thenComparingLong(LaneRange::firstSequence));
-        RangeBuilder rest = new RangeBuilder();
-        int next = 0;
-        for (LaneRange range : ordered) {
-            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
-                while (next < left.size() && isBefore(left.get(next), range.lane(), s)) {
-                    next++;
-                }
-                boolean isIn = next < left.size()
-                        && left.get(next).lane() == range.lane()
-                        && left.get(next).firstSequence() <= s;
-                if (!isIn) {
-                    rest.add(range.lane(), s);
-                }
-            }
-        }
-        return rest.build();
-    }
-
-    private static boolean isBefore(LaneRange range, int lane, long sequence) {
-        return range.lane() < lane || (range.lane() == lane && range.lastSequence() < sequence);
-    }
-
     /** What it does not keep may still be on its way to the client, which will not show it to anybody. */
     public void onClose(Consumer consumer, List<LaneRange> kept) {
-        returnUnseen(consumer, without(kept, consumer.heldRanges()));
+        LaneRangeSet unseen = new LaneRangeSet();
+        unseen.addAll(consumer.heldRanges());
+        unseen.removeAll(kept);
+        returnUnseen(consumer, unseen.toList());
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery != null) {
             delivery.close(consumer);
@@ -442,6 +421,7 @@ public final class Deliveries {
                 claim(client, delivery, progress, consumer, new LaneRange(range.lane(), s, s));
             }
         }
+        delivery.onClaimed(consumer, command.held());
     }
 
     /**

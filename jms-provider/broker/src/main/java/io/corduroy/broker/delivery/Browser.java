@@ -173,7 +173,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
                 || selector.matches(view.of(message, dispatcher.port.logId()).movedFrom(origin))) {
             consumer.useCredit();
             consumer.link()
-                    .send(SubscriptionDelivery.frame(
+                    .send(DispatchStep.frame(
                             dispatcher.port.partition(),
                             consumer,
                             number,

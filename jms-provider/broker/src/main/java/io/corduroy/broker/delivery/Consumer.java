@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * what its session has seen and not acknowledged.
  */
 public final class Consumer implements Holder {
-    static final int NOTHING_UNSEEN = 10;
     private static final int MAX_DRAINS = 8;
 
     private final ConsumerLink link;
@@ -37,39 +37,22 @@ public final class Consumer implements Holder {
     private final List<Long> drains = new ArrayList<>(0);
     private @Nullable SubscriptionDelivery delivery;
     private @Nullable Browser browser;
-    private int heldCount;
     private int credit;
     private boolean closed;
-    private boolean recalled;
     private boolean registered = true;
-    /** The key of the redelivered message that its application got last; -1 if none. */
-    private long processing = -1;
 
     final ConsumerOrder order = new ConsumerOrder();
+    final RecallState recalls = new RecallState();
+    final CrashEvidence evidence = new CrashEvidence(this);
+    /** What its session has returned and now waits for a redelivery delay; see {@link Redeliveries}. */
+    final LaneRangeSet delayed = new LaneRangeSet();
+
     GroupOwners.Owner owner = new GroupOwners.Owner();
     /** Disconnected consumers that may hold unseen messages which this one must not overtake. */
     List<Consumer> predecessors = List.of();
-    /** The key of the message that it got when it last held nothing, if that was a redelivery; otherwise -1. */
-    long firstRedelivery = -1;
-    /** The lowest priority that may wait unseen in its client; {@link #NOTHING_UNSEEN} after a recall. */
-    int lowestUnseenPriority = NOTHING_UNSEEN;
-    /** When it last began to hold messages, or settled one. */
-    long activeMs;
-    /** When it last got a message. */
-    long dispatchedMs;
 
-    /** Whether its application, and not just its prefetch window, asked for {@link #firstRedelivery}. */
-    private boolean firstWasRequested;
-    /** After a recall, a client grants credit only when its application asks for a message. */
-    private boolean recalledSinceDelivery;
-
-    boolean collectsBatches;
     boolean warnedOfLimit;
     boolean exhausted;
-    /** When it last began to hold something, let go of something, or was asked to. */
-    long progressMs;
-    /** How long it may hold without progress before it is asked to give back what nobody has seen. */
-    long patienceMs = Recalls.FIRST_PATIENCE_MS;
 
     /** Where a consumer's deliveries go. */
     public interface ConsumerLink {
@@ -266,20 +249,18 @@ public final class Consumer implements Holder {
     }
 
     boolean canTake() {
-        return credit > 0 && !closed && !recalled && link.isWritable();
+        return credit > 0 && !closed && !recalls.recalled && link.isWritable();
     }
 
     /** Whether it was asked to give back what nobody has seen, and has not answered. */
     public boolean isRecalled() {
-        return recalled;
+        return recalls.recalled;
     }
 
     /** Asks it to give back what nobody has seen; until it has answered it takes nothing. */
     void recall(int partition, long nowMs) {
-        recalled = true;
-        recalledSinceDelivery = true;
-        lowestUnseenPriority = NOTHING_UNSEEN;
-        progressMs = nowMs; // patience begins anew, whatever the answer
+        recalls.onRecalled(nowMs);
+        evidence.onRecalled();
         credit = 0;
         link.send(new ServerFrame.Recall(partition, id));
     }
@@ -287,33 +268,22 @@ public final class Consumer implements Holder {
     /** Its connection is stopped: it loses its credit, also what crossed an earlier recall, and returns its prefetch. */
     public void suspend(int partition) {
         credit = 0;
-        if (delivery != null && !recalled) {
+        if (delivery != null && !recalls.recalled) {
             recall(partition, delivery.nowMs());
         }
         signal();
     }
 
-    /** What it has would be of no use to others now: it is not looked at again so soon. */
-    void excuse(long nowMs) {
-        progressMs = nowMs;
-        patienceMs = Math.min(2 * patienceMs, Recalls.MAX_PATIENCE_MS);
-    }
-
-    /** It has given back what nobody has seen; until it makes progress it will be asked less and less often. */
+    /** It has responded to a recall. */
     public void onUnseenReturned() {
-        if (recalled) {
-
-            patienceMs = Math.min(2 * patienceMs, Recalls.MAX_PATIENCE_MS);
-        }
-        recalled = false;
-
+        recalls.onResponse();
         signal();
     }
 
     /** Credit or an acknowledgment shows that it is not stalled. */
     private void onActive() {
         if (delivery != null) {
-            activeMs = delivery.nowMs();
+            recalls.activeMs = delivery.nowMs();
         }
     }
 
@@ -332,18 +302,14 @@ public final class Consumer implements Holder {
         return delivery != null && delivery.letGo(this, lane, sequence, to);
     }
 
-    void onHeld(int change) {
-        heldCount += change;
-    }
-
     /** How many deliveries it holds. */
     public int heldCount() {
-        return heldCount;
+        return (int) order.held.count();
     }
 
     /** For how long it has held messages without settling one; meaningful only while it holds some. */
     public long heldMs(long nowMs) {
-        return Math.max(0, nowMs - activeMs);
+        return Math.max(0, nowMs - recalls.activeMs);
     }
 
     /** Whether it has passed a matching message that belongs to another consumer for now. */
@@ -353,7 +319,7 @@ public final class Consumer implements Holder {
 
     /** What it holds, in order. */
     public List<LaneRange> heldRanges() {
-        return delivery == null ? List.of() : delivery.heldRanges(this);
+        return order.held.toList();
     }
 
     // Former deliveries
@@ -415,66 +381,41 @@ public final class Consumer implements Holder {
 
     // The order of what it is given
 
-    /** It is about to hold a message. */
-    void onHandedOut(int lane, long sequence, long nowMs) {
-        if (heldCount == 0) {
-            progressMs = nowMs;
-            activeMs = nowMs;
-            lowestUnseenPriority = NOTHING_UNSEEN;
-        }
-        lowestUnseenPriority = Math.min(lowestUnseenPriority, lane % SubscriptionDelivery.PRIORITIES);
-        dispatchedMs = nowMs;
-        order.onDispatched(lane, sequence);
-    }
-
     /** Its client says that the application has seen messages, whether or not it still holds them. */
     public void onSeen(List<LaneRange> ranges) {
-        order.onSeen(ranges);
+        if (order.onSettled(ranges) && delivery != null) {
+            delivery.onReservationEnded();
+        }
         onActive();
     }
 
-    /**
-     * Whether a crash of its client can be attributed to a message that it holds. A client of protocol version 1 does not
-     * report what it processes: a redelivery that its application was waiting for is presumed seen.
-     */
+    /** Whether a crash of its client can be attributed to a message that it holds. */
     public boolean isPrimeSuspect(int lane, long sequence) {
-        long blamed = isVersion1() && firstWasRequested ? firstRedelivery : processing;
-        return blamed == Subscription.key(lane, sequence) || order.wasSeen(lane, sequence);
-    }
-
-    boolean isVersion1() {
-        return link.protocolVersion() < ProtocolVersion.V2;
-    }
-
-    /** Whether its credit is known to come from an application that waits for a message. */
-    boolean isRequesting() {
-        return recalledSinceDelivery || !isDrained();
-    }
-
-    /** A message is about to be sent to it. */
-    void onDelivering(int lane, long sequence, int deliveryCount) {
-        if (heldCount == 0) {
-            firstRedelivery = deliveryCount > 1 ? Subscription.key(lane, sequence) : -1;
-            firstWasRequested = isRequesting();
-        }
-        recalledSinceDelivery = false;
+        return evidence.wasSeen(lane, sequence);
     }
 
     /** Its application is about to get redelivered messages. */
     public void onProcessing(List<LaneRange> ranges) {
-        ranges.forEach(range -> processing = Subscription.key(range.lane(), range.lastSequence()));
+        evidence.onProcessing(ranges);
     }
 
     /** It takes the place of the same consumer on the link before. */
     void follow(Consumer before) {
         order.follow(before.order);
+        evidence.follow(before.evidence);
+        delayed.addAll(before.delayed.toList());
         owner = before.owner;
         owner.consumer = this;
     }
 
+    /** Whether it is open, and no reconnect has replaced it. */
+    boolean isCurrent() {
+        return owner.consumer == this;
+    }
+
     /** Whether it has lost its link while messages may wait unseen in its client. */
     boolean isDisconnectedHolder() {
-        return !closed && heldCount > 0 && !link.isOpen();
+        return !closed && heldCount() > 0 && !link.isOpen();
     }
 
     boolean waitsForPredecessor() {

@@ -1,149 +1,112 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
-import java.util.HashSet;
+import io.corduroy.protocol.LaneRangeSet;
 import java.util.List;
-import java.util.Set;
 
 /**
- * How far one consumer has got in each lane, so that it sees a lane in send order (Jakarta Messaging 3.1, 6.2.9).
+ * What one consumer holds, has settled and has reserved, so that it sees each lane in send order (Jakarta Messaging 3.1, 6.2.9).
  *
- * <p>Messages that were dispatched to it and came back unseen are reserved for it: a competitor that has received later
- * messages does not get them. The reservation ends only when the consumer closes or its client is dropped.
+ * <p>A message is <i>late</i> for a consumer that holds or has settled a later one. A consumer skips a late message that is
+ * reserved for another one. A reservation ends when its consumer closes, or gets or settles a later message, or when another
+ * holder releases the message.
  */
 final class ConsumerOrder {
-    /** Bounds the search for messages that it holds between two that it returned. */
-    private static final long MAX_RETURN_SPAN = 1 << 16;
-
-    private final LaneEnds dispatched = new LaneEnds();
+    /** Dispatched to it and not settled; maintained by {@link Holdings}. */
+    final LaneRangeSet held = new LaneRangeSet();
+    /** Returned unseen, or perhaps lost with a link or a leader. */
+    private final LaneRangeSet reserved = new LaneRangeSet();
+    /** The end of what it has acknowledged or rolled back. */
     private final LaneEnds seen = new LaneEnds();
-    private final LaneEnds reserved = new LaneEnds();
-    /** Behind the first message that came back while a later one was still with the consumer; 0 if none did. */
-    private final LaneEnds returnedEarly = new LaneEnds();
-    /** Below this, the application may see messages in another order than that of the lane. */
-    private final LaneEnds irregular = new LaneEnds();
+    /** The end of the claims that it could not keep, and of what it has passed in a topic's other log. */
+    private final LaneEnds passed = new LaneEnds();
 
-    /** Below this, messages may have come from an earlier leader, in an order that is not known here. */
-    private final LaneEnds claimed = new LaneEnds();
-
-    void onDispatched(int lane, long sequence) {
-        dispatched.raise(lane, sequence + 1);
+    boolean isLate(int lane, long sequence) {
+        return endOf(lane) > sequence + 1;
     }
 
-    /** It got a message of another lane that may follow all of this lane so far: a topic keeps persistent messages in two. */
-    void onPassed(int lane, long endSequence) {
-        dispatched.raise(lane, endSequence + 1);
+    private long endOf(int lane) {
+        return Math.max(held.end(lane), Math.max(seen.of(lane), passed.of(lane)));
     }
 
-    /** @param grouped a connection consumer lets other messages pass one whose group is busy */
-    void onSent(int lane, long sequence, boolean grouped) {
-        if (grouped || hasHadAfter(lane, sequence - 1)) {
-            irregular.raise(lane, sequence + 1);
-        }
+    /** Whether it holds a message that should follow the first of a range. */
+    boolean holdsLaterThan(LaneRange range) {
+        int laterLane = range.lane() - LaneRange.FIRST_PERSISTENT_FOR_NOBODY; // see onPassed
+        return held.end(range.lane()) > range.firstSequence() || (laterLane >= 0 && held.end(laterLane) > 0);
     }
 
-    /** Whether the application has seen a held message, judging by a later one that it has settled. */
-    boolean wasSeen(int lane, long sequence) {
-        return sequence >= irregular.of(lane) && sequence < seen.of(lane);
+    boolean hasSettledAfter(int lane, long sequence) {
+        return seen.of(lane) > sequence;
     }
 
-    void onSeen(List<LaneRange> ranges) {
-        seen.cover(ranges);
+    boolean reserves(int lane, long sequence) {
+        return reserved.contains(lane, sequence);
     }
 
-    void onClaimed(List<LaneRange> held) {
-        dispatched.cover(held);
-        claimed.cover(held);
-    }
-
-    /** @param all whether the client returns everything that its application has not seen */
-    void onGaveBack(List<LaneRange> unseen, boolean all, Consumer consumer) {
-        for (LaneRange range : unseen) {
-            int lane = range.lane();
-            reserve(lane, range.lastSequence() + 1);
-            if (all || dispatched.of(lane) == range.lastSequence() + 1) {
-                dispatched.lower(lane, endWithoutReturned(lane, range.firstSequence(), consumer));
-                returnedEarly.lower(lane, 0);
-            } else if (returnedEarly.of(lane) == 0) {
-                returnedEarly.raise(lane, range.firstSequence() + 1);
-            } else {
-                returnedEarly.lower(lane, range.firstSequence() + 1);
-            }
-        }
-        if (all && unseen.stream().anyMatch(this::mayBeOutOfOrder)) {
-            coverKept(unseen, consumer);
-        }
-    }
-
-    private boolean mayBeOutOfOrder(LaneRange range) {
-        return range.firstSequence() < Math.max(irregular.of(range.lane()), claimed.of(range.lane()));
-    }
-
-    /** A message that was dispatched out of order, such as a redelivery, can come back while later ones stay. */
-    private void coverKept(List<LaneRange> unseen, Consumer consumer) {
-        Set<Long> returned = new HashSet<>();
-        for (LaneRange range : unseen) {
-            for (long sequence = range.firstSequence(); sequence <= range.lastSequence(); sequence++) {
-                returned.add(Subscription.key(range.lane(), sequence));
-            }
-        }
-        for (LaneRange range : consumer.heldRanges()) {
-            for (long sequence = range.firstSequence(); sequence <= range.lastSequence(); sequence++) {
-                if (!returned.contains(Subscription.key(range.lane(), sequence))) {
-                    onDispatched(range.lane(), sequence);
-                }
-            }
-        }
-    }
-
-    /** Returns whether the consumer has now settled a message behind one that it returned, which ends that reservation. */
-    boolean onSettled(int lane) {
-        boolean passed = returnedEarly.of(lane) > 0 && seen.of(lane) > returnedEarly.of(lane);
-        if (passed) {
-            returnedEarly.lower(lane, 0);
-        }
-        return passed;
-    }
-
-    /** Messages can come back one by one, the earliest first. With the last one, none of them counts as dispatched. */
-    private long endWithoutReturned(int lane, long firstSequence, Consumer consumer) {
-        long floor = returnedEarly.of(lane) == 0
-                ? firstSequence
-                : Math.max(returnedEarly.of(lane) - 1, firstSequence - MAX_RETURN_SPAN);
-        long end = firstSequence;
-        while (end > floor && !consumer.holds(lane, end - 1)) {
-            end--;
-        }
-        return end;
-    }
-
-    boolean hasHadAfter(int lane, long sequence) {
-        return Math.max(dispatched.of(lane), seen.of(lane)) > sequence + 1;
-    }
-
-    /** Continues from the same consumer on the previous link; deliveries that were lost with that link are reserved. */
-    void follow(ConsumerOrder before) {
-        seen.cover(before.seen);
-        irregular.cover(before.irregular);
-        reserved.cover(before.reserved);
-        reserved.cover(before.dispatched);
-    }
-
-    void reserve(int lane, long endSequence) {
-        reserved.raise(lane, endSequence);
+    /** Its reservations, in order. */
+    List<LaneRange> reserved() {
+        return reserved.toList();
     }
 
     /** Nothing from this sequence on is reserved. */
     long reservedEnd(int lane) {
-        return reserved.of(lane);
+        return reserved.end(lane);
     }
 
-    /** Whether an available message is reserved for this consumer. */
-    boolean reserves(int lane, long sequence) {
-        boolean returning = returnedEarly.of(lane) > 0 && sequence >= returnedEarly.of(lane) - 1;
-        // Until it has settled a later message, that one may come back unseen as well.
-        return sequence < reserved.of(lane)
-                && (returning ? seen.of(lane) <= sequence + 1 : !hasHadAfter(lane, sequence));
+    void reserve(List<LaneRange> ranges) {
+        reserved.addAll(ranges);
+    }
+
+    void endReservations(List<LaneRange> ranges) {
+        if (!reserved.isEmpty()) {
+            reserved.removeAll(ranges);
+        }
+    }
+
+    /** It has got or settled a message. Returns whether that ends the reservation of an earlier one. */
+    boolean onReached(int lane, long sequence) {
+        if (reserved.isEmpty()) {
+            return false;
+        }
+        reserved.remove(lane, sequence, sequence);
+        long before = reserved.count();
+        reserved.remove(lane, 0, sequence);
+        return reserved.count() < before;
+    }
+
+    /** Returns whether a reservation has ended. */
+    boolean onSettled(List<LaneRange> ranges) {
+        seen.cover(ranges);
+        return onReached(ranges);
+    }
+
+    /** After a reconnect, the client has these messages or has settled them. Returns whether a reservation has ended. */
+    boolean onClaimed(List<LaneRange> claims) {
+        LaneRangeSet settled = new LaneRangeSet();
+        settled.addAll(claims);
+        settled.removeAll(held.toList());
+        passed.cover(settled.toList());
+        return onReached(claims);
+    }
+
+    private boolean onReached(List<LaneRange> ranges) {
+        boolean ended = false;
+        for (LaneRange range : ranges) {
+            ended |= onReached(range.lane(), range.lastSequence());
+        }
+        return ended;
+    }
+
+    /** It got a message of another lane that may follow all of this lane so far: a topic keeps persistent messages in two. */
+    void onPassed(int lane, long endSequence) {
+        passed.raise(lane, endSequence + 1);
+    }
+
+    /** Continues from the same consumer on the previous link, whose deliveries may have been lost with that link. */
+    void follow(ConsumerOrder before) {
+        seen.cover(before.seen);
+        passed.cover(before.passed);
+        reserve(before.reserved());
+        reserve(before.held.toList());
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,11 +51,20 @@ public final class Consumers {
     /** Whether a message is reserved for an open consumer that selects it. */
     boolean isReserved(int lane, long sequence, Predicate<Consumer> selects) {
         for (Consumer each : all) {
-            if (!each.isClosed() && each.order.reserves(lane, sequence) && selects.test(each)) {
+            if (each.isCurrent() && each.order.reserves(lane, sequence) && selects.test(each)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Messages are released: their reservations end, except those of the holder and of its successor after a reconnect. */
+    void endReservations(List<LaneRange> ranges, @Nullable Consumer holder) {
+        for (Consumer each : all) {
+            if (holder == null || each.owner != holder.owner) {
+                each.order.endReservations(ranges);
+            }
+        }
     }
 
     /** Nothing from this sequence on is reserved for an open consumer. */

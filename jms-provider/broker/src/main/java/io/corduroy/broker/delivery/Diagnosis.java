@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.List;
 public final class Diagnosis {
     /** The consumers that have held messages longest are named; the rest are summed. */
     private static final int MAX_NAMED = 10;
+    /** At most so many reserved messages are counted. */
+    private static final int MAX_LOOKS = 1 << 16;
 
     private final SubscriptionDelivery delivery;
     private final long nowMs;
@@ -73,6 +76,8 @@ public final class Diagnosis {
             add("recovering", ready, "Dispatch waits up to delivery.grace-period for a disconnected consumer.");
         } else if (open.stream().anyMatch(each -> each.canTake() && !each.exhausted)) {
             add("flowing", ready, "They are being dispatched.");
+        } else if (open.stream().allMatch(delivery::isBlockedByDelay)) {
+            add("delayed", ready, "They wait behind a redelivery delay, because redelivery-blocking is set.");
         } else if (exclusive != null && !matchesNothing(exclusive)) {
             add("held", ready, "They wait for exclusive " + describe(exclusive) + ".");
         } else if (exclusive != null || open.stream().allMatch(Diagnosis::matchesNothing)) {
@@ -84,13 +89,41 @@ public final class Diagnosis {
                             .toList();
             add("no-selector-matches", ready, "No consumer's selector matches them: " + String.join("; ", selectors));
         } else if (open.stream().anyMatch(each -> each.canTake() && !matchesNothing(each))) {
-            add("held", ready, "They wait behind unacknowledged messages, for example of the same message group.");
+            add(
+                    "held",
+                    ready - explainReserved(),
+                    "They wait behind unacknowledged messages, for example of the same message group.");
         } else {
             add(
                     "not-receiving",
                     ready,
                     "The consumers ask for no more messages: they are busy, or their connection is not started.");
         }
+    }
+
+    /** Names the consumers that available messages are reserved for, and returns how many messages those are. */
+    private long explainReserved() {
+        LaneRangeSet counted = new LaneRangeSet();
+        int looks = 0;
+        for (Consumer each : delivery.consumers().all()) {
+            long before = counted.count();
+            for (LaneRange range : each.isCurrent() ? each.order.reserved() : List.<LaneRange>of()) {
+                LaneProgress progress = delivery.subscription().lane(range.lane());
+                long next = progress == null ? -1 : progress.nextAvailable(range.firstSequence());
+                for (; progress != null && next >= 0 && next <= range.lastSequence() && looks < MAX_LOOKS; looks++) {
+                    counted.add(range.lane(), next);
+                    next = progress.nextAvailable(next + 1);
+                }
+            }
+            if (findings.size() < MAX_NAMED) {
+                add(
+                        "reserved",
+                        counted.count() - before,
+                        "Reserved for " + describe(each) + ", because the running consumers have received later"
+                                + " messages. Start or close that consumer, or open a new one.");
+            }
+        }
+        return counted.count();
     }
 
     private static boolean matchesNothing(Consumer consumer) {
@@ -100,7 +133,7 @@ public final class Diagnosis {
     private void explainHeld() {
         List<Consumer> holders = delivery.consumers().all().stream()
                 .filter(each -> each.heldCount() > 0)
-                .sorted(Comparator.comparingLong(each -> each.activeMs))
+                .sorted(Comparator.comparingLong(each -> each.recalls.activeMs))
                 .toList();
         holders.stream()
                 .limit(MAX_NAMED)

@@ -35,14 +35,10 @@ final class DispatchTimers {
 
     /** Whether a message would be out of order for a consumer, and is kept for one that would see it in order. */
     boolean isReserved(Consumer consumer, int lane, long sequence, Predicate<Consumer> selects) {
-        if (!consumer.order.hasHadAfter(lane, sequence) || consumer.mode() == Mode.EXCLUSIVE) {
+        if (!consumer.order.isLate(lane, sequence)
+                || consumer.mode() == Mode.EXCLUSIVE
+                || consumer.order.reserves(lane, sequence)) {
             return false;
-        }
-        if (consumer.order.reserves(lane, sequence)) {
-            return false;
-        }
-        if (subscription.releasedCount(lane, sequence) > 0 && !suspects.mayBeUnseen(lane, sequence)) {
-            return false; // a redelivery must not wait for another consumer's long job
         }
         boolean reserved = consumers.isReserved(lane, sequence, selects);
         skippedReserved |= reserved;

@@ -1,16 +1,11 @@
 package io.corduroy.broker.delivery;
 
-import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessage;
 import io.corduroy.broker.state.Subscription;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.PriorityQueue;
 
 /** Gives every subscription that may have something to deliver its turn. */
@@ -19,20 +14,16 @@ public final class Dispatcher {
 
     /** Messages looked at for one subscription before the next one has its turn. */
     private static final int BUDGET = 64;
-    /** With so many reads under way nothing is read that nobody waits for. */
-    private static final int MAX_READS = 64;
 
     private static final long DEFAULT_MEMORY_BYTES = 1L << 30;
 
     final DeliveryPort port;
+    final BatchReads reads;
     final DeliveryBudget budget;
     final GroupOwners groupOwners;
     final SelectorIndex.Budget indexBudget;
     private final ArrayDeque<Turn> ready = new ArrayDeque<>();
-    // Looked up and removed by position only, never iterated.
-    private final Map<ReadKey, List<ReadWaiter>> waitingForReads = new HashMap<>();
     private final PriorityQueue<Alarm> alarms = new PriorityQueue<>(Comparator.comparingLong(Alarm::timeMs));
-    private boolean withholding;
     private boolean stopped;
 
     /** Who has something to deliver and waits for its turn. */
@@ -49,8 +40,6 @@ public final class Dispatcher {
         void onReadEnded();
     }
 
-    private record ReadKey(boolean transientLog, long position) {}
-
     /** With nothing to deliver yet. */
     public Dispatcher(DeliveryPort port) {
         this(port, DEFAULT_MEMORY_BYTES);
@@ -59,6 +48,7 @@ public final class Dispatcher {
     /** With limits derived from the partition's share of the heap. */
     public Dispatcher(DeliveryPort port, long memoryBytes) {
         this.port = port;
+        reads = new BatchReads(port);
         budget = new DeliveryBudget(memoryBytes);
         groupOwners = new GroupOwners(memoryBytes);
         indexBudget = new SelectorIndex.Budget(memoryBytes);
@@ -156,86 +146,40 @@ public final class Dispatcher {
 
     /** Has a batch read that is not in memory, and those behind it, and tells when it is there. */
     public void awaitRead(ReadWaiter waiter, int lane, long position) {
-        request(lane, position, true).add(waiter);
+        reads.await(waiter, lane, position, true);
     }
 
     /** As above; the batches behind it are read only if {@code onwards}. */
     public void awaitRead(ReadWaiter waiter, int lane, long position, boolean onwards) {
-        request(lane, position, onwards).add(waiter);
-    }
-
-    /**
-     * As above, for a lane that will be read on from an entry: has read what it needs next, and tells when the entry is there.
-     *
-     * @return where in the log the lane should {@link #readAhead} again, so that it does not wait for each read
-     */
-    long awaitRead(ReadWaiter waiter, int lane, LaneProgress progress, long sequence) {
-        Lookahead ahead = Lookahead.from(progress, sequence, port.readAheadBytes());
-        List<ReadWaiter> first = request(lane, ahead.position(0), ahead.isDense());
-        long next = readMissing(lane, ahead);
-        first.add(waiter);
-        return next;
-    }
-
-    /**
-     * Has read what a lane needs after an entry that is in memory.
-     *
-     * @return where to do so again, {@link Long#MAX_VALUE} if everything that it will need soon is there
-     */
-    long readAhead(int lane, LaneProgress progress, long sequence) {
-        return readMissing(lane, Lookahead.from(progress, sequence, port.readAheadBytes()));
-    }
-
-    private long readMissing(int lane, Lookahead ahead) {
-        boolean missing = false;
-        int most = ahead.isDense() ? MAX_READS : Math.min(MAX_READS, port.maxBatchesAhead(lane));
-        int count = Math.min(ahead.count(), most);
-        for (int i = 1; i < count && waitingForReads.size() < most; i++) {
-            if (!port.isCached(lane, ahead.position(i))) {
-                request(lane, ahead.position(i), ahead.isDense());
-                missing = true;
-            }
-        }
-        return missing ? ahead.position(count / 2) : Long.MAX_VALUE;
-    }
-
-    /** Who waits for a read, which is asked for if it is not under way. */
-    private List<ReadWaiter> request(int lane, long position, boolean onwards) {
-        ReadKey key = new ReadKey(lane >= SubscriptionDelivery.FIRST_TRANSIENT, position);
-        List<ReadWaiter> waiting = waitingForReads.get(key);
-        if (waiting == null) {
-            port.requestRead(lane, position, onwards); // first: if it throws, no later reader may wait for it
-            waiting = new ArrayList<>(1);
-            waitingForReads.put(key, waiting);
-        }
-        return waiting;
+        reads.await(waiter, lane, position, onwards);
     }
 
     /** A batch that was asked for is in memory, or could not be read. */
     public void onRead(boolean transientLog, long position) {
-        List<ReadWaiter> waiting = waitingForReads.remove(new ReadKey(transientLog, position));
-        if (waiting != null) {
-            waiting.forEach(ReadWaiter::onReadEnded);
-        }
+        reads.onRead(transientLog, position);
     }
 
     /**
-     * Makes all subscriptions wait for clients of the previous epoch; {@link SubscriptionDelivery#awaitClients} does so for one.
+     * Has no effect.
      *
-     * @param newWithholding whether it is
+     * @deprecated each subscription waits on its own; use {@link SubscriptionDelivery#awaitClients}
      */
-    public void withhold(boolean newWithholding) {
-        withholding = newWithholding;
-    }
+    @Deprecated
+    public void withhold(boolean newWithholding) {}
 
-    /** Whether all subscriptions wait for clients of the previous epoch. */
+    /**
+     * Always false.
+     *
+     * @deprecated each subscription waits on its own; use {@link #isWithholding(Subscription)}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public boolean isWithholding() {
-        return withholding;
+        return false;
     }
 
     /** Whether a subscription waits for clients of the previous epoch, which may hold its messages. */
     public boolean isWithholding(Subscription subscription) {
-        return withholding
-                || (subscription.watcher() instanceof SubscriptionDelivery delivery && delivery.awaitsClients());
+        return subscription.watcher() instanceof SubscriptionDelivery delivery && delivery.awaitsClients();
     }
 }

@@ -52,6 +52,12 @@ final class GroupOwners {
         }
     }
 
+    /** Returns whether the group had an owner. */
+    boolean remove(long key) {
+        boolean wasCurrent = current.remove(key) != null;
+        return previous.remove(key) != null || wasCurrent;
+    }
+
     void onSkipped(Holdings.Listener subscription) {
         skipping.add(subscription);
     }

@@ -23,7 +23,7 @@ final class GroupReader implements Dispatcher.ReadWaiter {
     /** Who wants to know. */
     interface Learner {
         /** The group of a message that is handed out. */
-        void onGroup(long key, long group);
+        void onGroup(long key, long group, boolean closesGroup);
 
         /** What could not be known at once is known now. */
         void onGroupsKnown();
@@ -72,7 +72,7 @@ final class GroupReader implements Dispatcher.ReadWaiter {
             return false;
         }
         message.read(batch.record(progress.lane().recordIndexOf(sequence)), batch.baseTimestampMs());
-        learner.onGroup(key, Groups.of(message.groupId()));
+        learner.onGroup(key, Groups.of(message.groupId()), Groups.isClosedBy(message));
         return true;
     }
 

@@ -1,7 +1,10 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import io.corduroy.protocol.message.EncodedMessage;
+import io.corduroy.protocol.message.MalformedMessageException;
 import java.util.List;
 import java.util.Objects;
 
@@ -50,6 +53,16 @@ final class Groups {
         return isGroup(group) ? group : group + 2;
     }
 
+    /** Whether a message ends its group with a negative JMSXGroupSeq, as in Artemis and ActiveMQ Classic. */
+    static boolean isClosedBy(MessageRecord message) {
+        try {
+            return !message.groupId().isEmpty()
+                    && EncodedMessage.of(message.message()).groupSeq().orElse(0) < 0;
+        } catch (MalformedMessageException e) {
+            return false; // its consumer reports that
+        }
+    }
+
     private static boolean isGroup(long group) {
         return group != NONE && group != UNKNOWN;
     }
@@ -89,6 +102,13 @@ final class Groups {
         Consumer before = owners.of(group ^ salt);
         owners.assign(group ^ salt, consumer);
         if (before != null && before != consumer) {
+            listener.onFreed();
+        }
+    }
+
+    /** A consumer has processed the message that ends a group: once that is settled, any consumer may get the next one. */
+    void close(long group) {
+        if (isGroup(group) && owners.remove(group ^ salt)) {
             listener.onFreed();
         }
     }

@@ -90,23 +90,10 @@ final class HandedOut {
 
     /** The keys of messages of a group, rising: a new array. */
     long[] keysOf(long group) {
-        return sorted(slot -> groups[slot] == group);
-    }
-
-    /** The keys of messages that somebody holds, rising: a new array. */
-    long[] keysOf(Holder holder) {
-        return sorted(slot -> holder.equals(holders[slot]));
-    }
-
-    private interface SlotFilter {
-        boolean accepts(int slot);
-    }
-
-    private long[] sorted(SlotFilter filter) {
         long[] found = new long[size];
         int count = 0;
         for (int slot = 0; slot < keys.length; slot++) {
-            if (holders[slot] != null && filter.accepts(slot)) {
+            if (holders[slot] != null && groups[slot] == group) {
                 found[count++] = keys[slot];
             }
         }

@@ -1,7 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.Subscription;
-import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class Holdings implements GroupReader.Learner {
     private final HandedOut handedOut = new HandedOut();
     private final Groups groups;
+    /** The dispatched messages that close their group with a negative JMSXGroupSeq. */
+    private final LaneRangeSet closing = new LaneRangeSet();
+
     private final DeliveryBudget budget;
     private final GroupReader reader;
     private final Listener listener;
@@ -79,18 +82,9 @@ final class Holdings implements GroupReader.Learner {
         return groups.holders(handedOut.group(Subscription.key(lane, sequence)));
     }
 
-    /** What a consumer holds, in order. */
-    List<LaneRange> rangesOf(Consumer consumer) {
-        RangeBuilder ranges = new RangeBuilder();
-        long[] keys = consumer.heldCount() == 0 ? new long[0] : handedOut.keysOf(consumer);
-        for (int lane = 0; lane < LaneRange.LANES; lane++) {
-            for (long key : keys) {
-                if (Subscription.laneOf(key) == lane) {
-                    ranges.add(lane, Subscription.sequenceOf(key));
-                }
-            }
-        }
-        return ranges.build();
+    /** How many messages wait for their redelivery delay. */
+    int delayedCount() {
+        return resting;
     }
 
     /** Whether the memory budget allows another delivery. Messages that no consumer holds count for every consumer. */
@@ -129,7 +123,12 @@ final class Holdings implements GroupReader.Learner {
     /** A consumer's application has seen a message that it holds. */
     void onSeen(Consumer consumer, int lane, long sequence) {
         if (groups.areUsed()) {
-            groups.prefer(handedOut.group(Subscription.key(lane, sequence)), consumer);
+            long group = handedOut.group(Subscription.key(lane, sequence));
+            if (closing.contains(lane, sequence)) {
+                groups.close(group);
+            } else {
+                groups.prefer(group, consumer);
+            }
         }
     }
 
@@ -148,7 +147,10 @@ final class Holdings implements GroupReader.Learner {
     }
 
     /** A message is handed out by a consumer's turn. */
-    void handOut(Consumer consumer, int lane, long sequence, long group) {
+    void handOut(Consumer consumer, int lane, long sequence, long group, boolean closesGroup) {
+        if (closesGroup) {
+            closing.add(lane, sequence);
+        }
         give(Subscription.key(lane, sequence), consumer, group);
     }
 
@@ -166,7 +168,7 @@ final class Holdings implements GroupReader.Learner {
         handedOut.put(key, to, group);
         groups.add(group, to);
         if (to instanceof Consumer consumer) {
-            consumer.onHeld(1);
+            consumer.order.held.add(Subscription.laneOf(key), Subscription.sequenceOf(key));
             withConsumers++;
         }
         resting += to == Holder.Nobody.RESTING ? 1 : 0;
@@ -174,15 +176,16 @@ final class Holdings implements GroupReader.Learner {
             all.add(to);
         }
         if (from != null) {
-            leave(from, group);
+            leave(key, from, group);
         }
         charge();
     }
 
-    private void leave(Holder from, long group) {
+    private void leave(long key, Holder from, long group) {
         boolean freed = groups.remove(group, from);
         if (from instanceof Consumer consumer) {
-            consumer.onHeld(-1);
+            long sequence = Subscription.sequenceOf(key);
+            consumer.order.held.remove(Subscription.laneOf(key), sequence, sequence);
             withConsumers--;
         }
         resting -= from == Holder.Nobody.RESTING ? 1 : 0;
@@ -201,7 +204,8 @@ final class Holdings implements GroupReader.Learner {
         if (from != null) {
             long group = handedOut.group(key);
             handedOut.remove(key);
-            leave(from, group);
+            closing.remove(lane, sequence, sequence);
+            leave(key, from, group);
             charge();
         }
     }
@@ -214,7 +218,7 @@ final class Holdings implements GroupReader.Learner {
     }
 
     @Override
-    public void onGroup(long key, long group) {
+    public void onGroup(long key, long group, boolean closesGroup) {
         Holder holder = handedOut.holder(key);
         if (holder == null) {
             throw new IllegalStateException("message " + key + " is not dispatched");
@@ -222,6 +226,9 @@ final class Holdings implements GroupReader.Learner {
         handedOut.put(key, holder, group);
         groups.add(group, holder);
         charge();
+        if (closesGroup) {
+            closing.add(Subscription.laneOf(key), Subscription.sequenceOf(key));
+        }
         if (holder instanceof Consumer consumer) {
             groups.prefer(group, consumer);
         }

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>They fill the consumer's window while a message of higher priority waits in the broker.
  * </ul>
  *
- * <p>{@link ConsumerOrder} decides who may have the messages afterwards.
+ * <p>{@link Redeliveries} recalls for a fourth reason. {@link ConsumerOrder} decides who may have the messages afterwards.
  */
 final class Recalls {
-    static final long FIRST_PATIENCE_MS = 250;
-    static final long MAX_PATIENCE_MS = 8_000;
+    static final long FIRST_TIMEOUT_MS = 250;
+    static final long MAX_TIMEOUT_MS = 8_000;
     /** A consumer that settles nothing for this long is stalled. */
     private static final long STALL_MS = 5_000;
     /** No consumer is slow, and none can become so. */
@@ -46,14 +46,14 @@ final class Recalls {
             if (!hoards(slow, least)) {
                 continue;
             }
-            long dueMs = slow.progressMs + slow.patienceMs;
+            long dueMs = slow.recalls.progressMs + slow.recalls.timeoutMs;
             if (dueMs > nowMs) {
                 nextMs = Math.min(nextMs, dueMs);
             } else if (isForSomebody(slow, consumers, subscription)) {
                 slow.recall(partition, nowMs);
             } else {
-                slow.excuse(nowMs);
-                nextMs = Math.min(nextMs, nowMs + slow.patienceMs);
+                slow.recalls.postpone(nowMs);
+                nextMs = Math.min(nextMs, nowMs + slow.recalls.timeoutMs);
             }
         }
         return nextMs;
@@ -71,11 +71,11 @@ final class Recalls {
             if (!mayHaveUnseen(each) || (idle == 1 && hasNothingToDo(each))) {
                 continue;
             }
-            long dueMs = each.activeMs + STALL_MS;
+            long dueMs = each.recalls.activeMs + STALL_MS;
             if (dueMs > nowMs) {
                 nextMs = Math.min(nextMs, dueMs);
             } else {
-                each.activeMs = nowMs;
+                each.recalls.activeMs = nowMs;
                 each.recall(partition, nowMs);
             }
         }
@@ -90,7 +90,7 @@ final class Recalls {
             if (each.credit() > 0 || each.exhausted || !hasUrgentFor(each, subscription) || !mayHaveUnseen(each)) {
                 continue;
             }
-            long dueMs = each.dispatchedMs + FIRST_PATIENCE_MS; // a fast consumer grants credit before that
+            long dueMs = each.recalls.dispatchedMs + FIRST_TIMEOUT_MS; // a fast consumer grants credit before that
             if (dueMs > nowMs) {
                 nextMs = Math.min(nextMs, dueMs);
             } else {
@@ -102,14 +102,16 @@ final class Recalls {
 
     private static boolean mayHaveUnseen(Consumer consumer) {
         return consumer.heldCount() > 0
-                && consumer.lowestUnseenPriority != Consumer.NOTHING_UNSEEN
+                && consumer.recalls.lowestUnseenPriority != RecallState.NOTHING_UNSEEN
                 && !consumer.isClosed()
                 && !consumer.isRecalled()
                 && consumer.link().isWritable();
     }
 
     private static boolean hasUrgentFor(Consumer consumer, Subscription subscription) {
-        for (int priority = consumer.lowestUnseenPriority + 1; priority < SubscriptionDelivery.PRIORITIES; priority++) {
+        for (int priority = consumer.recalls.lowestUnseenPriority + 1;
+                priority < SubscriptionDelivery.PRIORITIES;
+                priority++) {
             for (int lane = priority; lane < LaneRange.LANES; lane += SubscriptionDelivery.PRIORITIES) {
                 LaneProgress progress = subscription.lane(lane);
                 if (progress != null && progress.nextAvailable(consumer.scannedTo(lane)) >= 0) {
@@ -167,7 +169,7 @@ final class Recalls {
         for (LaneRange range : held) {
             LaneProgress progress = subscription.lane(range.lane());
             long before = progress == null ? 0 : progress.redeliveredBelow();
-            if (range.firstSequence() < before || idle.order.hasHadAfter(range.lane(), range.firstSequence())) {
+            if (range.firstSequence() < before || idle.order.isLate(range.lane(), range.firstSequence())) {
                 return false;
             }
         }

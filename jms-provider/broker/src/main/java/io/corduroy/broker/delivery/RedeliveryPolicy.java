@@ -64,6 +64,11 @@ public final class RedeliveryPolicy {
         return new RedeliveryPolicy(changed);
     }
 
+    /** Whether a redelivery delay blocks the consumer. */
+    boolean blocks(DestinationSettings ofDestination) {
+        return false;
+    }
+
     /** The settings that hold. */
     public DestinationSettings over(DestinationSettings ofDestination) {
         try {

@@ -1,21 +1,17 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.delivery.DispatchStep.Step;
 import io.corduroy.broker.lane.LaneProgress;
-import io.corduroy.broker.record.MessageRecord;
-import io.corduroy.broker.state.Destination;
-import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
-import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
-import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.selector.Selector;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,48 +22,18 @@ public final class SubscriptionDelivery
         implements Subscription.Watcher, Dispatcher.Turn, Dispatcher.ReadWaiter, Holdings.Listener {
     static final int FIRST_TRANSIENT = LaneRange.FIRST_VOLATILE;
     static final int PRIORITIES = 10;
-    /** The lanes of the lowest priority; shifted by a priority, those of that one. */
-    private static final int LANES_OF_A_PRIORITY =
-            1 | 1 << FIRST_TRANSIENT | 1 << LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
-
-    private enum Step {
-        DELIVERED,
-        LOOKED,
-        /** Another one is behind it, and shall catch up: they go on together then, with one look at each message. */
-        YIELDED,
-        NOTHING,
-        /** The next message is not for this consumer yet, and nothing may overtake it. */
-        HELD_UP,
-        BLOCKED
-    }
 
     private final Dispatcher dispatcher;
     private final Subscription subscription;
     private final Consumers consumers = new Consumers();
-    private final MessageRecord message = new MessageRecord();
-    private final SelectorView view = new SelectorView();
-    private final DispatchMarks marks;
-    /** Asking so many selectors about a message that is at hand takes about as long as a step. */
-    private static final int LOOKS_FOR_OTHERS = 4;
-
-    private final Scan scan = new Scan(consumers);
-    private final SelectorIndex index;
     private final Holdings holdings;
     private final Suspects suspects;
     private final DispatchTimers timers;
-    /** Lanes that may have something available. */
-    private int availableLanes = -1;
+    private final Redeliveries redeliveries;
+    private final DispatchStep steps;
 
-    /** How many more selectors the step under way has asked. */
-    private int lookedFor;
-
-    private boolean nonPersistentFirst;
     private boolean queued;
     private boolean reading;
-    /** Where the lane that is read from the disk has to be read ahead again. */
-    private long readAheadAt = Long.MAX_VALUE;
-
-    private int readAheadLane;
     /** How many lost consumers' messages are on their way back. */
     private int abandoning;
 
@@ -76,11 +42,11 @@ public final class SubscriptionDelivery
     SubscriptionDelivery(Dispatcher dispatcher, Subscription subscription) {
         this.dispatcher = dispatcher;
         this.subscription = subscription;
-        this.marks = new DispatchMarks(dispatcher.port, subscription);
-        this.index = new SelectorIndex(dispatcher.indexBudget);
         this.suspects = new Suspects(subscription);
         this.holdings = new Holdings(dispatcher, subscription, this);
         this.timers = new DispatchTimers(dispatcher, this, holdings, suspects);
+        this.redeliveries = new Redeliveries(this, holdings);
+        this.steps = new DispatchStep(dispatcher, this, holdings, suspects, timers);
     }
 
     public Subscription subscription() {
@@ -99,7 +65,7 @@ public final class SubscriptionDelivery
      */
     public void add(Consumer consumer, @Nullable Consumer before) {
         consumer.open(this);
-        index.onConsumerOpened(consumer.selector());
+        steps.index.onConsumerOpened(consumer.selector());
 
         if (before != null) {
             consumer.follow(before);
@@ -113,6 +79,7 @@ public final class SubscriptionDelivery
 
     /** Closes a consumer; it goes when it holds nothing any more. */
     public void close(Consumer consumer) {
+        redeliveries.onClosing(consumer);
         consumer.markClosed(dispatcher.port.partition());
         holdings.onConsumerClosed();
         forgetIfIdle(consumer);
@@ -142,16 +109,29 @@ public final class SubscriptionDelivery
     }
 
     /**
-     * A consumer names the messages that its client holds.
+     * A consumer is about to claim the messages that its client holds.
      *
      * @param ofPreviousEpoch whether deliveries to it may have been lost with the previous leader
      */
     public void onClaiming(Consumer consumer, List<LaneRange> claimed, boolean ofPreviousEpoch) {
-        consumer.order.onClaimed(claimed);
         for (int lane = 0; lane < FIRST_TRANSIENT && ofPreviousEpoch; lane++) {
             LaneProgress progress = subscription.lane(lane);
-            consumer.order.reserve(lane, progress == null ? 0 : progress.redeliveredBelow());
+            if (progress != null && progress.redeliveredBelow() > 0) {
+                consumer.order.reserve(List.of(new LaneRange(lane, 0, progress.redeliveredBelow() - 1)));
+            }
         }
+    }
+
+    /** A consumer holds as much of its claims as it can. */
+    public void onClaimed(Consumer consumer, List<LaneRange> claimed) {
+        if (consumer.order.onClaimed(claimed)) {
+            onReservationEnded();
+        }
+        redeliveries.onResumed(consumer);
+    }
+
+    void onReservationEnded() {
+        timers.reviewReserved();
     }
 
     /** The sequence after the last message of a lane that is in flight or reserved for a consumer; 0 if none is. */
@@ -164,9 +144,17 @@ public final class SubscriptionDelivery
     /** Makes a consumer the holder of a taken entry, be the consumer closed or not. */
     public void hold(Consumer consumer, int lane, long sequence) {
         consumers.addIfForgotten(consumer);
-        consumer.onHandedOut(lane, sequence, dispatcher.port.nowMs());
+        onDispatched(consumer, lane, sequence);
         consumer.removeFormer(lane, sequence);
         holdings.give(lane, sequence, consumer);
+    }
+
+    /** A consumer is about to hold a message. */
+    void onDispatched(Consumer consumer, int lane, long sequence) {
+        consumer.recalls.onDispatched(lane, consumer.heldCount() == 0, nowMs());
+        if (consumer.order.onReached(lane, sequence)) {
+            onReservationEnded();
+        }
     }
 
     /** What a taken entry is owed to, of an epoch before: a transaction, or the time until it is delivered again. */
@@ -187,15 +175,8 @@ public final class SubscriptionDelivery
         } else {
             holdings.settle(lane, sequence);
         }
-        consumer.progressMs = dispatcher.port.nowMs();
-        consumer.activeMs = consumer.progressMs;
+        consumer.recalls.onSettled(nowMs());
         timers.onRoom();
-        if (consumer.order.onSettled(lane)) {
-            timers.reviewReserved();
-        }
-        if (!consumer.isRecalled()) {
-            consumer.patienceMs = Recalls.FIRST_PATIENCE_MS;
-        }
         return true;
     }
 
@@ -237,8 +218,9 @@ public final class SubscriptionDelivery
         return ahead;
     }
 
-    private void recall(Consumer consumer) {
-        if (!consumer.isClosed() && !consumer.isRecalled() && consumer.link().isWritable()) {
+    /** Also on a congested link: the recall must precede the response that lets the application continue. */
+    void recall(Consumer consumer) {
+        if (!consumer.isClosed() && !consumer.isRecalled() && consumer.link().isOpen()) {
             consumer.recall(dispatcher.port.partition(), dispatcher.port.nowMs());
         }
     }
@@ -265,19 +247,44 @@ public final class SubscriptionDelivery
         return true;
     }
 
-    /** A consumer answers a recall with everything that its application has not seen. */
+    /** A consumer returns messages that its application has not seen; they stay reserved for it. */
     public void onGivenBack(Consumer consumer, List<LaneRange> unseen) {
-        onGivenBack(consumer, unseen, true);
+        consumer.order.reserve(unseen);
     }
 
     /**
-     * A consumer returns messages that its application has not seen; they stay reserved for it.
+     * The same.
      *
-     * @param all whether it answers a recall, and so keeps none
+     * @deprecated the last argument has no effect; use {@link #onGivenBack(Consumer, List)}
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public void onGivenBack(Consumer consumer, List<LaneRange> unseen, boolean all) {
-        consumer.order.onGaveBack(unseen, all, consumer);
-        timers.reviewReserved();
+        onGivenBack(consumer, unseen);
+    }
+
+    /**
+     * Messages are on their way back, which ends their older reservations.
+     *
+     * @param unseenBy the consumer that held them, if its application has not seen them
+     */
+    public void onReleasing(List<LaneRange> ranges, @Nullable Consumer unseenBy) {
+        consumers.endReservations(ranges, unseenBy);
+    }
+
+    /**
+     * The release of messages that an application has seen is applied. Call before responding to that application.
+     *
+     * @param returnedThem selects the consumers of the session that gave them back
+     */
+    public void onReleased(List<LaneRange> ranges, Predicate<Consumer> returnedThem) {
+        if (!subscription.isDeleted()) {
+            redeliveries.onBack(ranges, returnedThem);
+        }
+    }
+
+    boolean isBlockedByDelay(Consumer consumer) {
+        return redeliveries.isBlocked(consumer);
     }
 
     /** A message that came back rests. */
@@ -287,12 +294,16 @@ public final class SubscriptionDelivery
 
     @Override
     public void onSettled(int lane, long sequence) {
-        index.onSettled(lane);
+        steps.index.onSettled(lane);
         settle(lane, sequence);
     }
 
     private void settle(int lane, long sequence) {
-        if (!(holdings.holder(lane, sequence) instanceof Consumer)) { // which lets go by itself
+        Holder holder = holdings.holder(lane, sequence);
+        if (holder == Holder.Nobody.RESTING) {
+            redeliveries.onDelayEnded(lane, sequence);
+        }
+        if (!(holder instanceof Consumer)) { // which lets go by itself
             holdings.settle(lane, sequence);
             timers.onRoom();
         }
@@ -302,10 +313,6 @@ public final class SubscriptionDelivery
     public void onFreed() {
         consumers.all().forEach(Consumer::lookAgain);
         signal();
-    }
-
-    List<LaneRange> heldRanges(Consumer consumer) {
-        return holdings.rangesOf(consumer);
     }
 
     /** With an exclusive consumer all others stand by, and it waits until what they had is settled. */
@@ -328,17 +335,6 @@ public final class SubscriptionDelivery
         return false;
     }
 
-    /**
-     * Whether what is in a lane may overtake messages of its group that are lost here: applications of the epoch before may still be shown
-     * some that were not persistent, until their clients are back and drop them.
-     */
-    private boolean mayOvertakeLost(int lane) {
-        return dispatcher.isWithholding(subscription)
-                && isNonPersistent(lane)
-                && subscription.isDurable()
-                && subscription.spec().kind().isShared();
-    }
-
     /** A closed consumer that holds nothing is forgotten. */
     public void forgetIfIdle(Consumer consumer) {
         consumers.forgetIfIdle(consumer);
@@ -356,13 +352,13 @@ public final class SubscriptionDelivery
 
     @Override
     public void onAvailable(int lane) {
-        availableLanes |= 1 << lane;
+        steps.availableLanes |= 1 << lane;
         signal();
     }
 
     @Override
     public void onReturned(int lane, long sequence) {
-        index.onReturned(lane, sequence);
+        steps.index.onReturned(lane, sequence);
         settle(lane, sequence);
         for (Consumer each : consumers.all()) {
             each.onReturned(lane, sequence);
@@ -385,7 +381,7 @@ public final class SubscriptionDelivery
         }
         consumers.all().clear();
         holdings.onDeleted();
-        index.clear();
+        steps.index.clear();
         dispatcher.groupOwners.onDeleted(this);
     }
 
@@ -400,9 +396,14 @@ public final class SubscriptionDelivery
     /** What was withheld for clients of the epoch before is free now. */
     public void onWithheldFreed() {
         awaitsClients = false;
-        availableLanes = -1;
+        steps.availableLanes = -1;
         consumers.all().forEach(Consumer::lookAtEverythingAgain);
         signal();
+    }
+
+    /** Dispatch pauses until {@link #onReadEnded}. */
+    void onReadStarted() {
+        reading = true;
     }
 
     @Override
@@ -428,9 +429,9 @@ public final class SubscriptionDelivery
         }
         Consumer exclusive = consumers.exclusive();
         for (Consumer each : consumers.all()) {
-            each.exhausted = standsBy(each, exclusive) || each.waitsForPredecessor();
+            each.exhausted = standsBy(each, exclusive) || each.waitsForPredecessor() || redeliveries.isBlocked(each);
         }
-        scan.begin();
+        steps.scan.begin();
         int left = budget;
         int misses = 0;
         while (misses < consumers.all().size()) {
@@ -444,7 +445,7 @@ public final class SubscriptionDelivery
                 consumers.passTurn();
                 continue;
             }
-            Step step = step(consumer);
+            Step step = steps.take(consumer);
             if (step == Step.BLOCKED) {
                 return; // it is first when this goes on
             }
@@ -454,15 +455,14 @@ public final class SubscriptionDelivery
             }
             // An idle consumer costs no budget: with more of them than the budget, no round would ever finish.
             boolean idle = step == Step.NOTHING || step == Step.HELD_UP;
-            left = Math.max(0, left - (idle ? 0 : 1) - lookedFor / LOOKS_FOR_OTHERS);
-            lookedFor = 0;
+            left = Math.max(0, left - (idle ? 0 : 1) - steps.takeExtraCost());
             if (idle) {
                 consumer.exhausted = true;
                 misses++;
             } else {
                 misses = 0;
             }
-            if (step != Step.LOOKED || left == 0 || scan.delaysOthers()) {
+            if (step != Step.LOOKED || left == 0 || steps.scan.delaysOthers()) {
                 consumers.passTurn();
             }
         }
@@ -476,206 +476,6 @@ public final class SubscriptionDelivery
 
     void onAlarm(long dueMs) {
         timers.onAlarm(dueMs);
-    }
-
-    /** Finds the next message for a consumer and delivers it. */
-    private Step step(Consumer consumer) {
-        for (int priority = PRIORITIES - 1; priority >= 0; priority--) {
-            if ((availableLanes & LANES_OF_A_PRIORITY << priority) == 0) {
-                continue;
-            }
-            Step step = nonPersistentFirst ? stepInLane(consumer, FIRST_TRANSIENT + priority) : Step.NOTHING;
-            // What nobody durable waited for was sent before what somebody durable waits for.
-            if (step == Step.NOTHING) {
-                step = stepInLane(consumer, LaneRange.FIRST_PERSISTENT_FOR_NOBODY + priority);
-            }
-            if (step == Step.NOTHING) {
-                step = stepInLane(consumer, priority);
-            }
-            if (step == Step.NOTHING && !nonPersistentFirst) {
-                step = stepInLane(consumer, FIRST_TRANSIENT + priority);
-            }
-            if (step != Step.NOTHING) {
-                return step;
-            }
-        }
-        return Step.NOTHING;
-    }
-
-    private static boolean isNonPersistent(int lane) {
-        return lane >= FIRST_TRANSIENT && lane < LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
-    }
-
-    private Step stepInLane(Consumer consumer, int lane) {
-        if ((availableLanes & 1 << lane) == 0) {
-            return Step.NOTHING;
-        }
-        LaneProgress progress = subscription.lane(lane);
-        if (progress == null) {
-            availableLanes &= ~(1 << lane);
-            return Step.NOTHING;
-        }
-        boolean durable = subscription.isDurable(lane);
-        long sequence = progress.nextAvailable(consumer.scannedTo(lane));
-        if (progress.awaitsReplay(sequence)) {
-            return Step.BLOCKED;
-        }
-        if (sequence < 0) {
-            if (progress.nextAvailable(0) < 0) {
-                availableLanes &= ~(1 << lane);
-            }
-            return Step.NOTHING;
-        }
-        if (durable && sequence < progress.redeliveredBelow() && dispatcher.isWithholding(subscription)) {
-            return Step.HELD_UP;
-        }
-        long candidate = index.nextCandidate(consumer.selector(), lane, sequence);
-        if (candidate > sequence) {
-            consumer.scanned(lane, candidate - 1);
-            return Step.LOOKED;
-        }
-        if (scan.isToWait(consumer, lane)) {
-            return Step.YIELDED;
-        }
-        if (dispatcher.isExpired(progress.lane().expirationOf(sequence))
-                && !subscription.destination().name().isOutbox()) {
-            dispatcher.port.expire(subscription, lane, sequence);
-            return Step.LOOKED;
-        }
-        // With a selector nothing is said to be under way before it is known to be for somebody: most of it never is.
-        boolean selects = consumer.selector() != null;
-        if (durable && !selects && !marks.cover(consumer, progress, lane, sequence)) {
-            return Step.BLOCKED;
-        }
-        long position = progress.lane().positionOf(sequence);
-        RecordBatch batch = dispatcher.port.cached(lane, position);
-        if (batch == null) {
-            reading = true;
-            readAheadAt = dispatcher.awaitRead(this, lane, progress, sequence);
-            readAheadLane = lane;
-            return Step.BLOCKED;
-        }
-        if (position >= readAheadAt && lane == readAheadLane) {
-            readAheadAt = dispatcher.readAhead(lane, progress, sequence);
-        }
-        message.read(batch.record(progress.lane().recordIndexOf(sequence)), batch.baseTimestampMs());
-        Origin origin = dispatcher.port.origin(subscription.destination(), progress.lane(), sequence, message);
-        if (subscription.hasUnfiltered() && !matches(subscription.selector(), origin)) {
-            dispatcher.port.discard(subscription, lane, sequence);
-            return Step.LOOKED;
-        }
-        if (!matches(consumer.selector(), origin)) {
-            index.onPassed(lane, progress, sequence, view);
-            lookedFor += scan.lookedAt(consumer, lane, sequence, other -> matches(other, origin));
-            return Step.LOOKED;
-        }
-        if (durable && selects && !marks.cover(consumer, progress, lane, sequence)) {
-            return Step.BLOCKED;
-        }
-        long group = Groups.of(message.groupId());
-        if (group != Groups.NONE && (isWithholding() || mayOvertakeLost(lane))) {
-            return Step.NOTHING; // clients of the epoch before may have something of this group
-        }
-        if (group != Groups.NONE && !consumer.isRegistered()) {
-            return Step.BLOCKED;
-        }
-        if (group != Groups.NONE && !holdings.knowsGroups()) {
-            reading = true;
-            return Step.BLOCKED;
-        }
-        if (group == Groups.NONE
-                ? timers.isReserved(consumer, lane, sequence, other -> matches(other.selector(), origin))
-                : !holdings.mayTake(consumer, group)) {
-            if (holdings.isReturning(group) && consumers.openCount() == 1) {
-                return Step.HELD_UP; // an only consumer sees all groups in send order
-            }
-            consumer.skipped(lane, sequence);
-            return Step.LOOKED;
-        }
-        if (suspects.needsRequest(consumer, lane, sequence)) {
-            recall(consumer);
-            return Step.HELD_UP;
-        }
-        if (timers.mustSettleFirst(consumer, lane, sequence)) {
-            return Step.HELD_UP;
-        }
-        if (selects) {
-            scan.lookedAt(consumer, lane, sequence, other -> false); // it is nobody else's any more
-        }
-        deliver(consumer, progress, lane, sequence, group, origin);
-        return Step.DELIVERED;
-    }
-
-    private boolean matches(@Nullable Selector selector, Origin origin) {
-        return selector == null
-                || selector.matches(view.of(message, dispatcher.port.logId()).movedFrom(origin));
-    }
-
-    private void deliver(Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {
-        progress.take(sequence);
-        int deliveryCount = subscription.nextDeliveryCount(lane, sequence);
-        consumer.order.onSent(lane, sequence, group != Groups.NONE);
-        LaneProgress earlier =
-                lane < FIRST_TRANSIENT ? subscription.lane(LaneRange.FIRST_PERSISTENT_FOR_NOBODY + lane) : null;
-        if (earlier != null) {
-            consumer.order.onPassed(
-                    LaneRange.FIRST_PERSISTENT_FOR_NOBODY + lane, earlier.lane().nextSequence());
-        }
-        consumer.onDelivering(lane, sequence, deliveryCount);
-        consumer.onHandedOut(lane, sequence, dispatcher.port.nowMs());
-        holdings.handOut(consumer, lane, sequence, group);
-        if (consumer.hasFormer(lane, sequence)) {
-            return; // its session has the message: it only becomes its own again
-        }
-        consumer.useCredit();
-        if (deliveryCount > 1) {
-            subscription.destination().traffic().onRedelivered();
-        }
-        nonPersistentFirst = !isNonPersistent(lane);
-        consumer.link()
-                .send(frame(
-                        dispatcher.port.partition(),
-                        consumer,
-                        lane,
-                        sequence,
-                        deliveryCount,
-                        progress.lane().expirationOf(sequence),
-                        dispatcher.bodyBytes(lane, message),
-                        origin,
-                        subscription.destination(),
-                        message));
-    }
-
-    /** The expiration is the lane's: a dead letter does not expire, whatever was said when it was sent. */
-    static ServerFrame.Deliver frame(
-            int partition,
-            Consumer consumer,
-            int lane,
-            long sequence,
-            int deliveryCount,
-            long expirationMs,
-            long bodyBytes,
-            Origin origin,
-            Destination destination,
-            MessageRecord message) {
-        int sentLane = message.priority() + (message.persistent() ? 0 : LaneRange.FIRST_VOLATILE);
-        return new ServerFrame.Deliver(
-                partition,
-                consumer.id(),
-                lane,
-                sequence,
-                deliveryCount,
-                message.producer(),
-                message.sequence(),
-                message.timestampMs(),
-                expirationMs,
-                message.deliveryTimeMs(),
-                bodyBytes,
-                message.pieces(),
-                origin,
-                message.message(),
-                sentLane == lane % LaneRange.FIRST_PERSISTENT_FOR_NOBODY ? ServerFrame.Deliver.SAME_LANE : sentLane,
-                destination.settings().stream());
     }
 
     /**

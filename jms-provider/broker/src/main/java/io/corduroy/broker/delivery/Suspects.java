@@ -18,14 +18,8 @@ final class Suspects {
     private final LaneEnds abandoned = new LaneEnds();
     private final LaneEnds abandonedAgain = new LaneEnds();
 
-    /** The log does not say why a message was released, so any that an earlier leader released may have been abandoned. */
-    private final LaneEnds releasedEarlier = new LaneEnds();
-
     Suspects(Subscription subscription) {
         this.subscription = subscription;
-        for (long key : subscription.releasedKeys()) {
-            releasedEarlier.raise(Subscription.laneOf(key), Subscription.sequenceOf(key) + 1);
-        }
     }
 
     void onAbandoned(List<LaneRange> held) {
@@ -35,32 +29,24 @@ final class Suspects {
         abandoned.cover(held);
     }
 
-    /** Whether a message may count as delivered only because a lost client held it. */
-    boolean mayBeUnseen(int lane, long sequence) {
-        return sequence < abandoned.of(lane) || sequence < releasedEarlier.of(lane);
-    }
-
     /** Until when a consumer has to wait for a message, unless it settles what it holds; 0 if it need not wait. */
     long waitsUntilMs(Consumer consumer, int lane, long sequence, long nowMs) {
-        if (consumer.heldCount() == 0 || consumer.collectsBatches || !consumer.isDrained()) {
+        if (consumer.heldCount() == 0 || consumer.evidence.collectsBatches || !consumer.isDrained()) {
             return 0;
         }
-        long first = consumer.firstRedelivery;
+        long first = consumer.evidence.firstRedelivery;
         boolean holdsSuspect = first >= 0 && isSuspect(Subscription.laneOf(first), Subscription.sequenceOf(first));
         if (!holdsSuspect && !isSuspect(lane, sequence)) {
             return 0;
         }
-        long untilMs = consumer.activeMs + ISOLATION_MS;
-        consumer.collectsBatches = untilMs <= nowMs;
-        return consumer.collectsBatches ? 0 : untilMs;
+        long untilMs = consumer.recalls.activeMs + ISOLATION_MS;
+        consumer.evidence.collectsBatches = untilMs <= nowMs;
+        return consumer.evidence.collectsBatches ? 0 : untilMs;
     }
 
     /** Protocol version 1 does not report what is processed, so a suspect waits until the application asks for a message. */
     boolean needsRequest(Consumer consumer, int lane, long sequence) {
-        return isSuspect(lane, sequence)
-                && consumer.isVersion1()
-                && consumer.heldCount() == 0
-                && !consumer.isRequesting();
+        return isSuspect(lane, sequence) && consumer.evidence.lacksRequest();
     }
 
     private boolean isSuspect(int lane, long sequence) {

@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import java.util.Arrays;
+import java.util.function.LongPredicate;
 
 /** Small positive counts by key, without an object per entry: open addressing, a count of 0 means absent. */
 public final class CountMap {
@@ -54,6 +55,15 @@ public final class CountMap {
 
     public int size() {
         return size;
+    }
+
+    boolean anyKey(LongPredicate condition) {
+        for (int slot = 0; slot < keys.length && size > 0; slot++) {
+            if (counts[slot] != 0 && condition.test(keys[slot])) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The keys, rising: a new array. */

@@ -161,6 +161,14 @@ public final class Subscription {
         return deliveryCounts.get(key(lane, sequence));
     }
 
+    /** Whether a message that was released and counted waits for its next delivery. */
+    public boolean hasAvailableRedelivery() {
+        return deliveryCounts.anyKey(key -> {
+            LaneProgress progress = lanes[laneOf(key)];
+            return progress != null && !progress.isTaken(sequenceOf(key));
+        });
+    }
+
     /** The {@link #key} of each message that has a {@link #releasedCount}. */
     public long[] releasedKeys() {
         return deliveryCounts.sortedKeys();

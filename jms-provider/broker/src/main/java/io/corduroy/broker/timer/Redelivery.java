@@ -1,7 +1,10 @@
 package io.corduroy.broker.timer;
 
+import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.RangeBuilder;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
+import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.destination.DeadLetterRouter;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.lane.LaneProgress;
@@ -16,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 
 /**
  * What becomes of deliveries that come back seen: they count, rest for the redelivery delay, and once they were delivered
@@ -26,6 +30,7 @@ public final class Redelivery {
     private final PartitionState state;
     private final Journal journal;
     private final DeadLetterRouter removals;
+    private final Dispatcher dispatcher;
     private final PriorityQueue<Rest> resting = new PriorityQueue<>(Comparator.comparingLong(Rest::dueMs));
 
     /** What was released, or has rested, and that is not applied yet. */
@@ -47,7 +52,8 @@ public final class Redelivery {
         }
     }
 
-    public Redelivery(PartitionState state, Journal journal, DeadLetterRouter removals) {
+    public Redelivery(PartitionState state, Journal journal, DeadLetterRouter removals, Dispatcher dispatcher) {
+        this.dispatcher = dispatcher;
         this.state = state;
         this.journal = journal;
         this.removals = removals;
@@ -74,8 +80,15 @@ public final class Redelivery {
      * it uncounted and ahead of its rest, see {@link #isReturning}.
      *
      * @param policy of the consumer that it was delivered to
+     * @param returnedThem selects the consumers of the session that gives them back
      */
-    public void release(Subscription subscription, RedeliveryPolicy policy, List<LaneRange> ranges) {
+    public void release(
+            Subscription subscription,
+            RedeliveryPolicy policy,
+            List<LaneRange> ranges,
+            Predicate<Consumer> returnedThem) {
+        SubscriptionDelivery delivery = dispatcher.of(subscription);
+        delivery.onReleasing(ranges, null);
         Released released = new Released(subscription, ranges);
         returning.add(released);
         DestinationSettings settings = policy.over(subscription.destination().settings());
@@ -99,7 +112,10 @@ public final class Redelivery {
             removals.remove(MoveReason.DELIVERIES_USED_UP, settings.deadLetterQueue(), subscription, deadRanges);
         }
         byDueTime.forEach((dueMs, builder) -> release(subscription, dueMs, builder.build()));
-        journal.whenApplied(() -> returning.remove(released));
+        journal.whenApplied(() -> {
+            returning.remove(released);
+            delivery.onReleased(ranges, returnedThem);
+        });
     }
 
     /** Whether a delivery was released, and it is not applied yet whether it rests, dies or is available. */

@@ -50,6 +50,9 @@ public final class InDoubtTransactions {
 
         private long askAtMs = PartitionTimers.NEVER;
 
+        /** Responds to the client's rollback. */
+        private Runnable whenDecided = () -> {};
+
         private Part(TransactionDraft draft) {
             this.draft = draft;
         }
@@ -122,6 +125,22 @@ public final class InDoubtTransactions {
             part.giveUp();
             askAt(part, journal.nowMs());
         }
+    }
+
+    /** Runs an action once the outcome of a part is applied. A part keeps one action, so an earlier one runs now. */
+    void whenDecided(TransactionDraft draft, Runnable action) {
+        Part part = parts.get(draft.id);
+        if (part == null || part.ending) {
+            action.run();
+        } else {
+            part.whenDecided.run();
+            part.whenDecided = action;
+        }
+    }
+
+    /** The outcome of a part is appended, with the release of its messages. */
+    void onDecided(Part part) {
+        journal.whenApplied(part.whenDecided);
     }
 
     /** The client is gone. */

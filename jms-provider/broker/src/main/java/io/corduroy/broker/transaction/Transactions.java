@@ -422,7 +422,14 @@ public final class Transactions {
         if (draft != null) {
             abort(client, session, draft);
         }
-        journal.doneWhenApplied(client.link, command.requestId());
+        AttachedClient.LinkSide link = client.link;
+        Runnable respond = () -> journal.doneWhenApplied(link, command.requestId());
+        if (draft != null && draft.decider != 0 && draft.acknowledgments > 0) {
+            // The session must not continue with later messages before it is known whether these come back.
+            inDoubt.whenDecided(draft, respond);
+        } else {
+            respond.run();
+        }
     }
 
     /** Rolls back whatever the session has under way. */
@@ -498,7 +505,7 @@ public final class Transactions {
             Consumer holder = open == null ? client.stale.get(each.consumerId()) : open;
             SubscriptionDelivery delivery = holder == null ? null : holder.delivery();
             if (holder == null || delivery == null || delivery.subscription() != each.subscription()) {
-                returnAcknowledged(each); // its consumer is gone, and nobody will release it
+                returnAcknowledged(draft, each); // its consumer is gone, and nobody will release it
                 continue;
             }
             for (long s = each.range().firstSequence(); s <= each.range().lastSequence(); s++) {
@@ -540,6 +547,7 @@ public final class Transactions {
     public void commit(InDoubtTransactions.Part part, @Nullable AttachedClient client) {
         commit(part.draft);
         decided(client, part.draft);
+        inDoubt.onDecided(part);
     }
 
     static void decided(@Nullable AttachedClient client, TransactionDraft draft) {
@@ -559,6 +567,7 @@ public final class Transactions {
         } else {
             returnOnceDecided(part.draft);
         }
+        inDoubt.onDecided(part);
     }
 
     void onRollingBack(TransactionDraft draft) {
@@ -575,17 +584,22 @@ public final class Transactions {
     void returnOnceDecided(TransactionDraft draft) {
         for (TransactionDraft.HeldBefore each : draft.acknowledged) {
             if (each.isVolatile()) {
-                journal.whenApplied(() -> returnAcknowledged(each));
+                journal.whenApplied(() -> returnAcknowledged(draft, each));
             } else {
-                returnAcknowledged(each);
+                returnAcknowledged(draft, each);
             }
         }
     }
 
     /** What an application saw comes back counted; nobody gets it before the record that counts is applied. */
-    private void returnAcknowledged(TransactionDraft.HeldBefore held) {
+    private void returnAcknowledged(TransactionDraft draft, TransactionDraft.HeldBefore held) {
         if (!held.subscription().isDeleted()) {
-            redelivery.release(held.subscription(), held.redelivery(), List.of(held.range()));
+            redelivery.release(
+                    held.subscription(),
+                    held.redelivery(),
+                    List.of(held.range()),
+                    each -> each.sessionName().client().equals(draft.name.instance())
+                            && (each.id() == held.consumerId() || each.session() == draft.name.session()));
         }
     }
 

@@ -137,6 +137,7 @@ final class ConsumerState {
         doubtful.onEpochChanged();
         if (!isBrowser()) {
             forgetFleeting(held);
+            lastSeen.keySet().removeIf(this::isFleeting);
             releases.forEach(release -> forgetFleeting(release.ranges));
             held.removeAll(reclaimed.toList());
             unclaimed.addAll(reclaimed.toList());
@@ -325,10 +326,10 @@ final class ConsumerState {
         LaneRangeSet release = new LaneRangeSet();
         release.addAll(present);
         release.removeAll(notHeld(present)); // others have it
-        held.removeAll(present);
         if (seen) {
             noteSeen(present);
         }
+        held.removeAll(present);
         releases.add(new Returned(release, seen));
         return release;
     }
@@ -402,7 +403,10 @@ final class ConsumerState {
 
     private void noteSeen(List<LaneRange> ranges) {
         for (LaneRange range : ranges) {
-            if (hasRivals() && !isFleeting(range.lane())) {
+            // A fleeting message that is not held is from an earlier epoch, whose sequences mean nothing now.
+            if (!isBrowser()
+                    && spec.subscription().kind().isShared()
+                    && (!isFleeting(range.lane()) || held.containsAll(range))) {
                 lastSeen.merge(range.lane(), range.lastSequence(), Math::max);
             }
         }

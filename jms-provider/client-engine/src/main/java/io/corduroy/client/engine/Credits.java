@@ -32,9 +32,12 @@ final class Credits {
         registry.forEachShare(consumerId, share -> grant(share, atOnce));
     }
 
-    /** Grants more than is due, to make room for what comes again. */
+    /** Makes room for redeliveries from a broker below protocol version 3, which does not recall the prefetch for them. */
     void grantExtra(ConsumerState consumer, long count) {
-        if (consumer.takesDeliveries() && isFlowing(consumer) && consumer.spec.prefetch() > 0) {
+        if (consumer.takesDeliveries()
+                && isFlowing(consumer)
+                && consumer.spec.prefetch() > 0
+                && wire.uplink.version(consumer.partition()) < ProtocolVersion.V3) {
             consumer.onExtraCredit(count);
             sendCredit(consumer, count);
         }

@@ -1,0 +1,316 @@
+package io.corduroy.broker.delivery;
+
+import static io.corduroy.broker.delivery.SubscriptionDelivery.FIRST_TRANSIENT;
+import static io.corduroy.broker.delivery.SubscriptionDelivery.PRIORITIES;
+
+import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.SelectorView;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.selector.Selector;
+import org.jspecify.annotations.Nullable;
+
+/** One step of a subscription's dispatch: finds a consumer's next message, decides whether it may take it, and delivers it. */
+final class DispatchStep {
+    /** The lanes of the lowest priority; shifted by a priority, those of that one. */
+    private static final int LANES_OF_A_PRIORITY =
+            1 | 1 << FIRST_TRANSIENT | 1 << LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
+    /** Evaluating so many selectors on a message that is at hand takes about as long as a step. */
+    private static final int SELECTORS_PER_STEP = 4;
+
+    enum Step {
+        DELIVERED,
+        /** The consumer has passed a message. */
+        LOOKED,
+        /** Another consumer is behind and shall catch up, so that each message is read once. */
+        YIELDED,
+        NOTHING,
+        /** The next message is not for this consumer yet, and nothing may overtake it. */
+        HELD_UP,
+        /** The whole subscription waits for the log. */
+        BLOCKED
+    }
+
+    private final Dispatcher dispatcher;
+    private final SubscriptionDelivery delivery;
+    private final Subscription subscription;
+    private final Holdings holdings;
+    private final Suspects suspects;
+    private final DispatchTimers timers;
+    private final DispatchMarks marks;
+    private final MessageRecord message = new MessageRecord();
+    private final SelectorView view = new SelectorView();
+
+    final Scan scan;
+    final SelectorIndex index;
+    /** Lanes that may have something available. */
+    int availableLanes = -1;
+
+    /** How many other consumers' selectors were evaluated since {@link #takeExtraCost}. */
+    private int otherSelectors;
+
+    private boolean nonPersistentFirst;
+    /** Where the lane that is read from the disk has to be read ahead again. */
+    private long readAheadAt = Long.MAX_VALUE;
+
+    private int readAheadLane;
+
+    DispatchStep(
+            Dispatcher dispatcher,
+            SubscriptionDelivery delivery,
+            Holdings holdings,
+            Suspects suspects,
+            DispatchTimers timers) {
+        this.dispatcher = dispatcher;
+        this.delivery = delivery;
+        this.subscription = delivery.subscription();
+        this.holdings = holdings;
+        this.suspects = suspects;
+        this.timers = timers;
+        this.marks = new DispatchMarks(dispatcher.port, subscription);
+        this.scan = new Scan(delivery.consumers());
+        this.index = new SelectorIndex(dispatcher.indexBudget);
+    }
+
+    /** What the last step has cost beyond one, in steps. */
+    int takeExtraCost() {
+        int cost = otherSelectors / SELECTORS_PER_STEP;
+        otherSelectors = 0;
+        return cost;
+    }
+
+    /** Takes one step for a consumer, highest priority first. */
+    Step take(Consumer consumer) {
+        for (int priority = PRIORITIES - 1; priority >= 0; priority--) {
+            if ((availableLanes & LANES_OF_A_PRIORITY << priority) == 0) {
+                continue;
+            }
+            Step step = nonPersistentFirst ? stepInLane(consumer, FIRST_TRANSIENT + priority) : Step.NOTHING;
+            // A topic's messages from before its first durable subscription precede those from after it.
+            if (step == Step.NOTHING) {
+                step = stepInLane(consumer, LaneRange.FIRST_PERSISTENT_FOR_NOBODY + priority);
+            }
+            if (step == Step.NOTHING) {
+                step = stepInLane(consumer, priority);
+            }
+            if (step == Step.NOTHING && !nonPersistentFirst) {
+                step = stepInLane(consumer, FIRST_TRANSIENT + priority);
+            }
+            if (step != Step.NOTHING) {
+                return step;
+            }
+        }
+        return Step.NOTHING;
+    }
+
+    private Step stepInLane(Consumer consumer, int lane) {
+        LaneProgress progress = (availableLanes & 1 << lane) == 0 ? null : subscription.lane(lane);
+        if (progress == null) {
+            availableLanes &= ~(1 << lane);
+            return Step.NOTHING;
+        }
+        long sequence = progress.nextAvailable(consumer.scannedTo(lane));
+        Step instead = load(consumer, progress, lane, sequence);
+        if (instead != null) {
+            return instead;
+        }
+        Origin origin = dispatcher.port.origin(subscription.destination(), progress.lane(), sequence, message);
+        instead = select(consumer, progress, lane, sequence, origin);
+        if (instead != null) {
+            return instead;
+        }
+        long group = Groups.of(message.groupId());
+        instead = admit(consumer, lane, sequence, group, origin);
+        if (instead != null) {
+            return instead;
+        }
+        deliver(consumer, progress, lane, sequence, group, origin);
+        return Step.DELIVERED;
+    }
+
+    /** Reads the candidate into {@link #message}; null if it is there, otherwise how the step ends. */
+    private @Nullable Step load(Consumer consumer, LaneProgress progress, int lane, long sequence) {
+        if (progress.awaitsReplay(sequence)) {
+            return Step.BLOCKED;
+        }
+        if (sequence < 0) {
+            if (progress.nextAvailable(0) < 0) {
+                availableLanes &= ~(1 << lane);
+            }
+            return Step.NOTHING;
+        }
+        boolean durable = subscription.isDurable(lane);
+        if (durable && sequence < progress.redeliveredBelow() && delivery.awaitsClients()) {
+            return Step.HELD_UP;
+        }
+        long candidate = index.nextCandidate(consumer.selector(), lane, sequence);
+        if (candidate > sequence) {
+            consumer.scanned(lane, candidate - 1);
+            return Step.LOOKED;
+        }
+        if (scan.isToWait(consumer, lane)) {
+            return Step.YIELDED;
+        }
+        if (dispatcher.isExpired(progress.lane().expirationOf(sequence))
+                && !subscription.destination().name().isOutbox()) {
+            dispatcher.port.expire(subscription, lane, sequence);
+            return Step.LOOKED;
+        }
+        // With a selector the mark moves only for a match, because most messages are none.
+        if (durable && consumer.selector() == null && !marks.cover(consumer, progress, lane, sequence)) {
+            return Step.BLOCKED;
+        }
+        long position = progress.lane().positionOf(sequence);
+        RecordBatch batch = dispatcher.port.cached(lane, position);
+        if (batch == null) {
+            delivery.onReadStarted();
+            readAheadAt = dispatcher.reads.await(delivery, lane, progress, sequence);
+            readAheadLane = lane;
+            return Step.BLOCKED;
+        }
+        if (position >= readAheadAt && lane == readAheadLane) {
+            readAheadAt = dispatcher.reads.readAhead(lane, progress, sequence);
+        }
+        message.read(batch.record(progress.lane().recordIndexOf(sequence)), batch.baseTimestampMs());
+        return null;
+    }
+
+    /** Null if the selectors accept the message, otherwise how the step ends. */
+    private @Nullable Step select(Consumer consumer, LaneProgress progress, int lane, long sequence, Origin origin) {
+        if (subscription.hasUnfiltered() && !matches(subscription.selector(), origin)) {
+            dispatcher.port.discard(subscription, lane, sequence);
+            return Step.LOOKED;
+        }
+        if (consumer.selector() == null) {
+            return null;
+        }
+        if (!matches(consumer.selector(), origin)) {
+            index.onPassed(lane, progress, sequence, view);
+            otherSelectors += scan.lookedAt(consumer, lane, sequence, other -> matches(other, origin));
+            return Step.LOOKED;
+        }
+        return subscription.isDurable(lane) && !marks.cover(consumer, progress, lane, sequence) ? Step.BLOCKED : null;
+    }
+
+    private boolean matches(@Nullable Selector selector, Origin origin) {
+        return selector == null
+                || selector.matches(view.of(message, dispatcher.port.logId()).movedFrom(origin));
+    }
+
+    /** Null if groups, reservations and limits let the consumer take the message, otherwise how the step ends. */
+    private @Nullable Step admit(Consumer consumer, int lane, long sequence, long group, Origin origin) {
+        if (group != Groups.NONE && (delivery.isWithholding() || mayOvertakeLost(lane))) {
+            return Step.NOTHING; // clients of the previous epoch may hold messages of this group
+        }
+        if (group != Groups.NONE && !consumer.isRegistered()) {
+            return Step.BLOCKED;
+        }
+        if (group != Groups.NONE && !holdings.knowsGroups()) {
+            delivery.onReadStarted();
+            return Step.BLOCKED;
+        }
+        if (group == Groups.NONE
+                ? timers.isReserved(consumer, lane, sequence, other -> matches(other.selector(), origin))
+                : !holdings.mayTake(consumer, group)) {
+            if (holdings.isReturning(group) && delivery.consumers().openCount() == 1) {
+                return Step.HELD_UP; // an only consumer sees all groups in send order
+            }
+            consumer.skipped(lane, sequence);
+            return Step.LOOKED;
+        }
+        if (suspects.needsRequest(consumer, lane, sequence)) {
+            delivery.recall(consumer);
+            return Step.HELD_UP;
+        }
+        return timers.mustSettleFirst(consumer, lane, sequence) ? Step.HELD_UP : null;
+    }
+
+    /**
+     * Whether a lane's messages could overtake NON_PERSISTENT messages of their group that were lost here. Applications of the
+     * previous epoch may still see those, until their clients reconnect and drop them.
+     */
+    private boolean mayOvertakeLost(int lane) {
+        return delivery.awaitsClients()
+                && isNonPersistent(lane)
+                && subscription.isDurable()
+                && subscription.spec().kind().isShared();
+    }
+
+    private static boolean isNonPersistent(int lane) {
+        return lane >= FIRST_TRANSIENT && lane < LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
+    }
+
+    private void deliver(Consumer consumer, LaneProgress progress, int lane, long sequence, long group, Origin origin) {
+        if (consumer.selector() != null) {
+            scan.lookedAt(consumer, lane, sequence, other -> false); // no other consumer can have it now
+        }
+        progress.take(sequence);
+        int deliveryCount = subscription.nextDeliveryCount(lane, sequence);
+        LaneProgress earlier =
+                lane < FIRST_TRANSIENT ? subscription.lane(LaneRange.FIRST_PERSISTENT_FOR_NOBODY + lane) : null;
+        if (earlier != null) {
+            consumer.order.onPassed(
+                    LaneRange.FIRST_PERSISTENT_FOR_NOBODY + lane, earlier.lane().nextSequence());
+        }
+        consumer.evidence.onDelivering(lane, sequence, deliveryCount, group != Groups.NONE);
+        delivery.onDispatched(consumer, lane, sequence);
+        holdings.handOut(consumer, lane, sequence, group, Groups.isClosedBy(message));
+        if (consumer.hasFormer(lane, sequence)) {
+            return; // its session has the message: it only becomes its own again
+        }
+        consumer.useCredit();
+        if (deliveryCount > 1) {
+            subscription.destination().traffic().onRedelivered();
+        }
+        nonPersistentFirst = !isNonPersistent(lane);
+        consumer.link()
+                .send(frame(
+                        dispatcher.port.partition(),
+                        consumer,
+                        lane,
+                        sequence,
+                        deliveryCount,
+                        progress.lane().expirationOf(sequence),
+                        dispatcher.bodyBytes(lane, message),
+                        origin,
+                        subscription.destination(),
+                        message));
+    }
+
+    /** The expiration is the lane's: a dead letter does not expire, whatever was said when it was sent. */
+    static ServerFrame.Deliver frame(
+            int partition,
+            Consumer consumer,
+            int lane,
+            long sequence,
+            int deliveryCount,
+            long expirationMs,
+            long bodyBytes,
+            Origin origin,
+            Destination destination,
+            MessageRecord message) {
+        int sentLane = message.priority() + (message.persistent() ? 0 : LaneRange.FIRST_VOLATILE);
+        return new ServerFrame.Deliver(
+                partition,
+                consumer.id(),
+                lane,
+                sequence,
+                deliveryCount,
+                message.producer(),
+                message.sequence(),
+                message.timestampMs(),
+                expirationMs,
+                message.deliveryTimeMs(),
+                bodyBytes,
+                message.pieces(),
+                origin,
+                message.message(),
+                sentLane == lane % LaneRange.FIRST_PERSISTENT_FOR_NOBODY ? ServerFrame.Deliver.SAME_LANE : sentLane,
+                destination.settings().stream());
+    }
+}
