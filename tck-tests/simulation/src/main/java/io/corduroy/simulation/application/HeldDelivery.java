@@ -14,6 +14,8 @@ final class HeldDelivery {
     final int partition;
     final LaneRange range;
     final Consumption consumption;
+    /** Which sight of the message this is. */
+    final int timesSeen;
 
     @Nullable
     AcknowledgmentAttempt attempt;
@@ -23,6 +25,7 @@ final class HeldDelivery {
         this.partition = partition;
         this.range = range;
         this.consumption = consumption;
+        this.timesSeen = consumption.timesSeen();
     }
 
     void ended(Ledger ledger, Outcome outcome, String by) {

@@ -5,6 +5,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.simulation.history.Consumption;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Letter;
+import io.corduroy.simulation.history.Outcome;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,13 +62,14 @@ abstract class ReceivingSession extends SimulatedSession {
                 chance.pick(slots.stream().filter(ConsumerSlot::hasUnseen).toList());
         Inbox.Arrived arrived = slot.take();
         Delivery delivery = arrived.delivery();
+        long takenTick = client.ledger.now();
         if (delivery.expirationMs() != 0 && delivery.expirationMs() <= client.world.nowMs()) {
             slot.passOver(delivery);
             return;
         }
         if (delivery.pieces() == 0) {
             slot.onTaken();
-            see(slot, arrived, delivery.message());
+            see(slot, arrived, delivery.message(), takenTick);
             return;
         }
         await();
@@ -76,7 +78,7 @@ abstract class ReceivingSession extends SimulatedSession {
                 delivery,
                 message -> {
                     slot.onTaken();
-                    see(slot, arrived, message);
+                    see(slot, arrived, message, takenTick);
                     proceed();
                 },
                 () -> {
@@ -86,7 +88,7 @@ abstract class ReceivingSession extends SimulatedSession {
         fetching.begin();
     }
 
-    private void see(ConsumerSlot slot, Inbox.Arrived arrived, ByteBuffer message) {
+    private void see(ConsumerSlot slot, Inbox.Arrived arrived, ByteBuffer message, long takenTick) {
         Delivery delivery = arrived.delivery();
         if (delivery.deliveryCount() > 1) {
             client.engine.processing(delivery);
@@ -104,6 +106,7 @@ abstract class ReceivingSession extends SimulatedSession {
             return;
         }
         slot.checkSelected(seen.get());
+        client.ledger.judgeRedeliveryOrder(seen.get(), slot, slot.consumerName(), takenTick);
         HeldDelivery taken =
                 new HeldDelivery(slot.consumerId(), delivery.partition(), Inbox.rangeOf(delivery), seen.get());
         held.add(taken);
@@ -132,11 +135,19 @@ abstract class ReceivingSession extends SimulatedSession {
                     seen.stream().filter(h -> h.consumerId == consumerId).toList();
             client.ledger.totals().add("releases", group.size());
             client.engine.release(consumerId, true, rangesOf(group), then(outcome -> {
+                if (outcome == Outcome.CONFIRMED) {
+                    onReturned(group);
+                }
                 if (--left[0] == 0) {
                     slots.forEach(ConsumerSlot::drainIfOpen);
                 }
             }));
         }
+    }
+
+    /** These messages are owed to the session before later ones. */
+    void onReturned(List<HeldDelivery> seen) {
+        seen.forEach(each -> client.ledger.returned(each.consumption, each.timesSeen));
     }
 
     // Mischief

@@ -17,6 +17,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The transaction manager of a process: lets sessions into branches and ends these, in one phase or in two. It may die between any
@@ -302,9 +303,15 @@ final class TransactionCoordinator {
                     session.client,
                     (engine, completion) -> engine.finishRolledBack(
                             session.id(), work.number(), BranchSession.byConsumer(work.seen()), completion),
-                    held -> session.release(work.seen().stream()
-                            .filter(each -> isIn(held.getOrDefault(each.consumerId, List.of()), each.range))
-                            .toList()),
+                    held -> {
+                        Map<Boolean, List<HeldDelivery>> byHeld = work.seen().stream()
+                                .collect(Collectors.partitioningBy(
+                                        each -> isIn(held.getOrDefault(each.consumerId, List.of()), each.range)));
+                        if (branch.record.isEnded()) {
+                            session.onReturned(byHeld.getOrDefault(false, List.of()));
+                        }
+                        session.release(byHeld.getOrDefault(true, List.of()));
+                    },
                     failure -> {});
         }
     }

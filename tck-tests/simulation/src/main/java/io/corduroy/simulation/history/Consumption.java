@@ -2,6 +2,7 @@ package io.corduroy.simulation.history;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What became of one message for one subscription. */
 public final class Consumption {
@@ -13,6 +14,11 @@ public final class Consumption {
     int lastCount;
     long lastSeenInLife;
 
+    /** The consumer slot that saw it last. */
+    @Nullable
+    Object lastSeenBy;
+    /** When that one gave it back; 0 if it has not. */
+    long returnedTick;
     /** Who has it confirmed that this message is done with; empty if nobody. */
     String acknowledgedBy = "";
 
@@ -27,6 +33,11 @@ public final class Consumption {
     /** What selectors ask for. */
     public int colour() {
         return message.facts.colour();
+    }
+
+    /** How often applications have seen it. */
+    public int timesSeen() {
+        return timesSeen;
     }
 
     boolean isAcknowledged() {

@@ -57,6 +57,7 @@ public final class Ledger {
     private final Map<ClientInstanceId, String> clientIds = new HashMap<>();
     private Function<DestinationName, DestinationSettings> settings = any -> DestinationSettings.DEFAULTS;
     private final SenderOrder senderOrder = new SenderOrder();
+    private final RedeliveryOrder redeliveryOrder = new RedeliveryOrder();
     private long tick;
 
     /** Begins with nothing sent. */
@@ -282,6 +283,54 @@ public final class Ledger {
         }
         consumption.timesSeen++;
         return Optional.of(consumption);
+    }
+
+    /** A moment in the order of all events. */
+    public long now() {
+        return ++tick;
+    }
+
+    /** The rollback or recover of a message has returned; {@code timesSeen} says which sight of it that undoes. */
+    public void returned(Consumption consumption, int timesSeen) {
+        if (consumption.timesSeen == timesSeen) {
+            consumption.returnedTick = now();
+        }
+    }
+
+    /**
+     * Judges the order of redeliveries; follows {@link #seen}.
+     *
+     * @param slot as in {@link #opening}
+     * @param takenTick when the session took the message from its consumer, before it fetched a large body
+     */
+    public void judgeRedeliveryOrder(Consumption consumption, Object slot, String consumer, long takenTick) {
+        SentMessage message = consumption.message;
+        SubscriptionRecord subscription = consumption.subscription;
+        if (!subscription.covers(message) || message.facts.deliveryDelayMs() > 0) {
+            return;
+        }
+        boolean only = subscription.consumers.size() == 1;
+        if (consumption.returnedTick > 0
+                && slot.equals(consumption.lastSeenBy)
+                && !letsLaterMessagesPass(subscription)
+                && (only || !reassignments.cameFromEndedCompetitor(consumer, message.number))) {
+            totals.count("redeliveries judged for order");
+            redeliveryOrder
+                    .overtaker(slot, consumption, false)
+                    .or(() -> redeliveryOrder
+                            .overtaker(slot, consumption, true)
+                            .filter(later -> only && !SenderOrder.waitedForItsGroup(message, subscription, false)))
+                    .ifPresent(later -> world.violated("redelivered out of order: " + consumer + " gave back " + message
+                            + " and got " + later + " before it"));
+        }
+        consumption.returnedTick = 0;
+        consumption.lastSeenBy = slot;
+        redeliveryOrder.onReceived(slot, consumption, takenTick);
+    }
+
+    /** Whether later messages may pass one that waits for its redelivery. */
+    private boolean letsLaterMessagesPass(SubscriptionRecord subscription) {
+        return settings.apply(subscription.destination).delayAfterDeliveriesMs(1) > 0;
     }
 
     void judgeContent(Consumption consumption, Sight sight) {

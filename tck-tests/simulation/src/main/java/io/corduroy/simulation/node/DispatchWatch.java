@@ -453,7 +453,13 @@ public final class DispatchWatch {
             world.violated("dispatched after its expiration: " + message + " to " + consumer);
         }
         acknowledged.dispatched.add(message);
-        acknowledged.leftInBranches.remove(message);
+        if (acknowledged.leftInBranches.remove(message)) { // a late decision about that branch does not concern it
+            acknowledged.inTransaction.forEach((unit, messages) -> {
+                if (TransactionNumber.isOfBranch(unit.transaction) && !acknowledged.inDoubt.containsKey(unit)) {
+                    messages.remove(message);
+                }
+            });
+        }
         finished.remove(message);
         acknowledged.asked.remove(message);
         String group = ledger.groupOf(Letter.numberOf(deliver.message()));
