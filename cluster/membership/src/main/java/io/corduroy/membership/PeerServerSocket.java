@@ -24,12 +24,16 @@ final class PeerServerSocket extends ServerSocket {
     private static final long LOOK_MS = 200;
 
     private final PeerSockets all;
+    /** Held while a thread waits for a caller: the system keeps the port until that thread has woken up. */
+    private final Object accepting = new Object();
+
     private final BlockingQueue<Socket> passed = new LinkedBlockingQueue<>();
     private final ThreadPoolExecutor doorkeepers = new ThreadPoolExecutor(
             0, MOST_AT_THE_DOOR + 1, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), PeerSockets::daemon);
 
     PeerServerSocket(PeerSockets all) throws IOException {
         this.all = all;
+        setReuseAddress(true);
     }
 
     @Override
@@ -42,7 +46,9 @@ final class PeerServerSocket extends ServerSocket {
         while (!isClosed()) {
             PeerSocket caller = new PeerSocket(all);
             try {
-                implAccept(caller);
+                synchronized (accepting) {
+                    implAccept(caller);
+                }
                 all.remember(caller);
                 doorkeepers.execute(() -> admit(caller));
             } catch (IOException | RejectedExecutionException e) { // closed, out of files, or a crowd at the door
@@ -78,10 +84,13 @@ final class PeerServerSocket extends ServerSocket {
         throw new SocketException("closed");
     }
 
+    /** Returns when the port is free. */
     @Override
     public void close() throws IOException {
         all.forget(this);
         super.close();
-        doorkeepers.shutdown();
+        synchronized (accepting) {
+            doorkeepers.shutdown();
+        }
     }
 }

@@ -44,6 +44,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
     public Socket createSocket(String service) throws IOException {
         PeerSocket socket = new PeerSocket(this);
         remember(socket);
+        socket.setReuseAddress(true); // a local node that restarts can bind its port even if this socket got it
         return socket;
     }
 

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.LocalPorts;
 import io.corduroy.transport.SharedSecret;
 import io.corduroy.transport.TlsOptions;
 import io.corduroy.transport.TlsOptions.KeyStoreFile;
@@ -171,6 +172,22 @@ class DoorTest {
             return server.accept();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void theMembershipPortIsFreeWhenCloseReturns() throws Exception {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), LocalPorts.reserve());
+        try (PeerSockets sockets = new PeerSockets(new Door(LinkOptions.defaults()))) {
+            for (int start = 0; start < 300; start++) {
+                try (ServerSocket server = sockets.createServerSocket("test")) {
+                    server.bind(address);
+                    try (Socket caller = new Socket(address.getAddress(), address.getPort());
+                            Socket accepted = server.accept()) {
+                        assertThat(accepted.getPort()).isEqualTo(caller.getLocalPort());
+                    }
+                }
+            }
         }
     }
 }

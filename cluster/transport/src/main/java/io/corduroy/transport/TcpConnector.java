@@ -5,6 +5,8 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
@@ -44,10 +46,13 @@ final class TcpConnector {
                 .group(loop.netty())
                 .channelFactory((ChannelFactory<Channel>) loop.sockets()::newChannel)
                 .option(ChannelOption.TCP_NODELAY, options.tcpNoDelay())
+                // Lets a local server that restarts bind its port even if the system gave it to this socket meanwhile.
+                .option(ChannelOption.SO_REUSEADDR, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, options.connectTimeoutMs())
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel socket) {
+                        socket.pipeline().addLast(new SelfConnectionGuard());
                         setup.prepare(socket);
                     }
                 });
@@ -98,6 +103,29 @@ final class TcpConnector {
                 tryNext(describe(done.cause(), address));
             }
         });
+    }
+
+    /**
+     * A socket connects to itself if no local server listens and the system picks the target port as its source port (TCP
+     * simultaneous open). The link must see that as a refused connection, not read its own frames as the server's.
+     */
+    private final class SelfConnectionGuard extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            Channel socket = context.channel();
+            if (socket.localAddress() == null || !socket.localAddress().equals(socket.remoteAddress())) {
+                context.pipeline().remove(this);
+                context.pipeline().fireChannelActive();
+                return;
+            }
+            socket.config().setOption(ChannelOption.SO_LINGER, 0); // no TIME_WAIT on the server's port
+            ChannelFuture unused = context.close().addListener(closed -> tryNext("Connection refused"));
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            // The link has never seen this socket.
+        }
     }
 
     private static String describe(Throwable cause, InetSocketAddress address) {

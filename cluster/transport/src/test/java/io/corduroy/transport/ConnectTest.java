@@ -4,9 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.transport.CloseReason.Kind;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -15,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Listening and connecting where it does not go as wished, and what an in-VM link passes on. */
 @Timeout(60)
@@ -36,6 +46,54 @@ final class ConnectTest {
 
     private static InVmTransport<Note> inVm() {
         return new InVmTransport<>(new Note.Codec(1_000), LinkOptions.defaults());
+    }
+
+    /** The system can assign a dead local server's port as the source port of a connection to it. */
+    @Test
+    void aSocketThatConnectsToItselfFailsAndLeavesThePortFree() throws Exception {
+        InetSocketAddress dead = new InetSocketAddress(InetAddress.getLoopbackAddress(), LocalPorts.reserve());
+
+        connectFrom(dead, dead);
+
+        assertThat(handler.reason().kind()).isEqualTo(Kind.CONNECT_FAILED);
+        assertThat(handler.opened).isNotDone();
+        tcp().listen(loops, dead, link -> new Recorder()).close();
+    }
+
+    private void connectFrom(InetSocketAddress source, InetSocketAddress target) {
+        NettyLoop loop = NettyLoop.of(loops.next());
+        LinkOptions options = LinkOptions.defaults();
+        TcpLink<Note> link = TcpLink.connecting(loop, new Note.Codec(1_000), options, "target", handler);
+        ChannelHandler bindsSource = new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void connect(
+                    ChannelHandlerContext context, SocketAddress to, SocketAddress from, ChannelPromise done) {
+                ChannelFuture unused = context.connect(to, source, done);
+            }
+        };
+        loop.execute(() -> {
+            link.onConnecting();
+            new TcpConnector(
+                            loop,
+                            options,
+                            link,
+                            socket -> socket.pipeline().addLast(new SocketEvents(link, false), bindsSource))
+                    .connect(target);
+        });
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aServerCanBindAPortThatAnOutgoingLinkHasTaken() throws Exception {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), LocalPorts.reserve());
+            connectFrom(taken, (InetSocketAddress) other.getLocalSocketAddress());
+            try (Socket accepted = other.accept()) {
+                assertThat(accepted.getPort()).isEqualTo(taken.getPort());
+
+                tcp().listen(loops, taken, link -> new Recorder()).close();
+            }
+        }
     }
 
     @Test
