@@ -48,5 +48,11 @@
             <artifactId>corduroy-server</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-transport</artifactId>
+            <!-- For Bench only: its Netty must stay off the other contenders' class paths. -->
+            <optional>true</optional>
+        </dependency>
     </dependencies>
 </project>

@@ -2,8 +2,6 @@ package io.corduroy.contender;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -35,11 +33,8 @@ public final class KafkaServer {
         Kafka.main(new String[] {file.toString()});
     }
 
-    private static Properties settings(Path directory, int port, boolean synced) throws IOException {
-        int controller;
-        try (ServerSocket any = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            controller = any.getLocalPort();
-        }
+    private static Properties settings(Path directory, int port, boolean synced) {
+        int controller = port + 1; // reserved together with the port
         Properties settings = new Properties();
         settings.setProperty("process.roles", "broker,controller");
         settings.setProperty("node.id", "1");

@@ -2,11 +2,10 @@ package io.corduroy.contender;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.corduroy.transport.LocalPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,10 +111,7 @@ public final class PerformanceTools {
     }
 
     private static Server start(Path log, IntFunction<List<String>> command) throws IOException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = LocalPorts.reserve(2);
         ProcessBuilder builder = new ProcessBuilder(command.apply(port))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());

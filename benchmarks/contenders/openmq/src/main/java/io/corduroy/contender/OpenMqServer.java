@@ -1,8 +1,5 @@
 package io.corduroy.contender;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,13 +16,6 @@ import java.util.TreeMap;
 public final class OpenMqServer {
 
     private OpenMqServer() {}
-
-    /** For the service that tells clients of others; ours know where to go. */
-    private static int freePort() throws IOException {
-        try (ServerSocket any = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return any.getLocalPort();
-        }
-    }
 
     /** Runs until it is killed. */
     public static void main(String[] args) throws Exception {
@@ -47,8 +37,9 @@ public final class OpenMqServer {
                 "imq.autocreate.destination.maxTotalMsgBytes", "-1",
                 "imq.jms.tcp.port", args[1],
                 "imq.autocreate.queue.maxNumActiveConsumers", "-1"));
+        int mapperPort = Integer.parseInt(args[1]) + 1; // reserved together with the port; our clients bypass it
         List<String> line =
-                new ArrayList<>(List.of("-name", "contender", "-port", Integer.toString(freePort()), "-silent"));
+                new ArrayList<>(List.of("-name", "contender", "-port", Integer.toString(mapperPort), "-silent"));
         settings.forEach((key, value) -> line.add("-D" + key + "=" + value));
         System.out.println("settings: " + settings);
         broker.getMethod("main", String[].class).invoke(null, (Object) line.toArray(String[]::new));

@@ -42,6 +42,8 @@ record Contender(
     static final String SETTINGS = "settings: ";
 
     private static final String ARTEMIS = "io.corduroy.contender.ArtemisServer";
+    static final int PORTS_PER_SERVER = 12;
+
     private static final String KAFKA = "io.corduroy.contender.KafkaServer";
     private static final String STREAMS = "corduroy-streams";
     private static final int NODES = 3;
@@ -53,7 +55,7 @@ record Contender(
         /**
          * The first one's index is 0.
          *
-         * @param ports of all servers, their own first; the 10th and 11th after each are free as well
+         * @param ports of all servers, their own first; the 11 after each are free as well
          */
         List<String> command(int index, List<Integer> ports, Path data, Durability durability);
     }

@@ -2,12 +2,14 @@ package io.corduroy.load.bench;
 
 import io.corduroy.load.Driver;
 import io.corduroy.load.Result;
+import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One provider at work in a scenario: a server on a directory and processor of its own, and a driver on another processor. */
@@ -65,7 +67,9 @@ final class Sitting implements AutoCloseable {
         Path data = Files.createTempDirectory(Files.createDirectories(directory), contender.name() + "-");
         Path log = directory.resolve(scenario.name() + "-" + contender.name() + "-" + number + ".log");
         Files.deleteIfExists(log);
-        List<Integer> ports = Ports.free(contender.servers());
+        List<Integer> ports = IntStream.range(0, contender.servers())
+                .mapToObj(index -> LocalPorts.reserve(Contender.PORTS_PER_SERVER))
+                .toList();
         List<Path> classPath = contender.classPath(contenders);
         Server server = new Server(
                 contender.serverCommands(contenders, vm, data, ports, scenario.durability()),
