@@ -36,9 +36,9 @@ final class ReleasedClusterTest {
             throws Exception {
         Build released = release.build();
         String url = startCluster(released, directory);
-        Workload before = new Workload("before");
-        Workload mixed = new Workload("mixed");
-        Workload after = new Workload("after");
+        Workload before = new Workload("before", release);
+        Workload mixed = new Workload("mixed", release);
+        Workload after = new Workload("after", release);
         before.write(released, url);
 
         restart(1, current);

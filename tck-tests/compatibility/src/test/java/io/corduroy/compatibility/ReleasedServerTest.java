@@ -33,8 +33,8 @@ final class ReleasedServerTest {
     @EnumSource
     void opensReleasedCheckpointsLogsAndBackupsForBothClients(Release release) throws Exception {
         Build released = release.build();
-        Workload inCheckpoint = new Workload("checkpoint");
-        Workload inLog = new Workload("log");
+        Workload inCheckpoint = new Workload("checkpoint", release);
+        Workload inLog = new Workload("log", release);
         try (BrokerProcess server = released.server(directory.resolve("data"))) {
             server.start();
             inCheckpoint.write(released, server.url());

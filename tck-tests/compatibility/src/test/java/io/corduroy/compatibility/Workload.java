@@ -24,12 +24,18 @@ final class Workload {
     private static final long TIMEOUT_MS = 60_000;
 
     private final String name;
+    private final boolean routed;
 
-    Workload(String name) {
+    /** Uses what the release supports. */
+    Workload(String name, Release release) {
         this.name = name;
+        this.routed = release.level() >= 2;
     }
 
     void write(Build client, String url) throws Exception {
+        if (routed) {
+            new RoutingWorkload(name).write(client, url);
+        }
         try (JMSContext context = client.client(url).createContext(JMSContext.SESSION_TRANSACTED)) {
             context.createSharedDurableConsumer(context.createTopic(name), name, "number >= " + CONSUMED)
                     .close();
@@ -66,6 +72,9 @@ final class Workload {
     }
 
     void check(Build client, String url) throws Exception {
+        if (routed) {
+            new RoutingWorkload(name).check(client, url);
+        }
         try (XAJMSContext context = client.xaClient(url).createXAContext()) {
             Xid branch = new Branch(name);
             assertThat(context.getXAResource().recover(XAResource.TMSTARTRSCAN))
