@@ -487,6 +487,9 @@
                             <java.io.tmpdir>${project.build.directory}</java.io.tmpdir>
                             <test.scale>${test.scale}</test.scale>
                             <jqwik.database>${project.build.directory}/jqwik-database</jqwik.database>
+                            <!-- Fails a test when its child process dies. -->
+                            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+                            <junit.jupiter.extensions.autodetection.include>io.corduroy.harness.*</junit.jupiter.extensions.autodetection.include>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>

@@ -41,5 +41,10 @@
             <version>${h2.version}</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-harness</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 </project>

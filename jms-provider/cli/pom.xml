@@ -51,6 +51,11 @@
             <artifactId>zstd-jni</artifactId>
             <scope>runtime</scope>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-harness</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -47,6 +47,10 @@
             <artifactId>logback-classic</artifactId>
             <scope>runtime</scope>
         </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-harness</artifactId>
+        </dependency>
     </dependencies>
 
     <build>

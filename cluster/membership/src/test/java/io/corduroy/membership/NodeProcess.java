@@ -2,11 +2,13 @@ package io.corduroy.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ProcessWatch;
 import io.corduroy.transport.LinkOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
 /** A node that watches the others from a process of its own, which can be killed; it prints the time and the nodes of each view. */
 final class NodeProcess implements AutoCloseable {
     private final Process process;
+    private final ProcessWatch watch;
     private final BlockingQueue<String> views = new LinkedBlockingQueue<>();
 
     NodeProcess(int node, Neighbourhood nodes) throws IOException {
@@ -37,9 +40,9 @@ final class NodeProcess implements AutoCloseable {
                 List.of("-cp", System.getProperty("java.class.path"), NodeProcess.class.getName(), nodes.name()));
         command.addAll(List.of(
                 Integer.toString(node), "127.0.0.1", Integer.toString(nodes.port(node)), String.join(",", others)));
-        process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        Path log = Files.createTempFile("node-" + node + "-", ".log");
+        process = new ProcessBuilder(command).redirectError(log.toFile()).start();
+        watch = ProcessWatch.ofServer(process, "node " + node, () -> ProcessWatch.tail(log));
         Thread reader = new Thread(this::read, "views-of-node-" + node);
         reader.setDaemon(true);
         reader.start();
@@ -80,6 +83,7 @@ final class NodeProcess implements AutoCloseable {
 
     @Override
     public void close() {
+        watch.expectExit();
         process.destroyForcibly().onExit().join();
     }
 }

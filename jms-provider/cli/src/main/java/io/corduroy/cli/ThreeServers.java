@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -26,6 +28,7 @@ final class ThreeServers implements AutoCloseable {
     private final Path directory;
     private final List<Integer> clientPorts = new ArrayList<>();
     private final List<Process> processes = new ArrayList<>();
+    private final Set<Integer> killed = ConcurrentHashMap.newKeySet();
     private final String nodes;
 
     ThreeServers(Path directory) throws IOException {
@@ -85,7 +88,13 @@ final class ThreeServers implements AutoCloseable {
             if (leader > 0) {
                 return leader;
             }
-            if (System.nanoTime() > deadlineNs || processes.stream().noneMatch(Process::isAlive)) {
+            for (int node = 1; node <= COUNT; node++) {
+                if (!processes.get(node - 1).isAlive() && !killed.contains(node)) {
+                    throw new CommandFailure(
+                            ExitCode.FAILED, "node " + node + " exited; its last log lines:\n" + tail(node));
+                }
+            }
+            if (System.nanoTime() > deadlineNs) {
                 throw new CommandFailure(
                         ExitCode.FAILED, "the servers did not form a cluster; last log lines of node 1:\n" + tail(1));
             }
@@ -121,11 +130,13 @@ final class ThreeServers implements AutoCloseable {
 
     /** As {@code kill -9}. */
     void kill(int node) throws InterruptedException {
+        killed.add(node);
         processes.get(node - 1).destroyForcibly().waitFor();
     }
 
     void startAgain(int node) throws IOException {
         processes.set(node - 1, start(node));
+        killed.remove(node);
     }
 
     @Override

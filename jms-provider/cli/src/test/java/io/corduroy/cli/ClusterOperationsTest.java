@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import io.corduroy.harness.ProcessWatch;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,6 +95,8 @@ class ClusterOperationsTest extends OperationsContract {
         run("queue", "pause", "watched");
         run("message", "send", "watched", "--text", "a");
         Process prometheus = startPrometheus();
+        ProcessWatch watch = ProcessWatch.ofServer(
+                prometheus, "Prometheus", () -> ProcessWatch.tail(directory.resolve("prometheus.log")));
         try {
             awaitResult("sum(up) == 3 and sum(corduroy_partition_leader) == 3");
             awaitResult("sum(corduroy_destination_sent_total{name='watched'}) == 1");
@@ -115,6 +118,7 @@ class ClusterOperationsTest extends OperationsContract {
                 start(3);
             }
         } finally {
+            watch.expectExit();
             prometheus.destroyForcibly().waitFor();
         }
     }
@@ -133,7 +137,7 @@ class ClusterOperationsTest extends OperationsContract {
                         "--storage.tsdb.path=" + directory.resolve("tsdb"),
                         "--web.listen-address=" + address(9),
                         "--log.level=warn")
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .redirectError(directory.resolve("prometheus.log").toFile())
                 .start();
     }
 

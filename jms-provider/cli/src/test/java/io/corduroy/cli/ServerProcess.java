@@ -1,5 +1,6 @@
 package io.corduroy.cli;
 
+import io.corduroy.harness.ProcessWatch;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -9,8 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The command in a process of its own, with this test's class path. Ended with the test at the latest. */
 final class ServerProcess implements AutoCloseable {
@@ -18,8 +21,10 @@ final class ServerProcess implements AutoCloseable {
     private static final String END = "(end of output)";
 
     private final Process process;
+    private final Thread reader = new Thread(this::readLines, "server-output");
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-    private final List<String> seen = new ArrayList<>();
+    private final List<String> seen = new CopyOnWriteArrayList<>();
+    private @Nullable ProcessWatch watch;
 
     ServerProcess(Path data, String... more) throws IOException {
         List<String> command = new ArrayList<>(List.of(
@@ -33,11 +38,10 @@ final class ServerProcess implements AutoCloseable {
                 "start",
                 "--data",
                 data.toString(),
-                "--listen",
-                "127.0.0.1:0"));
+                "--set",
+                "listen.address=127.0.0.1:0"));
         command.addAll(List.of(more));
         process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        Thread reader = new Thread(this::readLines, "server-output");
         reader.setDaemon(true);
         reader.start();
     }
@@ -54,7 +58,24 @@ final class ServerProcess implements AutoCloseable {
 
     /** The URL of the line that says that it is ready. */
     String awaitReady() throws InterruptedException {
-        return awaitLine("ready ").substring("ready ".length());
+        String url = awaitLine("ready ").substring("ready ".length());
+        watch = ProcessWatch.ofServer(process, "the server at " + url, this::wholeOutput);
+        return url;
+    }
+
+    private String wholeOutput() {
+        try {
+            reader.join(5_000);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return String.join("\n", seen) + "\n" + String.join("\n", lines);
+    }
+
+    private void expectExit() {
+        if (watch != null) {
+            watch.expectExit();
+        }
     }
 
     /** The first line from here on that begins so or has it somewhere. */
@@ -77,11 +98,13 @@ final class ServerProcess implements AutoCloseable {
 
     /** As kill -9 does. */
     void kill() {
+        expectExit();
         process.destroyForcibly().onExit().join();
     }
 
     /** As SIGTERM does; its exit status. */
     int terminate() throws InterruptedException {
+        expectExit();
         process.toHandle().destroy(); // Process.destroy() would close our end of its output too
         return awaitEnd();
     }
@@ -95,6 +118,7 @@ final class ServerProcess implements AutoCloseable {
 
     @Override
     public void close() {
+        expectExit();
         process.destroyForcibly();
     }
 }

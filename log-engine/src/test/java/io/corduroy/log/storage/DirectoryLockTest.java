@@ -64,7 +64,8 @@ class DirectoryLockTest {
                         java, "-cp", System.getProperty("java.class.path"), Probe.class.getName(), directory.toString())
                 .start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).isZero();
+        String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(errors).isZero();
         return printed;
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.faults;
 
+import io.corduroy.harness.ProcessWatch;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class ClientProcess implements AutoCloseable {
 
     private final Process process;
+    private final ProcessWatch watch;
     private final List<String> lines = new ArrayList<>(); // guarded by itself
 
     /**
@@ -52,6 +54,18 @@ public final class ClientProcess implements AutoCloseable {
         Thread reader = new Thread(this::read, "client-output-" + process.pid());
         reader.setDaemon(true);
         reader.start();
+        watch = ProcessWatch.ofProgram(process, program.getSimpleName(), () -> outputAfter(reader));
+    }
+
+    private String outputAfter(Thread reader) {
+        try {
+            reader.join(5_000);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        synchronized (lines) {
+            return String.join("\n", lines);
+        }
     }
 
     private void read() {
@@ -165,12 +179,14 @@ public final class ClientProcess implements AutoCloseable {
 
     /** {@code kill -9}. */
     public void kill() throws InterruptedException {
+        watch.expectExit();
         process.destroyForcibly();
         process.waitFor();
     }
 
     @Override
     public void close() {
+        watch.expectExit();
         if (process.isAlive()) {
             process.destroyForcibly().onExit().join();
         }

@@ -12,6 +12,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -74,10 +75,10 @@ class AutoAcknowledgeExitTest {
                                 url,
                                 style)
                         .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start();
                 try {
-                    assertThat(process.waitFor()).isEqualTo(CONSUMED_ALL);
+                    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                    assertThat(process.waitFor()).as(output).isEqualTo(CONSUMED_ALL);
                 } finally {
                     process.destroyForcibly();
                 }

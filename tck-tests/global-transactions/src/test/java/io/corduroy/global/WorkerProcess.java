@@ -2,6 +2,7 @@ package io.corduroy.global;
 
 import io.corduroy.global.CrashPoint.Victim;
 import io.corduroy.harness.BrokerProcess;
+import io.corduroy.harness.ProcessWatch;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class WorkerProcess implements AutoCloseable {
 
     private static final int RECOVERIES_AT_MOST = 3;
+    /** The status with which a worker halts at its crash point. */
+    private static final int PLANNED_CRASH = 137;
 
     private final Path directory;
     private final List<String> urls;
@@ -55,7 +58,7 @@ final class WorkerProcess implements AutoCloseable {
         input = started.outputWriter(StandardCharsets.UTF_8);
         String first = hear();
         if (!first.equals("ready")) {
-            throw new IOException("the worker says " + first + "; see " + directory.resolve("worker.log"));
+            throw new IOException("the worker says " + first + "; its log ends:\n" + tail());
         }
     }
 
@@ -92,7 +95,7 @@ final class WorkerProcess implements AutoCloseable {
                 return;
             }
         }
-        throw new IOException("the worker does not recover; see " + directory.resolve("worker.log"));
+        throw new IOException("the worker does not recover; its log ends:\n" + tail());
     }
 
     private void tell(String line) throws IOException {
@@ -117,10 +120,17 @@ final class WorkerProcess implements AutoCloseable {
             Files.writeString(
                     directory.resolve("worker.log"), line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
-        if (process != null) {
-            process.onExit().join(); // its output has ended: so will it
+        // Its output has ended: so will it.
+        int status = Objects.requireNonNull(process).onExit().join().exitValue();
+        if (status != PLANNED_CRASH) {
+            throw new IOException(
+                    "the worker exited unexpectedly with status " + status + "; its log ends:\n" + tail());
         }
         return "died";
+    }
+
+    private String tail() {
+        return ProcessWatch.tail(directory.resolve("worker.log"));
     }
 
     /** Ends the process. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Corduroy server in a child process on a fixed loopback port, or an address elsewhere, started with this build's classes by the command
  * that an operator types. {@link #kill()} is {@code kill -9}; a started process is killed when this VM ends.
+ * A server that exits by itself after it was ready fails the running test.
  *
  * <p>Use from one thread at a time.
  */
@@ -26,6 +27,7 @@ public final class BrokerProcess implements AutoCloseable {
 
     private static final String SERVER = "io.corduroy.cli.Main";
     private static final long READY_TIMEOUT_MS = 60_000;
+    private static final long DRAIN_TIMEOUT_MS = 5_000;
 
     private final String mainClass;
     private final Path dataDirectory;
@@ -35,6 +37,7 @@ public final class BrokerProcess implements AutoCloseable {
     private final List<String> jvmOptions;
     private final List<String> serverOptions;
     private @Nullable Process process;
+    private @Nullable ProcessWatch watch;
     private @Nullable String classPath;
     private int starts;
 
@@ -150,7 +153,9 @@ public final class BrokerProcess implements AutoCloseable {
      */
     public long start() throws IOException {
         long startedNs = System.nanoTime();
-        awaitReady(launch());
+        Process started = launch();
+        Thread reader = awaitReady(started);
+        watch = ProcessWatch.ofServer(started, "the server on " + dataDirectory, () -> tailAfter(reader));
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNs);
     }
 
@@ -176,6 +181,7 @@ public final class BrokerProcess implements AutoCloseable {
         if (process != null && process.isAlive()) {
             throw new IllegalStateException("broker process " + process.pid() + " is running already");
         }
+        expectExit();
         List<String> command = new ArrayList<>(enter);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions);
@@ -201,6 +207,7 @@ public final class BrokerProcess implements AutoCloseable {
      * @throws InterruptedException if interrupted while waiting
      */
     public void kill() throws InterruptedException {
+        expectExit();
         Process victim = running();
         victim.destroyForcibly();
         victim.waitFor();
@@ -230,6 +237,7 @@ public final class BrokerProcess implements AutoCloseable {
      * @throws IOException if it takes longer; it is killed then
      */
     public int terminate(long timeoutMs) throws InterruptedException, IOException {
+        expectExit();
         Process leaving = running();
         leaving.destroy();
         if (!leaving.waitFor(timeoutMs, TimeUnit.MILLISECONDS)) {
@@ -242,26 +250,35 @@ public final class BrokerProcess implements AutoCloseable {
 
     @Override
     public void close() {
+        expectExit();
         Process last = process;
         if (last != null && last.isAlive()) {
             last.destroyForcibly().onExit().join();
         }
     }
 
+    /** Allows the running server to exit by itself, as it does when all its partitions have failed. */
+    public void expectExit() {
+        if (watch != null) {
+            watch.expectExit();
+        }
+    }
+
     private Process running() {
         Process current = process;
         if (current == null || !current.isAlive()) {
-            throw new IllegalStateException("the broker process is not running");
+            throw new IllegalStateException("the broker process is not running; the end of its log:\n" + tail());
         }
         return current;
     }
 
-    private void awaitReady(Process started) throws IOException {
+    /** Returns the thread that copies the output. */
+    private Thread awaitReady(Process started) throws IOException {
         CompletableFuture<Boolean> ready = new CompletableFuture<>();
-        readOutput(started, ready);
+        Thread reader = readOutput(started, ready);
         try {
             if (ready.get(READY_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                return;
+                return reader;
             }
         } catch (TimeoutException e) {
             started.destroyForcibly();
@@ -275,10 +292,11 @@ public final class BrokerProcess implements AutoCloseable {
                 "start " + starts + " of the server on " + dataDirectory + " failed; the end of its log:\n" + tail());
     }
 
-    private void readOutput(Process started, CompletableFuture<Boolean> ready) {
+    private Thread readOutput(Process started, CompletableFuture<Boolean> ready) {
         Thread reader = new Thread(() -> copyOutput(started, ready), "broker-output-" + started.pid());
         reader.setDaemon(true);
         reader.start();
+        return reader;
     }
 
     /** Copies what the server says to its log file; completes {@code ready} with whether it said the word. */
@@ -300,12 +318,16 @@ public final class BrokerProcess implements AutoCloseable {
         }
     }
 
-    private String tail() {
+    private String tailAfter(Thread reader) {
         try {
-            List<String> lines = Files.readAllLines(log);
-            return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
-        } catch (IOException e) {
-            return "(no log: " + e.getMessage() + ")";
+            reader.join(DRAIN_TIMEOUT_MS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
+        return tail();
+    }
+
+    private String tail() {
+        return ProcessWatch.tail(log);
     }
 }

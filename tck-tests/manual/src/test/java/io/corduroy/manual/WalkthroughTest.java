@@ -2,6 +2,7 @@ package io.corduroy.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.harness.ProcessWatch;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ class WalkthroughTest {
     private Path folder;
     private final Path logs;
     private final List<Process> processes = new ArrayList<>();
+    private final List<ProcessWatch> watches = new ArrayList<>();
     private Path bin = Checkout.ROOT.resolve("jms-provider/cli/target");
     private String asUser = "";
 
@@ -45,6 +47,7 @@ class WalkthroughTest {
 
     @AfterEach
     void stopProcesses() throws InterruptedException {
+        watches.forEach(ProcessWatch::expectExit);
         for (Process process : processes) {
             process.destroyForcibly().waitFor();
         }
@@ -162,6 +165,7 @@ class WalkthroughTest {
                     .as("the server exited: %s", Files.readString(server.errors()))
                     .isFalse();
         }
+        watches.add(ProcessWatch.ofServer(server.process(), step.command(), () -> ProcessWatch.tail(server.errors())));
         String ready = Files.readString(server.output()).strip();
         assertThat(step.output()).containsExactly(ready.replaceFirst("\\d+$", "9750"));
         return ready.substring("ready ".length());

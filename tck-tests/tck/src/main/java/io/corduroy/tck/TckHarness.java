@@ -1,5 +1,6 @@
 package io.corduroy.tck;
 
+import io.corduroy.harness.ProcessWatch;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,8 +63,8 @@ final class TckHarness {
                     throw new IOException("the tests do not end; see " + places.get(i));
                 }
                 if (processes.get(i).exitValue() != 0) {
-                    throw new IOException("the process of the tests failed; see "
-                            + places.get(i).resolve("log"));
+                    throw new IOException("the process of the tests failed:\n"
+                            + ProcessWatch.tail(places.get(i).resolve("log")));
                 }
                 try (var lines = Files.lines(places.get(i).resolve(RESULTS))) {
                     lines.map(TckResult::of).forEach(results::add);

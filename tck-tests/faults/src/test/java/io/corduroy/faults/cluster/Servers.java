@@ -116,7 +116,12 @@ public final class Servers implements AutoCloseable {
         return nodes.get(node - 1).start();
     }
 
-    /** As {@code kill -9}; harmless if it has ended by itself. */
+    /** Allows a node to exit by itself until its next start. */
+    void expectExit(int node) {
+        nodes.get(node - 1).expectExit();
+    }
+
+    /** As {@code kill -9}. */
     public void kill(int node) {
         nodes.get(node - 1).close();
     }

@@ -180,7 +180,10 @@ final class Storm implements AutoCloseable {
             case SLOW -> disturb(victim, BadWays.Kind.LATE);
             case LOSSY -> disturb(victim, BadWays.Kind.LOSSY);
             case DISK_FULL -> disks.get(victim - 1).fill();
-            case DISK_FAILED -> disks.get(victim - 1).fail();
+            case DISK_FAILED -> {
+                servers.expectExit(victim);
+                disks.get(victim - 1).fail();
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.servers;
 
+import io.corduroy.harness.ProcessWatch;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -39,6 +40,7 @@ final class ServerProcess implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private @Nullable Process process;
+    private @Nullable ProcessWatch watch;
     private int builds;
     /** What has to be served: GlassFish serves at its start what it remembers, until it looks. */
     private String build = NONE;
@@ -86,7 +88,9 @@ final class ServerProcess implements AutoCloseable {
                 .redirectInput(new File("/dev/null"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("JAVA_TOOL_OPTIONS", QUICK_TO_START);
-        process = builder.start();
+        Process started = builder.start();
+        process = started;
+        watch = ProcessWatch.ofServer(started, "the application server", () -> ProcessWatch.tail(log));
         if (!awaitServed(build, READY_MS)) {
             close();
             throw new IOException("the server does not serve " + probe + "; its log is " + log);
@@ -161,6 +165,9 @@ final class ServerProcess implements AutoCloseable {
         Process script = process;
         if (script == null) {
             return;
+        }
+        if (watch != null) {
+            watch.expectExit();
         }
         List<ProcessHandle> all = withDescendants(script);
         all.forEach(ProcessHandle::destroyForcibly);
