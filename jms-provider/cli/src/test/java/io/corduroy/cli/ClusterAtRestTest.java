@@ -9,7 +9,9 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
 import io.corduroy.transport.LocalPorts;
+import jakarta.jms.JMSConsumer;
 import jakarta.jms.JMSContext;
+import jakarta.jms.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -331,6 +333,37 @@ class ClusterAtRestTest {
             later.createProducer().send(later.createQueue("kept"), "hello");
         }
         consume("kept", 3);
+    }
+
+    @Test
+    void aConnectionGoesOnWithAnEmptyDirectoryButAcknowledgesNothingNew() throws Exception {
+        start(alone(1));
+        String url = "corduroy://127.0.0.1:" + clientPorts.get(0) + "?reconnectTimeoutMs=-1";
+        try (JMSContext old = new CorduroyConnectionFactory(url).createContext(JMSContext.CLIENT_ACKNOWLEDGE)) {
+            JMSConsumer consumer = old.createConsumer(old.createQueue("orders"));
+            old.createProducer().send(old.createQueue("orders"), "lost");
+            Message held = consumer.receive();
+            old.stop();
+            stop(1);
+            start(alone(2)); // on another port, so that the new message is there before the client returns
+            send("orders", 1);
+            stop(2);
+            start(alone(2).with("listen.address", "127.0.0.1:" + clientPorts.get(0), "test"));
+
+            held.acknowledge();
+
+            old.start();
+            assertThat(consumer.receiveBody(String.class, 20_000)).isEqualTo("hello");
+            old.acknowledge();
+        }
+        assertNoOrders(new CorduroyConnectionFactory(url));
+    }
+
+    private static void assertNoOrders(CorduroyConnectionFactory factory) {
+        try (JMSContext context = factory.createContext()) {
+            assertThat(context.createConsumer(context.createQueue("orders")).receiveNoWait())
+                    .isNull();
+        }
     }
 
     @Test

@@ -150,11 +150,12 @@ final class Acknowledgments {
         consumer.window.onAcknowledgmentSent(count);
         boolean patient = outright && pending.isPatient() && !consumer.window.needsConfirmations();
         int[] sent = {0};
+        int replacements = consumer.replacements();
         BooleanSupplier answered = () -> {
             consumer.window.onAcknowledgmentAnswered(count);
             boolean doubtful = pending.isDoubtful;
             if (outright) {
-                doubtful |= consumer.onAcknowledgmentDone(ranges);
+                doubtful |= consumer.replacements() == replacements && consumer.onAcknowledgmentDone(ranges);
                 registry.removeIfDone(consumer);
             }
             credits.grantAll(consumer.id(), false);
@@ -166,8 +167,18 @@ final class Acknowledgments {
                 tx.isPresent() ? Repetition.OF_TRANSACTION : Repetition.REPEATED,
                 id -> {
                     sent[0]++;
+                    boolean replaced = consumer.replacements() != replacements; // while this waited for a link
+                    if (replaced && outright) {
+                        consumer.onFormerAcknowledged(ranges);
+                    }
                     return new ClientFrame.Acknowledge(
-                            consumer.partition(), id, session.id, consumer.wireId(), number, ranges, patient);
+                            consumer.partition(),
+                            id,
+                            session.id,
+                            consumer.wireId(),
+                            number,
+                            replaced ? List.of() : ranges,
+                            patient);
                 },
                 Completion.of(
                         done -> {

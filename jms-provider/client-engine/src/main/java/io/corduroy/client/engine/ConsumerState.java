@@ -38,6 +38,8 @@ final class ConsumerState {
     /** Held of a destination of the same name that was deleted since. */
     private final LaneRangeSet ofFormer = new LaneRangeSet();
 
+    private int replacements;
+
     private final DoubtfulDeliveries doubtful = new DoubtfulDeliveries();
 
     /** Delivered, not given back, and its acknowledgment not confirmed; for a browser: everything it was given. */
@@ -360,7 +362,23 @@ final class ConsumerState {
         releases.forEach(release -> release.ranges.removeAll(release.ranges.toList()));
         unclaimed.clear();
         twice.clear();
-        pending.values().forEach(each -> each.ranges.clear());
+        for (PendingAcknowledgment each : pending.values()) {
+            if (!each.transacted) {
+                onFormerAcknowledged(each.ranges.toList());
+            }
+            each.ranges.clear();
+        }
+        replacements++;
+    }
+
+    /** How often {@link #onDestinationReplaced} was called: sequences from before a change name other messages. */
+    int replacements() {
+        return replacements;
+    }
+
+    /** The application acknowledged these before the replacement, so their next acknowledgment is of the new messages. */
+    void onFormerAcknowledged(List<LaneRange> ranges) {
+        ofFormer.removeAll(ranges);
     }
 
     /** Each is acknowledged or given back once, and the former one of a number came first. */

@@ -34,6 +34,7 @@ final class DestinationState {
     State state = State.CLOSED;
     int id;
     private int idOfHome;
+    private boolean logReplaced;
     /** At home: the settings of what is spread, empty if it is not. */
     private Map<String, String> settings = Map.of();
 
@@ -133,9 +134,14 @@ final class DestinationState {
         home.lookAgain();
     }
 
-    /** Whether it was deleted since it was opened last, and made again. */
+    /** Its partition has a new log, in which the same IDs and sequences name other things. */
+    void onLogReplaced() {
+        logReplaced = true;
+    }
+
+    /** Whether it was deleted or lost since it was opened last, and made again. */
     boolean isReplacedBy(int newId) {
-        return id != 0 && id != newId;
+        return id != 0 && (id != newId || logReplaced);
     }
 
     void onOpened(int newId, Map<String, String> newSettings) {
@@ -143,6 +149,7 @@ final class DestinationState {
             settings = Map.of();
         }
         id = newId;
+        logReplaced = false;
         idOfHome = home.id;
         state = State.OPEN;
         onSettings(newSettings);

@@ -44,6 +44,9 @@ final class Registry {
     /** Consumers whose number in frames is not their own. */
     private final Map<Integer, ConsumerState> byWireId = new LinkedHashMap<>();
 
+    /** By partition; an image names none while a partition has no first leader. */
+    private final Map<Integer, Long> logIds = new TreeMap<>();
+
     private int lastWireId = Integer.MAX_VALUE;
 
     private MetadataImage image = new MetadataImage(-1, List.of());
@@ -60,6 +63,12 @@ final class Registry {
 
     void onImage(MetadataImage newer) {
         image = newer;
+        for (PartitionInfo info : newer.partitions()) {
+            Long before = info.logId() == 0 ? null : logIds.put(info.partition(), info.logId());
+            if (before != null && before != info.logId()) { // the broker has started again without its data
+                destinationsOn(info.partition()).forEach(DestinationState::onLogReplaced);
+            }
+        }
     }
 
     List<Integer> partitions() {
