@@ -194,8 +194,9 @@ public enum DestinationSetting {
     /** {@link DestinationSettings#layout()}. */
     LAYOUT(
             "layout",
-            "even, a list of log partitions such as 2,5,5, or empty",
-            "The log that holds each partition of a new queue or stream. even: the least used logs. Empty: the name decides."
+            "even, gathered, hashed, a list of log partitions such as 2,5,5, or empty",
+            "The log that holds each partition of a new destination. even: the least used logs. gathered: log 1, for a topic."
+                    + " hashed: the name decides. Empty: gathered for topics that routing uses, otherwise hashed."
                     + " Requires cluster level 2.",
             DestinationSettings::layout,
             (text, draft) -> {

@@ -23,6 +23,21 @@ public record ShareLayout(List<Integer> partitions, int writable, String id) {
     /** The value of the setting that asks for the least used log partitions. */
     public static final String EVEN = "even";
 
+    /** The value of the setting that puts a topic on {@link #GATHERING_PARTITION}, with the other topics of its patterns. */
+    public static final String GATHERED = "gathered";
+
+    /** The value of the setting that places a destination by its name, even if it would be gathered. */
+    public static final String HASHED = "hashed";
+
+    /** The log partition of gathered topics. */
+    public static final int GATHERING_PARTITION = 1;
+
+    /** The recorded layout of a gathered topic. Its ID is constant, so that clients continue if it is created again. */
+    public static final ShareLayout OF_GATHERED = new ShareLayout(List.of(GATHERING_PARTITION), 1, "0");
+
+    /** The settings with which a connection that has routing on opens a topic at its home. */
+    public static final Map<String, String> GATHERING_REQUEST = Map.of("layout", GATHERED);
+
     /** The argument by which an administrative request to a partition names a share. */
     public static final String SHARE_ARGUMENT = "share";
 
@@ -60,7 +75,7 @@ public record ShareLayout(List<Integer> partitions, int writable, String id) {
 
     /** The log partitions that a valid value of the setting lists. */
     public static List<Integer> partitionsIn(String text) {
-        return text.isEmpty() || text.equals(EVEN)
+        return isKeyword(text)
                 ? List.of()
                 : Arrays.stream(text.split("@", -1)[0].split(",", -1))
                         .map(Integer::valueOf)
@@ -83,7 +98,11 @@ public record ShareLayout(List<Integer> partitions, int writable, String id) {
     }
 
     static boolean isValid(String text) {
-        return text.isEmpty() || text.equals(EVEN) || TEXT.matcher(text).matches();
+        return isKeyword(text) || TEXT.matcher(text).matches();
+    }
+
+    private static boolean isKeyword(String text) {
+        return text.isEmpty() || text.equals(EVEN) || text.equals(GATHERED) || text.equals(HASHED);
     }
 
     /** This layout as a value of the setting. */

@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The syntax that ActiveMQ Classic defines. */
-interface ClassicCases extends WildcardCases {
+interface ClassicCases extends WildcardCases, GroupCases {
+    @Override
+    RoutingClient client();
 
     @Test
     default void everyConsumerQueueGetsTheVirtualTopicsMessagesFromItsCreationOn() throws Exception {

@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.transaction.xa.XAResource;
-import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Test;
 
 /** The cases of both brokers, and Corduroy's own, through a {@code tcp://} URL. {@code -Drouting.url} names a running server instead. */
@@ -79,6 +78,11 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
         Map<String, String> named = new HashMap<>(arguments);
         named.replaceAll((key, value) -> value.replace("$", client.word));
         return ((AdminConnection) client.connection).administer(verb, named);
+    }
+
+    @Test
+    void asynchronousSendsKeepAGroupsOrderAcrossTopics() throws Exception {
+        aGroupKeepsItsOrderAcrossTopics(GroupedOrders.Sending.ASYNCHRONOUS);
     }
 
     @Test
@@ -305,22 +309,5 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
         }
         administer(AdminVerb.QUEUE_DELETE, Map.of("name", "Consumer.A.VirtualTopic.$"));
         assertThat(administer(AdminVerb.SUBSCRIPTION_LIST, topic)).isEmpty();
-    }
-
-    private record Branch(String name) implements Xid {
-        @Override
-        public int getFormatId() {
-            return 1;
-        }
-
-        @Override
-        public byte[] getGlobalTransactionId() {
-            return name.getBytes(StandardCharsets.UTF_8);
-        }
-
-        @Override
-        public byte[] getBranchQualifier() {
-            return new byte[] {1};
-        }
     }
 }

@@ -7,6 +7,7 @@ import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.TopicGathering;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.ClusterLevel;
@@ -78,7 +79,11 @@ final class DestinationVerbs {
         Map<String, String> settings = layouts.forCreation(
                 name, asked.request().settings(), asked.link().protocolVersion());
         requireValid(name, settings);
-        journal.createDestination(name, 0, forLevel(settings));
+        journal.createDestination(
+                name,
+                0,
+                TopicGathering.settingsFor(
+                        name, forLevel(settings), asked.link().protocolVersion(), state, journal));
         journal.doneWhenApplied(asked.link(), asked.requestId());
     }
 
@@ -140,7 +145,7 @@ final class DestinationVerbs {
         boolean sameCount = partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()))
                 && destination.settings().layout().equals(ShareLayout.textIn(settings));
         if (asked.link().isInternal()
-                && destination.isQueue()
+                && !destination.settings().stream()
                 && changes.containsKey(DestinationSetting.PARTITIONS.key())
                 && changes.size() == 1
                 && (sameCount || !placement.isHere(destination.name()))) {
@@ -157,7 +162,9 @@ final class DestinationVerbs {
         } else if (asked.address().given() && destination.settings().stream() && placement.isHome(destination.name())) {
             layouts.widen(destination, changes);
             journal.doneWhenApplied(asked.link(), asked.requestId());
-        } else if (asked.link().isInternal() && destination.isQueue() && journal.level() >= ClusterLevel.L2) {
+        } else if (asked.link().isInternal()
+                && !destination.settings().stream()
+                && journal.level() >= ClusterLevel.L2) {
             deletions.replace(
                     destination,
                     layouts.forReplacement(destination, forLevel(changes)),
@@ -173,7 +180,7 @@ final class DestinationVerbs {
     }
 
     private void announceRepartitioning(Asked asked, Destination queue) throws Refused {
-        Optional<String> ids = fence.immovableIds(queue);
+        Optional<String> ids = fence.immovable(queue);
         if (ids.isPresent()) {
             throw new Refused(ErrorCode.IN_USE, queue.name() + " has " + ids.get());
         }

@@ -54,6 +54,9 @@ final class LayoutChanges {
         if (!placement.isHere(name)) {
             throw new InvalidArgumentException(name + " must be created on partition " + placement.partitionOf(name));
         }
+        if (name.kind().isQueue() && ShareLayout.textIn(given).equals(ShareLayout.GATHERED)) {
+            throw new InvalidArgumentException(name + " cannot be gathered: that layout is for topics");
+        }
         Map<String, String> settings = new LinkedHashMap<>(given);
         List<Integer> listed = listedIn(given);
         int count = Integer.parseInt(
@@ -79,8 +82,11 @@ final class LayoutChanges {
         return settings;
     }
 
-    /** All settings of the queue that replaces one. */
+    /** All settings of the queue or topic that replaces one. */
     Map<String, String> forReplacement(Destination queue, Map<String, String> changes) throws InvalidArgumentException {
+        if (journal.level() < ClusterLevel.L3 && ShareLayout.textIn(changes).equals(ShareLayout.GATHERED)) {
+            throw new InvalidArgumentException(ClusterLevel.required("gathering a topic", ClusterLevel.L3));
+        }
         Map<String, String> settings = queue.settings().toMap();
         settings.remove(LAYOUT);
         settings.putAll(changes);

@@ -10,6 +10,7 @@ import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.TopicGathering;
 import io.corduroy.broker.destination.WildcardTopics;
 import io.corduroy.broker.group.GroupCoordinator;
 import io.corduroy.broker.journal.Journal;
@@ -24,6 +25,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.KeptCommand;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -225,7 +227,11 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
                 journal.createShare(name, ofHome);
             }
         } else if (command.create() && (temporary || config.autoCreate() || client.instance.isInternal())) {
-            journal.createDestination(name, temporary ? client.client().number() : 0, Map.of());
+            Map<String, String> given = settings.equals(ShareLayout.GATHERING_REQUEST) ? settings : Map.of();
+            journal.createDestination(
+                    name,
+                    temporary ? client.client().number() : 0,
+                    TopicGathering.settingsFor(name, given, client.link.protocolVersion(), state, journal));
         }
     }
 

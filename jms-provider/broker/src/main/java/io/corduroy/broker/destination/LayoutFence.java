@@ -108,12 +108,20 @@ public final class LayoutFence {
                     "too many partitioned queues are being opened; try again");
         } else {
             // After the restart of an in-memory broker, a client may reach a share before the home.
-            boolean createsHome = mayCreate
-                    && idOf(command.settings()).isEmpty()
-                    && isSameLayout(journal.configured(command.destination()).toMap(), command.settings());
+            boolean createsHome = mayCreate && (isGathered(command) || hasConfiguredLayout(command));
             openings.add(new Opening(link, command, createsHome, open));
             shell.continueSoon();
         }
+    }
+
+    private static boolean isGathered(ClientFrame.OpenDestination command) {
+        return command.destination().kind() == DestinationName.Kind.TOPIC
+                && ShareLayout.textIn(command.settings()).equals(ShareLayout.OF_GATHERED.text());
+    }
+
+    private boolean hasConfiguredLayout(ClientFrame.OpenDestination command) {
+        return idOf(command.settings()).isEmpty()
+                && isSameLayout(journal.configured(command.destination()).toMap(), command.settings());
     }
 
     private boolean needsConfirmation(ClientFrame.OpenDestination command) {
@@ -288,11 +296,19 @@ public final class LayoutFence {
         if (disturbed) {
             return Optional.of("been used during the change; try again");
         }
-        return replacing || isAnnounced ? immovableIds(destination) : Optional.empty();
+        return replacing || isAnnounced ? immovable(destination) : Optional.empty();
+    }
+
+    /** What a destination has that cannot follow it to another partition. */
+    public Optional<String> immovable(Destination destination) {
+        boolean awaited = state.routes().wildcardsOf(destination).stream().anyMatch(each -> each.waitingCount() > 0);
+        return awaited && !destination.isOnlyLayoutOn(placement.partition())
+                ? Optional.of("a wildcard subscription with a backlog, which later messages would overtake")
+                : immovableIds(destination);
     }
 
     /** IDs of ungrouped messages stay at the home. Those of a group would have to follow it to another partition. */
-    public Optional<String> immovableIds(Destination queue) {
+    private Optional<String> immovableIds(Destination queue) {
         boolean mayBeGrouped = !placement.isHome(queue.name()) || queue.hasHadGroups();
         return state.hasDuplicateIds(queue, true) || (mayBeGrouped && state.hasDuplicateIds(queue, false))
                 ? Optional.of(

@@ -21,6 +21,10 @@ public final class Placement {
         this.shell = shell;
     }
 
+    int partition() {
+        return partition;
+    }
+
     public boolean isHere(DestinationName name) {
         return partitionOf(name) == partition;
     }
@@ -46,7 +50,10 @@ public final class Placement {
     public static Optional<String> versionProblem(Destination destination, int protocolVersion) {
         return destination.hasLayout() && protocolVersion < ProtocolVersion.V2
                 ? Optional.of(destination.name()
-                        + " has a partition layout that this client cannot address; upgrade the client")
+                        + " has a partition layout that this client cannot address; upgrade the client"
+                        + (destination.settings().layout().equals(ShareLayout.OF_GATHERED.text())
+                                ? ", or give the topic the layout \"hashed\""
+                                : ""))
                 : Optional.empty();
     }
 

@@ -33,6 +33,13 @@ final class NewLayouts {
         }
         String requested = ShareLayout.textIn(settings);
         settings.remove(LAYOUT);
+        if (requested.equals(ShareLayout.GATHERED) && !stream && needsGathering(name, level, shell)) {
+            settings.put(LAYOUT, ShareLayout.OF_GATHERED.text());
+            return;
+        }
+        if (requested.equals(ShareLayout.GATHERED) || requested.equals(ShareLayout.HASHED)) {
+            requested = "";
+        }
         int count = Integer.parseInt(settings.getOrDefault(PARTITIONS, "1").strip());
         if (requested.isEmpty() && !stream && count > shell.hashModulus()) {
             LOG.warn(
@@ -57,6 +64,14 @@ final class NewLayouts {
                 .toList();
         settings.put(PARTITIONS, String.valueOf(count));
         settings.put(LAYOUT, new ShareLayout(partitions, count, id).text());
+    }
+
+    /** A topic whose name hashes to the right partition does without a layout. */
+    private static boolean needsGathering(DestinationName name, int level, Effects shell) {
+        return name.kind() == DestinationName.Kind.TOPIC
+                && level >= ClusterLevel.L3
+                && shell.forwarder().isPresent()
+                && shell.partitionOf(name) != ShareLayout.GATHERING_PARTITION;
     }
 
     private static List<Integer> candidates(DestinationName name, String requested, int count, Effects shell) {

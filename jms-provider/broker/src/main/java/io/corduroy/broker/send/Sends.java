@@ -56,6 +56,7 @@ public final class Sends {
     private final Confirmations confirmations;
     private final LargeSends large;
     private final Appends appends;
+    private final PatternGroups patternGroups;
 
     public Sends(
             int partition,
@@ -78,6 +79,7 @@ public final class Sends {
         this.transactions = transactions;
         this.quotas = new Quotas(state, journal, depths);
         this.appends = new Appends(partition, config, state, journal, deletions, quotas, limits);
+        this.patternGroups = new PatternGroups(partition, state, journal);
         this.large = new LargeSends(partition, config, journal, clients, limits);
         this.confirmations = new Confirmations((side, first, last) -> {
             AttachedClient client = clients.find(side.producer.client().instance());
@@ -247,11 +249,13 @@ public final class Sends {
         }
         large.onAccepted(side, send);
         quotas.onAppended(destination, bytes);
+        patternGroups.warnIfApart(send, destination);
     }
 
     /**
      * Where somebody durable waits for it, its pieces are, or something that its session has sent there before may still be. In
-     * a transaction also what nobody durable waits for: it is whole or not at all, and outlives what it outlives.
+     * a transaction also what nobody durable waits for: it is whole or not at all, and outlives what it outlives. A group that
+     * a pattern collects from several topics uses this log for all of them, because the two logs have no common order.
      */
     private LogKind logFor(ProducerProgress side, Send send, Destination destination) {
         boolean durable = isStored(send, destination)
@@ -259,6 +263,7 @@ public final class Sends {
                         || state.routes().any(destination, Destination::keepsPersistentMessages)
                         || send.pieces() > 0
                         || send.transaction() != 0
+                        || patternGroups.includes(send, destination)
                         || staysInLog(side, destination, send.transaction()));
         return durable ? LogKind.DURABLE : LogKind.TRANSIENT;
     }

@@ -107,7 +107,7 @@ final class Lanes {
                 : countWanting(destination, laneNumber, sender, message, logId);
         append(destination, laneNumber, position, index, recordBytes, expirationMs, needers);
         indexTime(destination, message, recordBytes);
-        for (Destination wildcard : routes.onArrival(destination)) {
+        for (Destination wildcard : wildcardsEntered(destination)) {
             enqueue(wildcard, laneNumber, position, index, recordBytes, expirationMs, sender, message, logId);
         }
     }
@@ -142,9 +142,18 @@ final class Lanes {
                 message.expirationMs(),
                 needers);
         indexTime(destination, null, message.recordBytes());
-        for (Destination wildcard : routes.onArrival(destination)) {
+        for (Destination wildcard : wildcardsEntered(destination)) {
             enqueue(wildcard, message);
         }
+    }
+
+    /** A wildcard topic may have groups once a topic that has them feeds it. */
+    private List<Destination> wildcardsEntered(Destination destination) {
+        List<Destination> wildcards = routes.onArrival(destination);
+        if (destination.hasHadGroups()) {
+            wildcards.forEach(Destination::onGroup);
+        }
+        return wildcards;
     }
 
     private static void indexTime(Destination destination, @Nullable MessageRecord message, int recordBytes) {

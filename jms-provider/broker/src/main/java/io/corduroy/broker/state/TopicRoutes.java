@@ -104,6 +104,11 @@ public final class TopicRoutes {
         return found;
     }
 
+    /** Whether a wildcard topic matches the name of a topic, which need not exist. */
+    public boolean hasPatternFor(DestinationName topic) {
+        return wildcards.values().stream().anyMatch(pattern -> pattern.matches(topic.name()));
+    }
+
     /** Whether a destination, or a wildcard topic that matches it, passes a test. */
     public boolean any(Destination destination, Predicate<Destination> test) {
         if (test.test(destination)) {

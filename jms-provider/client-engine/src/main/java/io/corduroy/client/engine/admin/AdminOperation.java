@@ -215,7 +215,7 @@ public final class AdminOperation {
     /**
      * Returns the settings at a destination's home. The empty alteration proves its leadership and cancels announced changes.
      *
-     * @param create whether to create a missing queue first
+     * @param create whether to create a missing queue, or gathered topic, first
      */
     public void confirmHome(DestinationName name, boolean create) {
         Share home = steps.homeOf(name);
@@ -224,11 +224,14 @@ public final class AdminOperation {
                 name.kind().isQueue() ? AdminVerb.QUEUE_ALTER : AdminVerb.TOPIC_ALTER,
                 Steps.named(name),
                 altered -> steps.statHome(name, found -> steps.finish(List.of(found.settings()))));
-        if (create && name.kind() == DestinationName.Kind.QUEUE) {
+        boolean queue = name.kind() == DestinationName.Kind.QUEUE;
+        if (create && !name.kind().isTemporary()) {
             steps.askEach(
                     List.of(home),
-                    AdminVerb.QUEUE_CREATE,
-                    Steps.named(name),
+                    queue ? AdminVerb.QUEUE_CREATE : AdminVerb.TOPIC_CREATE,
+                    queue
+                            ? Steps.named(name)
+                            : Map.of(NAME, name.name(), DestinationSetting.LAYOUT.key(), ShareLayout.GATHERED),
                     Set.of(ErrorCode.DESTINATION_CONFLICT, ErrorCode.RESOURCE_EXHAUSTED, ErrorCode.INVALID_ARGUMENT),
                     created -> confirm.run());
         } else {

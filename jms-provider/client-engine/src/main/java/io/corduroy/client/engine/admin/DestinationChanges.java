@@ -8,6 +8,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,7 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
                     destination.name(),
                     "keeps its partitions: changing them without losing concurrent sends " + UPGRADE
                             + ", or stop its clients, delete it and create it again");
-        } else if (destination.name().kind().isQueue()) {
+        } else if (destination.name().kind().isQueue() || (count == 1 && isPlainTopic(destination))) {
             repartition(destination, count);
         } else {
             new Widening(
@@ -89,6 +90,12 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
                             () -> steps.stat(destination.name(), this::alterShares))
                     .start(destination, requestedLayout());
         }
+    }
+
+    private static boolean isPlainTopic(DestinationInfo topic) {
+        return topic.name().kind() == DestinationName.Kind.TOPIC
+                && !TopicPattern.isWildcardTopic(topic.name())
+                && !"true".equals(topic.settings().get(DestinationSetting.STREAM.key()));
     }
 
     /** Missing shares are created first, or one could later be created with the former settings. */
@@ -138,9 +145,9 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
                 queue.name(),
                 () -> steps.ask(
                         queue.home(),
-                        AdminVerb.QUEUE_ALTER,
+                        request.verb(),
                         unchanged,
-                        home -> steps.askEach(queue.others(), AdminVerb.QUEUE_ALTER, unchanged, rows -> then.run())));
+                        home -> steps.askEach(queue.others(), request.verb(), unchanged, rows -> then.run())));
     }
 
     /** If a client creates a share again meanwhile, the home refuses an unforced deletion; a forced one deletes the share again. */

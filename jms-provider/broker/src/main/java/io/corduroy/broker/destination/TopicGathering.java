@@ -1,0 +1,50 @@
+package io.corduroy.broker.destination;
+
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.routing.VirtualQueue;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Decides which new topics get the layout {@link ShareLayout#GATHERED}. Only a partition orders messages and assigns groups
+ * to consumers, so the topics of a pattern have to share one.
+ */
+public final class TopicGathering {
+    private static final String LAYOUT = DestinationSetting.LAYOUT.key();
+
+    private TopicGathering() {}
+
+    /**
+     * The settings to create a destination with.
+     *
+     * @param given the creator's settings; a connection with routing on asks for gathering
+     * @param protocolVersion the creator's; version 1 could not use a gathered topic
+     */
+    public static Map<String, String> settingsFor(
+            DestinationName name,
+            Map<String, String> given,
+            int protocolVersion,
+            PartitionState state,
+            Journal journal) {
+        boolean asked = ShareLayout.textIn(given).equals(ShareLayout.GATHERED);
+        if (!asked && given.containsKey(LAYOUT)) {
+            return given;
+        }
+        Map<String, String> settings = new LinkedHashMap<>(given);
+        settings.remove(LAYOUT);
+        if (name.kind() == DestinationName.Kind.TOPIC
+                && protocolVersion >= ProtocolVersion.V2
+                && journal.configured(name).layout().isEmpty()
+                && (asked
+                        || name.name().startsWith(VirtualQueue.TOPIC_PREFIX)
+                        || state.routes().hasPatternFor(name))) {
+            settings.put(LAYOUT, ShareLayout.GATHERED);
+        }
+        return settings;
+    }
+}
