@@ -48,7 +48,8 @@ record Build(Path root) {
                         Stream.of("node.partitions=3", "log.segment-size=8MiB"), Stream.of(settings))
                 .map(setting -> "--set=" + setting)
                 .toList();
-        BrokerProcess server = new BrokerProcess(data, List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"), options);
+        BrokerProcess server =
+                new BrokerProcess(data, List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), options);
         server.useJar(jar());
         return server;
     }

@@ -39,10 +39,7 @@ enum Release {
         Path built = root.resolve("built");
         if (!Files.exists(built)) {
             extractTo(root);
-            Files.writeString(
-                    root.resolve(".mvn/jvm.config"),
-                    " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
-                    StandardOpenOption.APPEND);
+            Files.writeString(root.resolve(".mvn/jvm.config"), " -XX:TieredStopAtLevel=1", StandardOpenOption.APPEND);
             Command.run(
                             root,
                             List.of(
