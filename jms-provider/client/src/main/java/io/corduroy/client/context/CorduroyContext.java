@@ -156,7 +156,8 @@ public class CorduroyContext implements JMSContext {
     public void close() {
         RuntimeExceptions.run(() -> {
             try {
-                if (!closed.get() && users.get() == 1) {
+                // In this order: a concurrent close of this context sets closed before it lowers the count.
+                if (users.get() == 1 && !closed.get()) {
                     connection.close(); // closes the session too, within one deadline
                 } else {
                     session.close();

@@ -30,6 +30,12 @@ class InterleavingsTest {
 
     private static final int INTERLEAVINGS = Integer.getInteger("interleavings", 40);
 
+    /** What a run must have exercised. The draws are random, so it goes on for a while if something is missing. */
+    private static final List<String> EXERCISED =
+            List.of("received", "cuts", "stops", "commit", "rollback", "recover", "acknowledge", "completions");
+
+    private static final int MAX_EXTRA_INTERLEAVINGS = 200;
+
     private final Map<String, LongAdder> counts = new ConcurrentSkipListMap<>();
 
     @TempDir
@@ -68,7 +74,7 @@ class InterleavingsTest {
                     startNode();
                 }
             };
-            for (int i = 0; i < INTERLEAVINGS; i++) {
+            for (int i = 0; i < INTERLEAVINGS || (only == null && lacksCoverage(i)); i++) {
                 long seed = only == null ? seeds.nextInt(1_000_000_000) : only;
                 List<String> violations = new Interleaving(seed, factory, undisturbed, world, counts).run();
                 assertThat(violations)
@@ -82,7 +88,10 @@ class InterleavingsTest {
             node.close();
         }
         System.out.println(INTERLEAVINGS + " interleavings: " + counts);
-        assertThat(counts.keySet())
-                .contains("received", "cuts", "stops", "commit", "rollback", "recover", "acknowledge", "completions");
+        assertThat(counts.keySet()).containsAll(EXERCISED);
+    }
+
+    private boolean lacksCoverage(int done) {
+        return done < INTERLEAVINGS + MAX_EXTRA_INTERLEAVINGS && !counts.keySet().containsAll(EXERCISED);
     }
 }
