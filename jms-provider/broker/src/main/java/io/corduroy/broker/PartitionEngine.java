@@ -51,6 +51,7 @@ import io.corduroy.broker.timer.PartitionTimers;
 import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.broker.timer.RetentionMeasure;
 import io.corduroy.broker.timer.RetentionSweep;
+import io.corduroy.broker.timer.SelectorSweep;
 import io.corduroy.broker.transaction.InDoubtTransactions;
 import io.corduroy.broker.transaction.TransactionCoordinator;
 import io.corduroy.broker.transaction.Transactions;
@@ -193,13 +194,14 @@ public final class PartitionEngine {
         limits = new RequestLimits(partition, config, state, journal, clients);
         sends = new Sends(
                 partition, config, state, journal, deletions, placement, depths, transactions, clients, limits.memory);
-        Expiry expiry = new Expiry(state, journal, dispatcher, removals);
+        SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
+        Expiry expiry = new Expiry(state, journal, dispatcher, removals, selectors);
         port.use(expiry);
         deliveries = new Deliveries(state, journal, dispatcher, transactions, redelivery, clients);
         Subscriptions subscriptions = new Subscriptions(state, journal, deliveries, transactions);
         RetentionSweep retention = new RetentionSweep(partition, state, journal);
         RetentionMeasure measure = new RetentionMeasure(state, journal, port, dispatcher);
-        clockwork = new PartitionTimers(state, journal, redelivery, expiry, retention, measure);
+        clockwork = new PartitionTimers(state, journal, redelivery, selectors, expiry, retention, measure);
         replays = new ReplayService(state, journal, dispatcher, port, log);
         tables = new AdminTables(partition, state, dispatcher, log);
         TransactionTable transactionTable = new TransactionTable(partition, state, inDoubt);

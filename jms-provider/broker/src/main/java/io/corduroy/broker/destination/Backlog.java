@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** The number of messages that wait in a destination, with the settings that limit it. */
 record Backlog(DestinationName name, DestinationSettings settings, long count) {
     static Backlog of(Destination destination) {
-        return new Backlog(destination.name(), destination.settings(), destination.waitingCount());
+        return new Backlog(
+                destination.name(), destination.settings(), destination.waitingCount() - destination.discardingCount());
     }
 
     boolean isLimited() {

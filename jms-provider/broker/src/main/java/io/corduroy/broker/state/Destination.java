@@ -29,6 +29,7 @@ public final class Destination {
     private boolean deleted;
     private long durableDelayedCount;
     private long transientDelayedCount;
+    private long discardingCount;
 
     Destination(int id, DestinationName name, long owner, DestinationSettings settings, LaneMemory laneMemory) {
         this.id = id;
@@ -107,6 +108,15 @@ public final class Destination {
             count += lane == null ? 0 : lane.waitingCount();
         }
         return count;
+    }
+
+    /** Waiting messages that every selector has rejected, and whose removal is not applied yet; leader only. */
+    public long discardingCount() {
+        return discardingCount;
+    }
+
+    public void addDiscarding(long change) {
+        discardingCount += change;
     }
 
     /** Messages that are there only because they are retained. */

@@ -42,6 +42,8 @@ final class Destinations {
         }
     }
 
+    private UnfilteredWatcher unfilteredWatcher = UnfilteredWatcher.NONE;
+
     Destinations(
             Lanes lanes,
             LaneMemory laneMemory,
@@ -177,6 +179,7 @@ final class Destinations {
     }
 
     void add(Subscription subscription) {
+        subscription.unfilteredWatcher = unfilteredWatcher;
         subscriptions.put(subscription.id(), subscription);
         subscription.destination().add(subscription);
         if (!subscription.spec().name().isEmpty()) {
@@ -199,6 +202,11 @@ final class Destinations {
                         .isPresent();
         add(subscription);
         return subscription;
+    }
+
+    void watchUnfiltered(UnfilteredWatcher watcher) {
+        unfilteredWatcher = watcher;
+        subscriptions.forEach(each -> each.unfilteredWatcher = watcher);
     }
 
     void applySubscriptionDeleted(long id) {

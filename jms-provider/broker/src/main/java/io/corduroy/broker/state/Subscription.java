@@ -31,6 +31,7 @@ public final class Subscription {
     private boolean unfiltered;
 
     private boolean transientUnfiltered;
+    UnfilteredWatcher unfilteredWatcher = UnfilteredWatcher.NONE;
     private boolean deleted;
     /** Moves in progress that need its messages; leader only. */
     int pendingMoves;
@@ -251,6 +252,9 @@ public final class Subscription {
         } else {
             transientUnfiltered = true;
         }
+        LaneProgress progress = lanes[lane];
+        unfilteredWatcher.onUnfiltered(
+                this, lane, progress == null ? 0 : progress.lane().nextSequence());
     }
 
     /** The part of it that a checkpoint keeps. */

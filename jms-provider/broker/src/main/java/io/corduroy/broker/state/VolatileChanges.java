@@ -57,6 +57,11 @@ public final class VolatileChanges {
         }
     }
 
+    /** Sets who applies selectors to the messages that enter subscriptions unread from now on. */
+    public void watchUnfiltered(UnfilteredWatcher watcher) {
+        destinations.watchUnfiltered(watcher);
+    }
+
     /** Takes what is pending of a range and not taken. */
     public void take(Subscription subscription, LaneRange range) {
         lanes.take(subscription, range);

@@ -27,6 +27,7 @@ public final class Expiry {
     private final Journal journal;
     private final Dispatcher dispatcher;
     private final DeadLetterRouter removals;
+    private final SelectorSweep selectors;
     /** Expired and taken, not yet removed; in order. */
     private Map<Subscription, RangeBuilder> found = new LinkedHashMap<>();
 
@@ -35,11 +36,17 @@ public final class Expiry {
     private long[] destinations = {};
     private int swept;
 
-    public Expiry(PartitionState state, Journal journal, Dispatcher dispatcher, DeadLetterRouter removals) {
+    public Expiry(
+            PartitionState state,
+            Journal journal,
+            Dispatcher dispatcher,
+            DeadLetterRouter removals,
+            SelectorSweep selectors) {
         this.state = state;
         this.journal = journal;
         this.dispatcher = dispatcher;
         this.removals = removals;
+        this.selectors = selectors;
     }
 
     /** A message that is available has expired. */
@@ -87,7 +94,11 @@ public final class Expiry {
         // Clients of the epoch before may hold what is withheld for them.
         boolean withheld = dispatcher.isWithholding(subscription) && subscription.isDurable(number);
         long from = withheld ? progress.redeliveredBelow() : 0;
-        for (long s = lane.nextExpired(from, journal.nowMs()); s >= 0; s = lane.nextExpired(s + 1, journal.nowMs())) {
+        // What the selector rejects must not go to the expiry queue.
+        long end = selectors.sweptBelow(subscription, number);
+        for (long s = lane.nextExpired(from, journal.nowMs());
+                s >= 0 && s < end;
+                s = lane.nextExpired(s + 1, journal.nowMs())) {
             if (progress.isPending(s) && !progress.isTaken(s)) {
                 if (foundCount >= atMost) {
                     return false;

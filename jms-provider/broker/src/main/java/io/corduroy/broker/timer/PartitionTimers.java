@@ -12,6 +12,7 @@ public final class PartitionTimers {
     private final PartitionState state;
     private final Journal journal;
     private final Redelivery redelivery;
+    private final SelectorSweep selectors;
     private final Expiry expiry;
     private final RetentionSweep retention;
     private final RetentionMeasure measure;
@@ -21,12 +22,14 @@ public final class PartitionTimers {
             PartitionState state,
             Journal journal,
             Redelivery redelivery,
+            SelectorSweep selectors,
             Expiry expiry,
             RetentionSweep retention,
             RetentionMeasure measure) {
         this.state = state;
         this.journal = journal;
         this.redelivery = redelivery;
+        this.selectors = selectors;
         this.expiry = expiry;
         this.retention = retention;
         this.measure = measure;
@@ -41,6 +44,7 @@ public final class PartitionTimers {
         long nowMs = journal.nowMs();
         boolean more = redelivery.run(AT_ONCE);
         releaseDelayed(nowMs);
+        more |= selectors.run();
         more |= expiry.sweep(AT_ONCE);
         expiry.removeFound();
         more |= retention.run();
@@ -49,9 +53,9 @@ public final class PartitionTimers {
         return more || state.nextTransientDueMs() <= nowMs;
     }
 
-    /** Whether dispatch found something since then that can be removed now. */
+    /** Whether something has come up since then that can be removed, or looked at, now. */
     public boolean hasFound() {
-        return expiry.hasFound();
+        return expiry.hasFound() || selectors.hasWork();
     }
 
     private void releaseDelayed(long nowMs) {

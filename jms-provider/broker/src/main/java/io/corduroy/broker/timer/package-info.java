@@ -1,4 +1,4 @@
-/** Internal: delivery delays, redelivery, expiry and retention. */
+/** Internal: delivery delays, redelivery, expiry, retention and the deferred evaluation of selectors. */
 @NullMarked
 package io.corduroy.broker.timer;
 

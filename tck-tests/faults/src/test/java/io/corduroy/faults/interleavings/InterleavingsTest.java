@@ -92,6 +92,7 @@ class InterleavingsTest {
     }
 
     private boolean lacksCoverage(int done) {
-        return done < INTERLEAVINGS + MAX_EXTRA_INTERLEAVINGS && !counts.keySet().containsAll(EXERCISED);
+        return done < INTERLEAVINGS + MAX_EXTRA_INTERLEAVINGS
+                && !counts.keySet().containsAll(EXERCISED);
     }
 }

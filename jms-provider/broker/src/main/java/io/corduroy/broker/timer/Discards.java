@@ -1,0 +1,78 @@
+package io.corduroy.broker.timer;
+
+import io.corduroy.broker.delivery.RangeBuilder;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.LaneRange;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Removes messages that a subscription's selector has rejected, by acknowledging them. They stop counting toward the
+ * topic's limits at once: a send that follows a commit must not be refused while the record is on its way.
+ */
+final class Discards {
+    private final PartitionState state;
+    private final Journal journal;
+    /** For how many subscriptions a record that discards an entry is on its way. For look-ups only. */
+    private final Map<Entry, Integer> underWay = new HashMap<>();
+
+    private RangeBuilder found = new RangeBuilder();
+
+    private record Entry(int destination, int lane, long sequence) {}
+
+    Discards(PartitionState state, Journal journal) {
+        this.state = state;
+        this.journal = journal;
+    }
+
+    /** Notes an available message for the next {@link #remove}. */
+    void add(int lane, long sequence) {
+        found.add(lane, sequence);
+    }
+
+    /** Removes what was added, which is all of one lane. */
+    void remove(Subscription subscription) {
+        List<LaneRange> ranges = found.build();
+        if (ranges.isEmpty()) {
+            return;
+        }
+        found = new RangeBuilder();
+        if (!subscription.isDurable(ranges.get(0).lane())) {
+            ranges.forEach(range -> state.volatileChanges().acknowledge(subscription, range));
+            return;
+        }
+        ranges.forEach(range -> state.volatileChanges().take(subscription, range));
+        journal.append(journal.write.acknowledged(subscription.id(), 0, ranges));
+        Destination topic = subscription.destination();
+        if (topic.settings().maxMessages() > 0 || topic.settings().maxBytes() > 0) {
+            discountUntilApplied(topic, ranges);
+        }
+    }
+
+    private void discountUntilApplied(Destination topic, List<LaneRange> ranges) {
+        List<Entry> entries = new ArrayList<>();
+        int unneeded = 0;
+        for (LaneRange range : ranges) {
+            Lane lane = Objects.requireNonNull(topic.laneIfPresent(range.lane()));
+            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
+                Entry entry = new Entry(topic.id(), range.lane(), s);
+                entries.add(entry);
+                int subscriptions = lane.referencesOf(s) - (lane.isRetained(s) ? 1 : 0);
+                unneeded += underWay.merge(entry, 1, Integer::sum) == subscriptions ? 1 : 0;
+            }
+        }
+        int count = unneeded;
+        topic.addDiscarding(count);
+        journal.onceApplied(() -> {
+            topic.addDiscarding(-count);
+            entries.forEach(entry -> underWay.computeIfPresent(entry, (any, left) -> left == 1 ? null : left - 1));
+        });
+    }
+}

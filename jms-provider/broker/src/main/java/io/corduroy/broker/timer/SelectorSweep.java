@@ -1,0 +1,164 @@
+package io.corduroy.broker.timer;
+
+import io.corduroy.broker.delivery.DeliveryPort;
+import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.SelectorView;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.Origin;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Applies a subscription's selector to the messages that entered it unread, at a commit or after a delay, and discards
+ * those that it rejects. Dispatch does the same, but only for a consumer with credit. Runs on the leader; one read is
+ * under way at a time.
+ */
+public final class SelectorSweep implements Dispatcher.ReadWaiter {
+    /** Messages looked at for one lane of a subscription before the next has its turn; they fit one record. */
+    private static final int PER_STEP = 256;
+
+    private static final int PER_RUN = 1_024;
+
+    private final PartitionState state;
+    private final DeliveryPort port;
+    private final Dispatcher dispatcher;
+    private final Discards discards;
+    private final MessageRecord message = new MessageRecord();
+    private final SelectorView view = new SelectorView();
+    private final ArrayDeque<Span> turns = new ArrayDeque<>();
+    private final Map<Key, Span> spans = new HashMap<>(); // for look-ups only
+    private boolean begun;
+    private boolean reading;
+
+    private record Key(Subscription subscription, int lane) {}
+
+    /** The sequences of a lane that have yet to be looked at. */
+    private static final class Span {
+        /** Becomes the lane's end at the next step, so that messages which were filtered on arrival do not prolong it. */
+        static final long END_OF_LANE = Long.MAX_VALUE;
+
+        final Key key;
+        long next;
+        long end;
+
+        Span(Key key, long next) {
+            this.key = key;
+            this.next = next;
+        }
+    }
+
+    public SelectorSweep(PartitionState state, Journal journal, DeliveryPort port, Dispatcher dispatcher) {
+        this.state = state;
+        this.port = port;
+        this.dispatcher = dispatcher;
+        this.discards = new Discards(state, journal);
+    }
+
+    /** How far an earlier leader has come is not recorded, so a new one looks at the whole backlog. */
+    private void begin() {
+        begun = true;
+        state.subscriptions().forEach(subscription -> {
+            for (int lane = 0; lane < LaneRange.LANES && subscription.hasUnfiltered(); lane++) {
+                LaneProgress progress = subscription.lane(lane);
+                if (progress != null && progress.pendingCount() > 0) {
+                    add(subscription, lane, 0);
+                }
+            }
+        });
+        state.volatileChanges().watchUnfiltered(this::add);
+    }
+
+    private void add(Subscription subscription, int lane, long from) {
+        Key key = new Key(subscription, lane);
+        Span span = spans.get(key);
+        if (span == null) {
+            span = new Span(key, from);
+            spans.put(key, span);
+            turns.add(span);
+        }
+        span.end = Span.END_OF_LANE;
+    }
+
+    /** Looks at some messages, if there are any; returns whether there is more to do at once. */
+    boolean run() {
+        if (!begun) {
+            begin();
+        }
+        for (int left = PER_RUN; left > 0 && !reading && !turns.isEmpty(); ) {
+            Span span = turns.remove();
+            left -= 1 + step(span);
+            if (span.next >= span.end) {
+                spans.remove(span.key);
+            } else if (reading) {
+                turns.addFirst(span); // before other reads evict its batch
+            } else {
+                turns.add(span);
+            }
+        }
+        return hasWork();
+    }
+
+    /** Whether {@link #run} can do something now. */
+    boolean hasWork() {
+        return !reading && !turns.isEmpty();
+    }
+
+    /** The sequence below which a lane holds nothing that has yet to be looked at. */
+    long sweptBelow(Subscription subscription, int lane) {
+        Span span = spans.isEmpty() ? null : spans.get(new Key(subscription, lane));
+        return span == null ? Long.MAX_VALUE : span.next;
+    }
+
+    /** Returns how many messages it has looked at. A taken one is skipped: it has matched, or is being removed. */
+    private int step(Span span) {
+        Subscription subscription = span.key.subscription;
+        int number = span.key.lane;
+        LaneProgress progress = subscription.isDeleted() ? null : subscription.lane(number);
+        if (progress != null && span.end == Span.END_OF_LANE) {
+            span.end = progress.lane().nextSequence();
+        }
+        int looked = 0;
+        while (looked < PER_STEP) {
+            long sequence = progress == null ? -1 : progress.nextAvailable(span.next);
+            if (progress == null || sequence < 0 || sequence >= span.end) {
+                span.next = span.end;
+                break;
+            }
+            long position = progress.lane().positionOf(sequence);
+            RecordBatch batch = port.cached(number, position);
+            if (batch == null) {
+                reading = true;
+                dispatcher.awaitRead(this, number, position);
+                break;
+            }
+            if (!matches(subscription, progress.lane(), sequence, batch)) {
+                discards.add(number, sequence);
+            }
+            span.next = sequence + 1;
+            looked++;
+        }
+        discards.remove(subscription);
+        return looked;
+    }
+
+    private boolean matches(Subscription subscription, Lane lane, long sequence, RecordBatch batch) {
+        message.read(batch.record(lane.recordIndexOf(sequence)), batch.baseTimestampMs());
+        Origin origin = port.origin(subscription.destination(), lane, sequence, message);
+        return Objects.requireNonNull(subscription.selector())
+                .matches(view.of(message, port.logId()).movedFrom(origin));
+    }
+
+    @Override
+    public void onReadEnded() {
+        reading = false;
+    }
+}
