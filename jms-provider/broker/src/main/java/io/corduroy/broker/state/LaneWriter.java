@@ -116,24 +116,45 @@ final class LaneWriter extends ItemWriter implements LaneImage.Items {
         }
     }
 
-    /** Lowest entry from a sequence on that a durable subscription needs, or that is retained, or −1. */
-    private static long nextNeeded(Lane lane, List<FrozenProgress> durable, long from) {
-        if (lane.isRetained(from)) {
-            return from;
+    /**
+     * Walks over the entries that a durable subscription needs, or that are retained. It remembers each subscription's next
+     * entry: searching again for one that is far ahead would make the walk quadratic.
+     */
+    private static final class NeededEntries {
+        private final Lane lane;
+        private final List<FrozenProgress> durable;
+        private final long[] pending;
+
+        NeededEntries(Lane lane, List<FrozenProgress> durable) {
+            this.lane = lane;
+            this.durable = durable;
+            pending = durable.stream()
+                    .mapToLong(each -> each.progress.nextPending(0))
+                    .toArray();
         }
-        long lowest = lane.hasRetained() && from < lane.retainedFrom() ? lane.retainedFrom() : -1;
-        for (int i = 0; i < durable.size(); i++) {
-            long next = durable.get(i).progress.nextPending(from);
-            if (next >= 0 && (lowest < 0 || next < lowest)) {
-                lowest = next;
+
+        /** The lowest one from a sequence on, or −1. The sequences of successive calls must not fall. */
+        long next(long from) {
+            if (lane.isRetained(from)) {
+                return from;
             }
+            long lowest = lane.hasRetained() && from < lane.retainedFrom() ? lane.retainedFrom() : -1;
+            for (int i = 0; i < pending.length; i++) {
+                if (pending[i] >= 0 && pending[i] < from) {
+                    pending[i] = durable.get(i).progress.nextPending(from);
+                }
+                if (pending[i] >= 0 && (lowest < 0 || pending[i] < lowest)) {
+                    lowest = pending[i];
+                }
+            }
+            return lowest;
         }
-        return lowest;
     }
 
     private void entriesOf(Lane lane, List<FrozenProgress> durable) throws IOException {
         long end = lane.retainedFrom();
-        long sequence = nextNeeded(lane, durable, 0);
+        NeededEntries entries = new NeededEntries(lane, durable);
+        long sequence = entries.next(0);
         if (sequence < 0 || sequence >= end) {
             return;
         }
@@ -142,7 +163,7 @@ final class LaneWriter extends ItemWriter implements LaneImage.Items {
             int count = 0;
             while (sequence >= 0 && sequence < end && count < ENTRIES_PER_ITEM) {
                 sequences[count++] = sequence;
-                sequence = nextNeeded(lane, durable, sequence + 1);
+                sequence = entries.next(sequence + 1);
             }
             entriesItem(lane, sequences, count);
             drain(takeFullEntries());
@@ -237,7 +258,8 @@ final class LaneWriter extends ItemWriter implements LaneImage.Items {
         List<Long> runs = new ArrayList<>();
         boolean needed = true;
         long length = 0;
-        for (long s = nextNeeded(lane, durable, 0); s >= 0; s = nextNeeded(lane, durable, s + 1)) {
+        NeededEntries entries = new NeededEntries(lane, durable);
+        for (long s = entries.next(0); s >= 0; s = entries.next(s + 1)) {
             if (progress.isPending(s) != needed) {
                 runs.add(length);
                 length = 0;
