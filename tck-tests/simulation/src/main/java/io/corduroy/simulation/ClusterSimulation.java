@@ -16,6 +16,8 @@ import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionAtRest;
+import io.corduroy.simulation.script.Feature;
+import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.World;
@@ -59,7 +61,7 @@ public final class ClusterSimulation implements Run {
         chance = world.chance("scenario");
         network = new SimulatedNetwork(world, chance.pick(List.of(20L, 200L, 2_000L)), false);
         ledger = new Ledger(world, totals);
-        int longestRecord = world.chance("longest record").pick(List.of(2 << 10, 8 << 10));
+        int longestRecord = Workloads.longestRecord(world);
         NodeSettings settings = RandomSettings.of(
                 chance,
                 world.chance("retention"),
@@ -81,7 +83,7 @@ public final class ClusterSimulation implements Run {
                         partitions,
                         queue -> newDestinations.apply(queue).partitions() > 1)
                 .withBranches(world.chance("branches"))
-                .withWildcards(world.chance("wildcards"))
+                .withWildcards(world.chance("wildcards"), Feature.ROUTING.isIn(seed))
                 .withReaders(topic -> newDestinations.apply(topic).stream())
                 .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"));
         population = new Population(world, network, ledger, cluster, scenario);
@@ -98,6 +100,8 @@ public final class ClusterSimulation implements Run {
         cluster.start();
         world.after(chance.oneIn(4) ? 0 : USUAL_START_US, () -> {
             population.start();
+            Workloads.start(
+                    new Stage(world, totals, network, cluster.addresses(), cluster::onAttached), cluster, population);
             storms.start();
             administrator.start();
             Widenings.start(world, cluster, streams, () -> calm);

@@ -13,6 +13,8 @@ import io.corduroy.simulation.node.Mutant;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionAtRest;
 import io.corduroy.simulation.node.SimulatedNode;
+import io.corduroy.simulation.script.Feature;
+import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.Sizes;
 import io.corduroy.simulation.world.World;
@@ -51,7 +53,7 @@ public final class Simulation implements Run {
         troubleUs = chance.between(1, 4) * SECOND_US;
         network = new SimulatedNetwork(world, chance.pick(List.of(20L, 200L, 2_000L)), chance.oneIn(4));
         ledger = new Ledger(world, totals);
-        int longestRecord = world.chance("longest record").pick(List.of(2 << 10, 8 << 10));
+        int longestRecord = Workloads.longestRecord(world);
         Chance retention = world.chance("retention");
         Spreads spreads = new Spreads(world.chance("spreads"), partitions);
         NodeSettings settings =
@@ -65,7 +67,7 @@ public final class Simulation implements Run {
                         partitions,
                         queue -> newDestinations.apply(queue).partitions() > 1)
                 .withBranches(world.chance("branches"))
-                .withWildcards(world.chance("wildcards"))
+                .withWildcards(world.chance("wildcards"), Feature.ROUTING.isIn(seed))
                 .withReaders(topic -> newDestinations.apply(topic).stream())
                 .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"));
         population = new Population(world, network, ledger, node, scenario);
@@ -78,6 +80,7 @@ public final class Simulation implements Run {
         world.after(0, () -> {
             node.start();
             population.start();
+            Workloads.start(new Stage(world, totals, network, node.addresses(), node::onAttached), node, population);
             weather.start(node, network, population);
         });
         world.run(troubleUs);

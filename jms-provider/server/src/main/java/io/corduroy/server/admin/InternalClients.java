@@ -186,7 +186,7 @@ public final class InternalClients implements Forwarder {
     }
 
     /** Starts an operation on the shared client. */
-    void run(Consumer<AdminOperation> start, Completion<List<Map<String, String>>> completion) {
+    public void run(Consumer<AdminOperation> start, Completion<List<Map<String, String>>> completion) {
         withEngine((engine, done) -> start.accept(new AdminOperation(engine, true, done)), completion);
     }
 

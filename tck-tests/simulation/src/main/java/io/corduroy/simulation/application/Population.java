@@ -8,6 +8,7 @@ import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.replay.Replayer;
+import io.corduroy.simulation.script.Workload;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class Population {
     private final Chance chance;
     private final ReplyAddresses replyAddresses = new ReplyAddresses();
     private final List<Place> places = new ArrayList<>();
-    private final List<Replayer> replayers = new ArrayList<>();
+    private final List<Workload> workloads = new ArrayList<>();
     private boolean calm;
     private int spawned;
 
@@ -72,8 +73,13 @@ public final class Population {
                 .anyMatch(consumer -> TopicPattern.of(consumer.destination()).isPresent());
         Replayer replayer = new Replayer(
                 world, network, ledger, config, wildcards, partition -> node.onAttached(config.instance(), partition));
-        replayers.add(replayer);
+        workloads.add(replayer);
         replayer.start(this::startReplayer);
+    }
+
+    /** Adds a workload that has started. */
+    public void add(Workload workload) {
+        workloads.add(workload);
     }
 
     /** Starts applications for a queue that was created during the run. */
@@ -183,7 +189,7 @@ public final class Population {
     /** From now on everybody finishes, and new applications consume whatever nobody else does. */
     public void calmDown() {
         calm = true;
-        replayers.forEach(Replayer::calmDown);
+        workloads.forEach(Workload::calmDown);
         scenario.sweepers().forEach(this::fill);
         places.forEach(place -> place.application.calmDown());
     }
@@ -192,13 +198,13 @@ public final class Population {
     public String whoIsBusy() {
         List<String> busy = new ArrayList<>();
         places.forEach(place -> busy.addAll(place.application.whoIsBusy()));
-        replayers.stream().filter(each -> !each.isIdle()).forEach(each -> busy.add(each.toString()));
+        workloads.stream().filter(each -> !each.isIdle()).forEach(each -> busy.add(each.toString()));
         return busy.toString();
     }
 
     /** Whether nobody waits for anything. */
     public boolean isIdle() {
-        return replayers.stream().allMatch(Replayer::isIdle)
+        return workloads.stream().allMatch(Workload::isIdle)
                 && places.stream().allMatch(place -> place.application.isIdle());
     }
 }

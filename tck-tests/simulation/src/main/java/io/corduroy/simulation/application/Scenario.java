@@ -149,9 +149,13 @@ public final class Scenario {
         return this;
     }
 
-    /** Adds subscribers of patterns to some runs. */
-    public Scenario withWildcards(Chance ofWildcards) {
-        if (!topics.isEmpty() && ofWildcards.oneIn(3)) {
+    /**
+     * Adds subscribers of patterns to some runs.
+     *
+     * @param withForeignTopics whether another workload has topics, whose messages the ledger does not know
+     */
+    public Scenario withWildcards(Chance ofWildcards, boolean withForeignTopics) {
+        if (!withForeignTopics && !topics.isEmpty() && ofWildcards.oneIn(3)) {
             roles.add(subscriber(Stream.of("*", "#", "topic 1.>", "topic 1,topic 2", "topic 1.*,topic 2")
                     .map(pattern -> new DestinationName(DestinationName.Kind.TOPIC, TopicPattern.PREFIX + pattern))
                     .toList()));

@@ -26,6 +26,7 @@ import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.simulation.network.LinkEnd;
 import io.corduroy.simulation.network.SimulatedLink;
 import io.corduroy.simulation.node.NodeSettings;
+import io.corduroy.simulation.script.OpenCalls;
 import io.corduroy.simulation.world.Alarm;
 import io.corduroy.simulation.world.World;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,7 @@ final class MachineProcess implements Surroundings {
     private final List<WatchedPartition> partitions = new ArrayList<>();
     private final List<NodeLink> links = new ArrayList<>();
     private final Queue<Runnable> whenAwake = new ArrayDeque<>();
+    private final OpenCalls calls = new OpenCalls();
     private @Nullable Cluster node;
     private @Nullable InternalClients internal;
     private @Nullable SimulatedPeers others;
@@ -125,7 +128,7 @@ final class MachineProcess implements Surroundings {
                 joining::elsewhere,
                 joining.desk(),
                 new GrowingPartitions(partitions),
-                Authenticator.ANYBODY,
+                login -> CompletableFuture.completedFuture(Authenticator.Verdict.ACCEPTED),
                 false,
                 settings.broker().maxMessageBytes(),
                 NodeSettings.PIECE_BYTES,
@@ -181,6 +184,14 @@ final class MachineProcess implements Surroundings {
         }
     }
 
+    void changePolicy(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        if (internal == null) {
+            completion.onFailed(OpenCalls.NODE_DOWN);
+        } else {
+            internal.run(operation -> operation.executeAt(1, request), calls.add(completion));
+        }
+    }
+
     /** Tells the other nodes that somebody wants something to be a fact. */
     void propose(Fact fact) {
         SimulatedPeers told = others;
@@ -202,6 +213,7 @@ final class MachineProcess implements Surroundings {
     /** The process is gone; its links' other ends find out. */
     void die(boolean power) {
         dead = true;
+        calls.failAll();
         cluster.applications.stopListening(cluster.addressOf(machine.number));
         cluster.peers.stopListening(machine.number);
         links.forEach(link -> link.vanish(power));

@@ -1,9 +1,11 @@
 package io.corduroy.simulation.cluster;
 
 import io.corduroy.broker.state.TransactionName;
+import io.corduroy.client.engine.Completion;
 import io.corduroy.log.LogConfig;
 import io.corduroy.metadata.ClusterImage;
 import io.corduroy.metadata.ClusterImage.Partition;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
@@ -15,6 +17,8 @@ import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.node.DispatchWatch;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionAtRest;
+import io.corduroy.simulation.script.OpenCalls;
+import io.corduroy.simulation.script.PolicyOrigin;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
@@ -31,7 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Some nodes that are one broker to their applications. */
-public final class SimulatedCluster implements NodeView {
+public final class SimulatedCluster implements NodeView, PolicyOrigin {
 
     private static final int PEER_PORT = 9_760;
 
@@ -52,6 +56,7 @@ public final class SimulatedCluster implements NodeView {
     private final List<String> addresses;
     private final List<Machine> machines = new ArrayList<>();
     private final TreeMap<Integer, Throne> thrones = new TreeMap<>();
+    private int policyChanges;
 
     /** What is known of a partition, whoever leads it. */
     private static final class Throne {
@@ -151,6 +156,18 @@ public final class SimulatedCluster implements NodeView {
 
     Totals totals() {
         return ledger.totals();
+    }
+
+    /** Uses the nodes in turn. */
+    @Override
+    public void changePolicy(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        Machine machine = machines.get(policyChanges++ % machines.size());
+        MachineProcess process = machine.process();
+        if (process == null || !machine.isAwake()) {
+            completion.onFailed(OpenCalls.NODE_DOWN);
+        } else {
+            process.changePolicy(request, completion);
+        }
     }
 
     List<Machine> machines() {

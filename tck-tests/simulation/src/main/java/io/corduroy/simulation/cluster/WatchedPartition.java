@@ -29,6 +29,7 @@ import io.corduroy.simulation.history.Letter;
 import io.corduroy.simulation.node.DispatchWatch;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionAtRest;
+import io.corduroy.simulation.script.Stage;
 import io.corduroy.transport.Loop;
 import java.io.IOException;
 import java.util.IdentityHashMap;
@@ -251,7 +252,7 @@ final class WatchedPartition implements PartitionDoor {
                 attached.add(client);
                 cluster.onClientHere(client, WatchedPartition.this);
             }
-            if (watch != null) {
+            if (watch != null && !Stage.isRevocable(client, frame)) {
                 watch.onSend(client, frame);
             }
             port.send(frame);

@@ -23,6 +23,7 @@ public final class NodeProcess {
     final Chance chance;
     final Totals totals;
     final Mutant mutant;
+    final NodeClients clients;
     private final Storage storage;
     private final SimulatedNode node;
     private final List<SimulatedPartition> partitions = new ArrayList<>();
@@ -46,6 +47,7 @@ public final class NodeProcess {
         this.node = node;
         this.totals = totals;
         this.mutant = mutant;
+        clients = new NodeClients(this, node.network(), node.addresses());
     }
 
     /** Recovers all partitions. */
@@ -61,6 +63,7 @@ public final class NodeProcess {
     /** The process is gone; its links' other ends find out. */
     void die(boolean machine) {
         dead = true;
+        clients.die();
         allLinks.forEach(link -> link.side().vanish(machine));
         links.forEach((client, link) -> {
             if (link.isAttached()) {

@@ -1,23 +1,28 @@
 package io.corduroy.simulation.node;
 
+import io.corduroy.client.engine.Completion;
 import io.corduroy.log.sim.SimulatedCrash;
 import io.corduroy.log.sim.SimulatedDisk;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.simulation.application.NodeView;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.network.SimulatedNetwork;
+import io.corduroy.simulation.script.OpenCalls;
+import io.corduroy.simulation.script.PolicyOrigin;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A machine with a disk on which the node's process runs, dies and starts again. */
-public final class SimulatedNode implements NodeView {
+public final class SimulatedNode implements NodeView, PolicyOrigin {
 
     private static final long LONGEST_DOWN_US = 2_000_000;
     private static final int MOST_OPERATIONS = 40;
@@ -158,6 +163,19 @@ public final class SimulatedNode implements NodeView {
 
     public @Nullable NodeProcess process() {
         return process;
+    }
+
+    SimulatedNetwork network() {
+        return network;
+    }
+
+    @Override
+    public void changePolicy(AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        if (process == null) {
+            completion.onFailed(OpenCalls.NODE_DOWN);
+        } else {
+            process.clients.changePolicy(request, completion);
+        }
     }
 
     /** For a partition of a process that starts. */

@@ -5,6 +5,7 @@ import io.corduroy.broker.LogName;
 import io.corduroy.broker.PartitionEngine;
 import io.corduroy.broker.PartitionMessage;
 import io.corduroy.broker.PartitionShell;
+import io.corduroy.broker.port.Forwarder;
 import io.corduroy.log.Admission;
 import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.FlushTask;
@@ -19,9 +20,12 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.simulation.script.Feature;
+import io.corduroy.simulation.script.Stage;
 import io.corduroy.simulation.world.Alarm;
 import io.corduroy.simulation.world.Sizes;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A partition's engine with a shell of simulated threads: tasks take their time, turns end when they end. */
@@ -39,6 +43,10 @@ public final class SimulatedPartition {
     private long logId;
 
     private final DispatchWatch watch;
+
+    /** Virtual topics need one. The other runs keep dead letters on their partition, as cluster level 1 does. */
+    private final Optional<Forwarder> forwarder;
+
     private @Nullable PartitionEngine engine;
     private @Nullable PartitionLog log;
     private @Nullable Alarm alarm;
@@ -49,6 +57,7 @@ public final class SimulatedPartition {
         this.process = process;
         this.number = number;
         this.watch = watch;
+        forwarder = Feature.ROUTING.isIn(process.world.seed()) ? Optional.of(process.clients) : Optional.empty();
     }
 
     void start(Storage storage, long logId) throws IOException {
@@ -124,6 +133,9 @@ public final class SimulatedPartition {
 
     void onCommand(ClientInstanceId client, ClientFrame.Command command) {
         watch.onCommand(client, command);
+        if (command instanceof ClientFrame.Send send && send.isForwarded()) {
+            process.totals.count("forwarded messages");
+        }
         if (command instanceof ClientFrame.Prepare) {
             process.totals.count("parts to prepare");
         }
@@ -137,7 +149,9 @@ public final class SimulatedPartition {
     private void say(ClientInstanceId client, ServerFrame frame) {
         ClientLink link = process.link(client);
         if (link != null) {
-            watch.onSend(client, frame);
+            if (!Stage.isRevocable(client, frame)) {
+                watch.onSend(client, frame);
+            }
             link.side().send(frame);
         }
     }
@@ -168,7 +182,7 @@ public final class SimulatedPartition {
         endTurnSoon();
     }
 
-    private void endTurnSoon() {
+    void endTurnSoon() {
         if (!turnScheduled) {
             turnScheduled = true;
             process.after(process.chance.delayUs(process.settings.usualTurnUs()), () -> {
@@ -209,6 +223,16 @@ public final class SimulatedPartition {
         @Override
         public int standaloneLevel() {
             return process.world.clusterLevel();
+        }
+
+        @Override
+        public int partitionCount() {
+            return process.settings.partitions();
+        }
+
+        @Override
+        public Optional<Forwarder> forwarder() {
+            return forwarder;
         }
 
         @Override

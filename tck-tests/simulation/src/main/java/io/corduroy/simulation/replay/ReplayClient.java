@@ -18,6 +18,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import io.corduroy.simulation.history.Outcome;
+import io.corduroy.simulation.script.ScriptedConnection;
 import io.corduroy.simulation.world.Chance;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

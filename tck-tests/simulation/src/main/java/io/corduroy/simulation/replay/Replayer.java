@@ -7,6 +7,8 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ReplayPoint;
 import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.network.SimulatedNetwork;
+import io.corduroy.simulation.script.ScriptedConnection;
+import io.corduroy.simulation.script.Workload;
 import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 /** Sends, consumes, rewinds or forks, consumes again and traces, in rounds, on a queue, topic or stream of its own. */
-public final class Replayer {
+public final class Replayer implements Workload {
     private static final int MAX_ROUNDS = 8;
 
     private final World world;
@@ -76,10 +78,12 @@ public final class Replayer {
     }
 
     /** It finishes the present round and starts no other. */
+    @Override
     public void calmDown() {
         calm = true;
     }
 
+    @Override
     public boolean isIdle() {
         return finished;
     }

@@ -1,6 +1,7 @@
-package io.corduroy.simulation.replay;
+package io.corduroy.simulation.script;
 
 import io.corduroy.client.engine.ClientEngine;
+import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.EngineConfig;
 import io.corduroy.client.engine.EngineOutbox;
@@ -21,16 +22,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A client engine on the simulated network, for a script with one consumer at a time. It reconnects for ever. */
-final class ScriptedConnection implements EngineOutbox {
-    final ClientEngine engine;
-    final List<Delivery> unseen = new ArrayList<>();
+/** A client engine on the simulated network, for a script with one consumer at a time. */
+public final class ScriptedConnection implements EngineOutbox {
+    /** The session that scripts send and receive in. */
+    public static final int SESSION = 1;
+
+    private static final long RETRY_US = 200_000;
+
+    public final ClientEngine engine;
+    public final String name;
+    public final Chance chance;
+    public final List<Delivery> unseen = new ArrayList<>();
     /** The open consumer, 0 if there is none. */
-    int consumerId;
+    public int consumerId;
 
     private final World world;
     private final Chance faults;
@@ -38,23 +47,70 @@ final class ScriptedConnection implements EngineOutbox {
     private final IntConsumer attached;
     private final Map<Integer, SimulatedLink.Side> sides = new TreeMap<>();
     private @Nullable Alarm alarm;
+    private Listener listener = new Listener() {};
+    private Consumer<Failure> failed;
+    private boolean dead;
+
+    /** Is called from within the engine. */
+    public interface Listener {
+        /** A delivery was added to the unseen ones. */
+        default void onArrival() {}
+
+        default void onConsumerClosed(int consumerId, Failure failure) {}
+
+        /** The broker may have given the consumer's messages to others. */
+        default void onRevoked() {}
+    }
 
     /** @param attached is told the partitions that the engine attaches to */
-    ScriptedConnection(World world, SimulatedNetwork network, EngineConfig config, IntConsumer attached) {
+    public ScriptedConnection(World world, SimulatedNetwork network, EngineConfig config, IntConsumer attached) {
         this.world = world;
         this.faults = world.chance("faults of " + config.instance());
         this.network = network;
         this.attached = attached;
+        name = config.instance().toString();
+        chance = world.chance("script of " + name);
+        failed = failure -> world.violated("a connection that reconnects for ever failed: " + failure);
         engine = new ClientEngine(
                 config, this, world.chance("jitter of " + config.instance()).generator());
     }
 
+    public void listen(Listener newListener) {
+        listener = newListener;
+    }
+
+    /** For a connection that may give up reconnecting; otherwise that is a violation. */
+    public void whenFailed(Consumer<Failure> action) {
+        failed = action;
+    }
+
+    public long nowMs() {
+        return world.nowMs();
+    }
+
+    /** The process dies: nothing is finished, and nothing of it runs any more. */
+    public void kill() {
+        dead = true;
+        sides.values().forEach(side -> side.vanish(false));
+    }
+
     /** Calls the engine in a turn of its own. */
-    Alarm after(long delayUs, Runnable call) {
+    public Alarm after(long delayUs, Runnable call) {
         return world.after(delayUs, () -> {
-            call.run();
-            engine.onTurnEnd();
+            if (!dead) {
+                call.run();
+            }
+            if (!dead) {
+                engine.onTurnEnd();
+            }
         });
+    }
+
+    /** Continues a script in a later turn, after a pause if the step has failed. */
+    public <T> Completion<T> then(Consumer<T> next, Consumer<Failure> otherwise) {
+        return Completion.of(
+                result -> after(chance.between(1L, 5_000L), () -> next.accept(result)),
+                failure -> after(RETRY_US, () -> otherwise.accept(failure)));
     }
 
     @Override
@@ -116,7 +172,12 @@ final class ScriptedConnection implements EngineOutbox {
 
     @Override
     public boolean deliver(Delivery delivery) {
-        return delivery.consumerId() == consumerId && unseen.add(delivery);
+        if (delivery.consumerId() != consumerId) {
+            return false;
+        }
+        unseen.add(delivery);
+        listener.onArrival();
+        return true;
     }
 
     @Override
@@ -128,22 +189,25 @@ final class ScriptedConnection implements EngineOutbox {
 
     @Override
     public List<LaneRange> revoke(int consumer, Predicate<Delivery> which) {
+        listener.onRevoked();
         return drop(consumer, which);
     }
 
     @Override
     public List<LaneRange> recall(int consumer, Predicate<Delivery> which) {
+        after(0, () -> engine.wanted(consumer));
         return drop(consumer, which);
     }
 
     @Override
     public void onConsumerClosed(int consumer, Failure failure) {
         drop(consumer, any -> true);
+        listener.onConsumerClosed(consumer, failure);
     }
 
     @Override
     public void onConnectionFailed(Failure failure) {
-        world.violated("a connection that reconnects for ever failed: " + failure);
+        failed.accept(failure);
     }
 
     @Override

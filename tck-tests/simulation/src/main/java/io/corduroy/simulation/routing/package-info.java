@@ -1,0 +1,5 @@
+/** Applications that use virtual topics and composite destinations. */
+@NullMarked
+package io.corduroy.simulation.routing;
+
+import org.jspecify.annotations.NullMarked;

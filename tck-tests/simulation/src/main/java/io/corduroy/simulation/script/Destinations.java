@@ -1,0 +1,40 @@
+package io.corduroy.simulation.script;
+
+import io.corduroy.client.engine.admin.AdminOperation;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Creates the destinations of a workload. */
+public final class Destinations {
+    private Destinations() {}
+
+    /** Creates them in turn, each until it exists. They retain nothing and have no dead letters. */
+    public static void create(ScriptedConnection connection, List<DestinationName> names, Runnable next) {
+        if (names.isEmpty()) {
+            next.run();
+            return;
+        }
+        DestinationName name = names.get(0);
+        Map<String, String> arguments = new TreeMap<>(Map.of(
+                "name", name.name(),
+                "retention-time", "none",
+                "retention-size", "none",
+                "max-deliveries", "unlimited",
+                "redelivery-delay", "0"));
+        Runnable rest = () -> create(connection, names.subList(1, names.size()), next);
+        new AdminOperation(connection.engine, false, connection.then(rows -> rest.run(), failure -> {
+                    if (failure.code() == ErrorCode.DESTINATION_CONFLICT) {
+                        rest.run();
+                    } else {
+                        create(connection, names, next);
+                    }
+                }))
+                .execute(new AdminRequest(
+                        name.kind().isQueue() ? AdminVerb.QUEUE_CREATE : AdminVerb.TOPIC_CREATE, arguments));
+    }
+}

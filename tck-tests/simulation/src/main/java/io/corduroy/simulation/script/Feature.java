@@ -1,0 +1,17 @@
+package io.corduroy.simulation.script;
+
+import io.corduroy.simulation.world.World;
+
+/** The workloads that only some seeds have. */
+public enum Feature {
+    ROUTING,
+    GROUPS,
+    ACCESS;
+
+    private static final int ONE_IN = 6;
+
+    /** Each is drawn independently of the others. */
+    public boolean isIn(long seed) {
+        return new World(seed, false).chance("feature " + name()).oneIn(ONE_IN);
+    }
+}

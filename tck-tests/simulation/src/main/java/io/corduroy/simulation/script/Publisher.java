@@ -1,0 +1,92 @@
+package io.corduroy.simulation.script;
+
+import io.corduroy.client.engine.Failure;
+import io.corduroy.client.engine.ProducerIdentity;
+import io.corduroy.client.engine.Route;
+import io.corduroy.client.engine.SendCompletion;
+import io.corduroy.client.engine.SendRequest;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.message.MessageEncoder;
+import io.corduroy.protocol.message.MessageFields;
+import io.corduroy.simulation.history.Outcome;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The sending session of a scripted connection. */
+public final class Publisher {
+    public final ScriptedConnection connection;
+    private final Map<DestinationName, Route> routes = new HashMap<>();
+    private final Map<Integer, Long> sequences = new HashMap<>();
+
+    public Publisher(ScriptedConnection connection) {
+        this.connection = connection;
+    }
+
+    /** Finds out where the destinations are, each until it succeeds. */
+    public void resolve(List<DestinationName> names, Runnable next) {
+        if (routes.size() == names.size()) {
+            next.run();
+            return;
+        }
+        DestinationName name = names.get(routes.size());
+        connection.engine.route(
+                ScriptedConnection.SESSION,
+                name,
+                false,
+                connection.then(
+                        route -> {
+                            routes.put(name, route);
+                            resolve(names, next);
+                        },
+                        failure -> resolve(names, next)));
+    }
+
+    /** The partition that a resolved destination is on. */
+    public int partitionOf(DestinationName name) {
+        return targetOf(name).partition();
+    }
+
+    private Route.Target targetOf(DestinationName name) {
+        return Objects.requireNonNull(routes.get(name)).targetFor(name, "");
+    }
+
+    /** Sends to a resolved destination; {@code ended} gets the failure, if any, and must not call the engine. */
+    public void send(MessageModel.Message message, boolean transacted, Consumer<Optional<Failure>> ended) {
+        Route.Target target = targetOf(message.destination);
+        connection.engine.send(
+                new SendRequest(
+                        ScriptedConnection.SESSION,
+                        target.destination(),
+                        target.partition(),
+                        sequences.merge(target.partition(), 1L, Long::sum),
+                        transacted,
+                        message.persistent,
+                        4,
+                        connection.nowMs(),
+                        0,
+                        0,
+                        "",
+                        0,
+                        MessageEncoder.encode(new MessageFields().property("number", message.number))),
+                new SendCompletion() {
+                    @Override
+                    public void onConfirmed(ProducerIdentity identity) {
+                        ended.accept(Optional.empty());
+                    }
+
+                    @Override
+                    public void onFailed(Failure failure) {
+                        ended.accept(Optional.of(failure));
+                    }
+                });
+    }
+
+    public static Outcome outcomeOf(Optional<Failure> failure) {
+        return failure.map(each -> each.kind() == Failure.Kind.REFUSED ? Outcome.VOID : Outcome.UNKNOWN)
+                .orElse(Outcome.CONFIRMED);
+    }
+}

@@ -1,0 +1,83 @@
+package io.corduroy.simulation.script;
+
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.client.engine.EngineConfig;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.simulation.history.Totals;
+import io.corduroy.simulation.network.SimulatedNetwork;
+import io.corduroy.simulation.world.World;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+
+/** What the scripted workloads of a run share. */
+public final class Stage {
+    /** The clients of workloads are numbered apart from the main applications, and those with a user name apart again. */
+    private static final long FIRST_ANONYMOUS = 1L << 20;
+
+    private static final long FIRST_NAMED = 2L << 20;
+    private static final long LEVEL_POLL_US = 100_000;
+
+    public final World world;
+    public final Totals totals;
+    private final SimulatedNetwork network;
+    private final List<String> addresses;
+    private final ObjIntConsumer<ClientInstanceId> attached;
+    private int connections;
+
+    /** @param attached is told the partitions that a client attaches to */
+    public Stage(
+            World world,
+            Totals totals,
+            SimulatedNetwork network,
+            List<String> addresses,
+            ObjIntConsumer<ClientInstanceId> attached) {
+        this.world = world;
+        this.totals = totals;
+        this.network = network;
+        this.addresses = addresses;
+        this.attached = attached;
+    }
+
+    /**
+     * Whether a frame is a delivery to a user whose rights can be revoked. A revocation frees deliveries without any frame
+     * if the link is down, so an observer of frames cannot tell who holds them. {@link MessageModel} judges them.
+     */
+    public static boolean isRevocable(ClientInstanceId client, ServerFrame frame) {
+        return frame instanceof ServerFrame.Deliver && !client.isInternal() && client.low() >= FIRST_NAMED;
+    }
+
+    /** Runs an action once the run allows cluster level 2, which the nodes reach a little later. */
+    public void atLevel2(Runnable action) {
+        if (world.clusterLevel() >= ClusterLevel.L2) {
+            action.run();
+        } else {
+            world.after(LEVEL_POLL_US, () -> atLevel2(action));
+        }
+    }
+
+    /** Connects as a user, empty for anonymous, however long that takes. Session 1 is open, and deliveries are started. */
+    public void connect(String user, Consumer<ScriptedConnection> next) {
+        ClientInstanceId instance =
+                new ClientInstanceId(world.seed(), (user.isEmpty() ? FIRST_ANONYMOUS : FIRST_NAMED) + ++connections);
+        EngineConfig config =
+                new EngineConfig(instance, addresses, "", user, "", 0, true, "simulated", 3, -1, 10, 1_000);
+        ScriptedConnection connection =
+                new ScriptedConnection(world, network, config, partition -> attached.accept(instance, partition));
+        connection.engine.openSession(ScriptedConnection.SESSION);
+        connection.engine.open(
+                world.nowMs(),
+                connection.then(
+                        open -> {
+                            connection.engine.start();
+                            next.accept(connection);
+                        },
+                        failure -> connect(user, next)));
+    }
+
+    /** Whether a single node has run without a crash so far, so that non-persistent messages cannot have been lost. */
+    public boolean hasKeptItsMemory() {
+        return addresses.size() == 1 && totals.of("kills") + totals.of("power cuts") == 0;
+    }
+}
