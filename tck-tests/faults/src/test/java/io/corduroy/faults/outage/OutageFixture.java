@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.function.Executable;
 
 /** One broker per test class, and a proxy and a queue per test. */
+@SuppressWarnings("NullAway") // the broker is started before a test is constructed
 abstract class OutageFixture {
     /** Far more than a correct client needs on a loaded machine, and less than a wrong one does. */
     static final long WAIT_MS = 15_000;
