@@ -37,7 +37,7 @@ final class RuleEditor {
     }
 
     private void run(AdminRequest request, Runnable next) {
-        world.note("acl", request, request.verb().ordinal());
+        world.note("acl", request, request.verb().key().hashCode());
         origin.changePolicy(request, Completion.of(rows -> world.after(0, next), failure -> {
             world.note("acl failed", failure, 0);
             boolean revokedEarlier = failure.text().contains("has no rule");
