@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does to the data directories of servers that are stopped, and what becomes of their cluster. The servers are nodes of this process. */
@@ -333,6 +335,28 @@ class ClusterAtRestTest {
             later.createProducer().send(later.createQueue("kept"), "hello");
         }
         consume("kept", 3);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aPowerLossWithoutFsyncCountsAsARestore() throws Exception {
+        NodeConfig config = alone(1).withAssignment("log.durability=os");
+        Path mark = data(1).resolve("counts-on-power");
+        start(config);
+        try (JMSContext old = senderTo("kept")) {
+            String thisBoot = Files.readString(mark);
+            stop(1);
+            assertThat(mark).doesNotExist();
+            Files.writeString(mark, thisBoot); // as when only the process dies
+            start(config);
+            old.createProducer().send(old.createQueue("kept"), "hello");
+
+            stop(1);
+            Files.writeString(mark, "an earlier boot");
+            start(config);
+
+            assertRefused(old, "kept");
+        }
     }
 
     @Test

@@ -243,7 +243,7 @@ public final class Node implements AutoCloseable {
             NodeIdentity identity = NodeIdentity.read(storage);
             boolean alone = given.get(Settings.CLUSTER_NODES).isEmpty();
             if (alone) {
-                Restoration.completeIfMarked(given, identity, storage);
+                Restoration.completeIfDue(given, identity, storage);
             }
             NodePartitions host = new NodePartitions(
                     given, identity, storage, loops, disks, alone ? clockMs : System::currentTimeMillis);
@@ -252,18 +252,27 @@ public final class Node implements AutoCloseable {
             }
             host.runners().forEach(partition -> partition.setServing(false));
             StandalonePartitions standalone = new StandalonePartitions(identity.node(), host, storage, clockMs);
-            return new Node(
-                            host.config(),
-                            identity,
-                            storage,
-                            loops,
-                            disks,
-                            host,
-                            standalone::image,
-                            Optional.empty(),
-                            Optional.of(standalone),
-                            authenticator)
-                    .open(host.neighbours(), clockMs);
+            Node node = new Node(
+                    host.config(),
+                    identity,
+                    storage,
+                    loops,
+                    disks,
+                    host,
+                    standalone::image,
+                    Optional.empty(),
+                    Optional.of(standalone),
+                    authenticator);
+            PowerMark power = new PowerMark(
+                    storage,
+                    new ReplicasAtRest(
+                            storage, identity.node(), host.neighbours()::counts, NodeLogs.durableLog(given)));
+            boolean countsOnPower = given.get(Settings.LOG_DURABILITY) != Durability.FSYNC
+                    && given.dataDirectory().isPresent()
+                    && PowerMark.isSupported();
+            power.begin(countsOnPower);
+            node.power = countsOnPower ? Optional.of(power) : Optional.empty();
+            return node.open(host.neighbours(), clockMs);
         } catch (IOException | RuntimeException | Error e) {
             loops.close();
             disks.close();
@@ -576,7 +585,7 @@ public final class Node implements AutoCloseable {
             }
         } catch (IOException e) {
             LOG.warn(
-                    "fsync of {} failed; after a power loss this node cannot vote until it has caught up",
+                    "fsync of {} failed; after a power loss this node assumes that confirmed writes are lost",
                     storage.location(),
                     e);
         }

@@ -87,7 +87,7 @@ public final class NodeAtRest implements AutoCloseable {
             throw new ConfigException(storage.location() + " already belongs to a cluster node. If its other nodes"
                     + " are permanently lost, see \"corduroy cluster recover --help\"");
         }
-        Restoration.completeIfMarked(config, identity, storage);
+        Restoration.completeIfDue(config, identity, storage);
         claim();
     }
 
@@ -173,6 +173,7 @@ public final class NodeAtRest implements AutoCloseable {
         SecureRandom random = new SecureRandom();
         identity.as(Kind.UNDECIDED).write(storage);
         replicas.claim(() -> random.nextLong(1, Long.MAX_VALUE));
+        new PowerMark(storage, replicas).begin(false); // all that is left is fsynced, and counts
         identity.as(Kind.MEMBER).write(storage);
     }
 

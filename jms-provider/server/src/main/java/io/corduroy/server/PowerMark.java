@@ -17,6 +17,8 @@ import org.slf4j.LoggerFactory;
  * Knows whether a machine has lost its power while others counted on what this node had written and not forced ({@code log.durability=replicated}). Then the node has vouched for what it lacks, and comes back as one
  * with other disks: without votes until it has everything ({@code cluster/replication/decisions/0002}).
  *
+ * <p>A standalone server that confirms before the fsync treats such a loss as a {@link Restoration}.
+ *
  * <p>For that the directory has a file with the number that the system has given to its present start. An orderly end forces everything and deletes it.
  */
 final class PowerMark {
@@ -36,9 +38,19 @@ final class PowerMark {
         this.replicas = replicas;
     }
 
+    /** Whether this system tells its starts apart. */
+    static boolean isSupported() {
+        return Files.isReadable(BOOT_ID);
+    }
+
+    /** Whether confirmed writes may have been lost since the last start. */
+    boolean wasLost() throws IOException {
+        return storage.list().contains(FILE) && !(isSupported() && read().equals(bootId()));
+    }
+
     /** Before any log is opened: gives up the votes if they may rest on what is lost. */
     void look() throws IOException {
-        if (!storage.list().contains(FILE) || read().equals(bootId())) {
+        if (!wasLost()) {
             return;
         }
         LOG.warn("power loss or disk failure may have discarded acknowledged writes before their fsync"
@@ -77,7 +89,7 @@ final class PowerMark {
     }
 
     private static String bootId() throws IOException {
-        if (!Files.isReadable(BOOT_ID)) {
+        if (!isSupported()) {
             throw new ConfigException(
                     "log.durability=replicated needs " + BOOT_ID + " to detect power loss; use fsync on this system");
         }

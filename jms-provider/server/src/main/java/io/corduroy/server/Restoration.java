@@ -45,8 +45,10 @@ final class Restoration {
         return Files.isDirectory(directory.resolve("partition-1")) && Files.notExists(directory.resolve("transient-1"));
     }
 
-    static void completeIfMarked(NodeConfig config, NodeIdentity identity, Storage storage) throws IOException {
-        if (storage.list().contains(MARKER)) {
+    /** For a standalone server's directory. A power loss before the fsync of confirmed writes leaves an earlier copy too. */
+    static void completeIfDue(NodeConfig config, NodeIdentity identity, Storage storage) throws IOException {
+        if (storage.list().contains(MARKER)
+                || new PowerMark(storage, NodeAtRest.replicas(storage, identity, config)).wasLost()) {
             complete(config, identity, storage);
         }
     }
