@@ -82,7 +82,11 @@ public final class MessageModel {
      */
     public record Sight(String receiver, DestinationName queue, long number, String place, int deliveryCount) {}
 
-    /** @param firstNumber apart from the numbers of other workloads */
+    /**
+     * Begins with nothing sent.
+     *
+     * @param firstNumber apart from the numbers of other workloads
+     */
     public MessageModel(Consumer<String> violated, long firstNumber) {
         this.violated = violated;
         this.firstNumber = firstNumber;
@@ -110,7 +114,11 @@ public final class MessageModel {
         }
     }
 
-    /** @param ordered whether the receiver is the only one of its queue */
+    /**
+     * Judges a delivery.
+     *
+     * @param ordered whether the receiver is the only one of its queue
+     */
     public void onSeen(Sight sight, boolean ordered) {
         Message message = messageOf(sight);
         Copy copy = message == null ? null : message.copies.get(sight.queue);

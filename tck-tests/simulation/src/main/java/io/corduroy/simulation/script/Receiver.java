@@ -44,7 +44,11 @@ public final class Receiver implements ScriptedConnection.Listener {
         }
     }
 
-    /** @param holdUs the longest time between seeing a message and acknowledging it */
+    /**
+     * A receiver that has not started.
+     *
+     * @param holdUs the longest time between seeing a message and acknowledging it
+     */
     public Receiver(
             ScriptedConnection connection, DestinationName queue, MessageModel model, long holdUs, Observer observer) {
         this.connection = connection;

@@ -62,7 +62,11 @@ public final class ScriptedConnection implements EngineOutbox {
         default void onRevoked() {}
     }
 
-    /** @param attached is told the partitions that the engine attaches to */
+    /**
+     * A connection that is not open yet.
+     *
+     * @param attached is told the partitions that the engine attaches to
+     */
     public ScriptedConnection(World world, SimulatedNetwork network, EngineConfig config, IntConsumer attached) {
         this.world = world;
         this.faults = world.chance("faults of " + config.instance());

@@ -26,7 +26,11 @@ public final class Stage {
     private final ObjIntConsumer<ClientInstanceId> attached;
     private int connections;
 
-    /** @param attached is told the partitions that a client attaches to */
+    /**
+     * Begins without connections.
+     *
+     * @param attached is told the partitions that a client attaches to
+     */
     public Stage(
             World world,
             Totals totals,
