@@ -42,7 +42,7 @@ final class Backlog {
         @Nullable
         Session returnedBy;
 
-        /** The sessions that received a later message while this one waited. */
+        /** The sessions whose present consumer received a later message while this one waited. */
         long passedBy;
 
         /** The sessions that may do so, because this one comes back from a competitor. */
@@ -75,6 +75,14 @@ final class Backlog {
 
         /** Set where {@link Deviation#GROUP_MOVES_EARLY} applies. */
         boolean unjudged;
+
+        void take(Consumer consumer, Copy copy) {
+            owner = consumer;
+            held++;
+            endedLast = copy.sent.closesGroup();
+            ends += endedLast && copy.count == 0 ? 1 : 0;
+            pinned = ends == 0;
+        }
     }
 
     final Source source;
@@ -115,12 +123,17 @@ final class Backlog {
         }
     }
 
+    void withdraw(Sent sent) {
+        Copy copy = copies.remove(sent.id());
+        if (copy != null) {
+            waiting.remove(copy);
+        }
+    }
+
     void open(Consumer consumer) {
-        if (consumers.isEmpty()) { // nothing is prefetched, so everything is in order again
-            for (Copy copy : waiting) {
-                copy.passedBy = 0;
-                copy.mayPass = 0;
-            }
+        for (Copy copy : waiting) {
+            copy.passedBy &= ~consumer.session.bit;
+            copy.mayPass = consumers.isEmpty() ? 0 : copy.mayPass; // without prefetch, everything is in order again
         }
         consumers.add(consumer);
         groupsPass |= consumers.size() > 1 && deviates(Deviation.GROUP_PASSES_OTHERS);
@@ -134,10 +147,9 @@ final class Backlog {
             forgetOrder(deviates(Deviation.CLOSE_FORGETS));
         }
         for (Group group : groups.values()) {
-            if (group.owner == consumer && group.held > 0) {
-                group.movedAt = Long.MAX_VALUE;
-                group.unjudged |= deviates(Deviation.GROUP_MOVES_EARLY);
-            }
+            boolean held = group.owner == consumer && group.held > 0;
+            group.movedAt = held ? Long.MAX_VALUE : group.movedAt;
+            group.unjudged |= (held || !consumers.isEmpty()) && deviates(Deviation.GROUP_MOVES_EARLY);
         }
         return consumers.isEmpty();
     }
@@ -188,6 +200,9 @@ final class Backlog {
             judgeGroup(consumer, copy, copy.group);
         }
         judgeOrder(consumer, copy);
+        if (copy.group != null) {
+            copy.group.take(consumer, copy);
+        }
         waiting.remove(copy);
         held.computeIfAbsent(session, absent -> new ArrayList<>()).add(copy);
         copy.holder = session;
@@ -210,21 +225,16 @@ final class Backlog {
         Consumer owner = group.owner;
         if (owner != null && owner != consumer) {
             releaseIfClosing(owner.session, consumer.session);
-            group.unjudged |= owner.closing && group.held > 0 && deviates(Deviation.GROUP_MOVES_EARLY);
+            group.unjudged |= owner.closing && deviates(Deviation.GROUP_MOVES_EARLY);
             boolean free = group.held == 0 || owner.session == consumer.session;
             boolean ended = !group.pinned || owner.closing || model.restarted;
             require(group.unjudged || (free && ended), "group", consumer, copy, "while " + owner + " has the group");
         }
-        group.owner = consumer;
-        group.held++;
-        group.endedLast = copy.sent.closesGroup();
-        group.ends += copy.sent.closesGroup() && copy.count == 0 ? 1 : 0;
-        group.pinned = group.ends == 0;
     }
 
     /**
      * An earlier message that still waits is a violation at once if no competitor can have prefetched it, or if it is
-     * of the same group. Otherwise it is one if that message later arrives at the same session (4.1.2, 6.2.9, 6.2.10).
+     * of the same group. Otherwise it is one if that message later arrives at the same consumer (4.1.2, 6.2.9, 6.2.10).
      */
     private void judgeOrder(Consumer consumer, Copy copy) {
         if ((copy.passedBy & consumer.session.bit) != 0 && !copy.delayed && !mayPass(consumer, copy)) {
@@ -241,7 +251,8 @@ final class Backlog {
                 if (isOwed(ahead) && isOnlyTaker(consumer, ahead) && !mayPass(consumer, ahead)) {
                     throw violation("order", consumer, copy, "before " + ahead.sent);
                 }
-                ahead.passedBy |= consumer.session.bit;
+                boolean mayMove = ahead.group != null && deviates(Deviation.GROUP_MOVES_LATE);
+                ahead.passedBy |= ahead.priority == copy.priority && !mayMove ? consumer.session.bit : 0;
             } else if (outranks(ahead, copy, consumer) && isOnlyTaker(consumer, ahead) && !mayPass(consumer, ahead)) {
                 throw violation("priority", consumer, copy, "before " + ahead.sent);
             }
@@ -259,13 +270,12 @@ final class Backlog {
                 && (first.group == second.group || !(model.partitioned || groupsPass));
     }
 
-    /** A group keeps its order across consumers, redelivery delays and the topics of a pattern. */
+    /** A group keeps its order across consumers, redelivery delays and the topics of a pattern or list. */
     private boolean precedesInGroup(Copy first, Copy second) {
         return first.group != null
                 && first.group == second.group
                 && !first.group.unjudged
-                && first.sent.producer() == second.sent.producer()
-                && (first.address.equals(second.address) || layout != Layout.COMPOSITE);
+                && first.sent.producer() == second.sent.producer();
     }
 
     /** 3.4.10: a backlog that was stored before its consumer opened is delivered by priority. */
@@ -314,7 +324,7 @@ final class Backlog {
 
     /** Returns what a session holds: by a rollback at the given time, or by its close. */
     void release(Session session, long nowMs) {
-        Redelivery redelivery = model.history.redelivery();
+        Redelivery redelivery = source.kind() == Kind.READER ? Redelivery.IMMEDIATE : model.history.redelivery();
         for (Copy copy : settle(session)) {
             copy.holder = null;
             copy.returnedBy = session;

@@ -4,15 +4,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A rule of the model that a peer does not keep; see docs/model.md. Corduroy is judged without any. */
+/** A rule of the model that a provider does not keep; see docs/model.md. */
 enum Deviation {
+    /** A prefetched group can move to a competitor that has received later messages of other groups. */
+    GROUP_MOVES_LATE,
     /** A rollback or recovery passes the session's prefetched messages to its competitors, out of order. */
     ROLLBACK_RELEASES_PREFETCH,
     /** A group moves on while its earlier messages are prefetched, unacknowledged or waiting for redelivery. */
     GROUP_MOVES_EARLY,
     /** A consumer keeps prefetching while its connection is stopped. */
     PREFETCH_WHILE_STOPPED,
-    /** In CLIENT_ACKNOWLEDGE, a recovery or close counts a prefetched message as delivered. */
+    /** A recovery counts the oldest prefetched message as delivered. With priorities, automatic listeners do not fail. */
     RECOVER_COUNTS_PREFETCH,
     /** A redelivery delay applies to prefetched messages too, so later ones pass them. */
     DELAY_HOLDS_PREFETCH,
@@ -24,16 +26,18 @@ enum Deviation {
     SHARED_ENDS_LATE,
     /** What a closed consumer leaves behind loses its order and its delivery count. */
     CLOSE_FORGETS,
-    /** A listener's rollback restarts a connection that is being stopped. The driver keeps the two apart. */
-    ROLLBACK_UNDOES_STOP,
+    /** A listener's rollback races with the connection's stop and start. The driver keeps the two apart. */
+    ROLLBACK_RACES_STOP,
     /** A listener's rollback blocks a session that has other consumers. Such listeners do not fail. */
     ROLLBACK_BLOCKS_SESSION,
     /** A DUPS_OK_ACKNOWLEDGE listener that fails does not get its message again. Such listeners do not fail. */
     DUPS_OK_DROPS_FAILED,
+    /** Starting a connection ends a blocking redelivery delay, out of order. The driver does not stop then. */
+    START_ENDS_DELAY,
     /** Closing a consumer returns what its session holds. The driver closes the connection with it. */
     CONSUMER_CLOSE_RECOVERS;
 
-    /** The given deviations, without the one that {@code model.strict} names, which shows that a peer needs it. */
+    /** The given deviations, without the one that {@code model.strict} names, which shows that a provider needs it. */
     static Set<Deviation> unlessStrict(Deviation... deviations) {
         String strict = System.getProperty("model.strict");
         Deviation judged = strict == null ? null : valueOf(strict);

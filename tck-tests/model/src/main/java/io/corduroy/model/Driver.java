@@ -79,7 +79,7 @@ final class Driver {
         if (hasFailed()) {
             return;
         }
-        Action action = step.action();
+        Action action = portable(step.action());
         Receiver receiver = receivers.get(step.actor());
         if (action == Action.SEND || action == Action.SEND_AND_ROLL_BACK) {
             List<Sent> messages = Generator.messages(history, step, nextId);
@@ -94,8 +94,7 @@ final class Driver {
             receive(receivers.values(), null, Integer.MAX_VALUE);
         } else if (receiver != null && action != Action.FAULT) {
             trace.add(step.toString());
-            boolean closesAll = action == Action.CLOSE_CONSUMERS && deviates(Deviation.CONSUMER_CLOSE_RECOVERS);
-            switch (closesAll ? Action.CLOSE : action) {
+            switch (action) {
                 case CLOSE -> {
                     receivers.remove(step.actor());
                     receiver.close(true);
@@ -108,6 +107,17 @@ final class Driver {
                 default -> receiver.settleFromOutside(action == Action.COMMIT);
             }
         }
+    }
+
+    /** Replaces an action that a peer is known to get wrong. */
+    private Action portable(Action action) {
+        boolean keepsRunning =
+                deviates(Deviation.START_ENDS_DELAY) && history.redelivery() == History.Redelivery.BLOCKING;
+        return switch (action) {
+            case CLOSE_CONSUMERS -> deviates(Deviation.CONSUMER_CLOSE_RECOVERS) ? Action.CLOSE : action;
+            case STOP, START, OPEN_STOPPED -> keepsRunning ? Action.OPEN : action;
+            default -> action;
+        };
     }
 
     private void open(int number, Client client, long seed, boolean start) throws JMSException, InterruptedException {
@@ -215,6 +225,10 @@ final class Driver {
         disrupted = true;
         model.fault(crash);
         trace.add(crash ? "a broker may crash from now on" : "the broker restarts");
+    }
+
+    boolean isDisrupted() {
+        return disrupted;
     }
 
     boolean deviates(Deviation deviation) {

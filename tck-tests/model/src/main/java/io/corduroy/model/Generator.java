@@ -38,10 +38,13 @@ final class Generator {
         Layout layout = oneIn(4) ? Layout.QUEUE : any(Layout.values());
         List<List<String>> targets = drawSources(layout);
         sources.forEach(this::drawClients);
-        List<Mode> producers = Stream.generate(() -> any(Mode.AUTO, Mode.AUTO, Mode.TRANSACTED, Mode.XA))
+        int threshold = oneIn(150) ? any(4096, 8192) : any(0, 0, 0, 0, 0, 32, 32, 32, 32, 256);
+        // Outside a transaction, each send to a composite waits for a commit of its own.
+        Mode plain = layout == Layout.COMPOSITE && threshold > 32 ? Mode.TRANSACTED : Mode.AUTO;
+        List<Mode> producers = Stream.generate(() -> any(plain, plain, Mode.TRANSACTED, Mode.XA))
                 .limit(oneIn(3) ? 2 : 1)
                 .toList();
-        drawSteps(producers.size());
+        drawSteps(producers.size(), threshold);
         return new History(
                 seed,
                 layout,
@@ -121,8 +124,7 @@ final class Generator {
         return true;
     }
 
-    private void drawSteps(int producers) {
-        int threshold = oneIn(150) ? any(4096, 8192) : any(0, 0, 0, 0, 0, 32, 32, 32, 32, 256);
+    private void drawSteps(int producers, int threshold) {
         for (int client = 0; client < clients.size(); client++) {
             if (!oneIn(4)) {
                 step(oneIn(6) ? Action.OPEN_STOPPED : Action.OPEN, client, 0);

@@ -32,7 +32,11 @@ record History(
         STREAM,
         WILDCARD,
         VIRTUAL_TOPIC,
-        COMPOSITE
+        COMPOSITE;
+
+        boolean isRouted() {
+            return this == WILDCARD || this == VIRTUAL_TOPIC || this == COMPOSITE;
+        }
     }
 
     enum Redelivery {

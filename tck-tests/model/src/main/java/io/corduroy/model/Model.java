@@ -5,6 +5,7 @@ import io.corduroy.model.History.Layout;
 import io.corduroy.model.History.Selector;
 import io.corduroy.model.History.Source;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,7 @@ final class Model {
     private final int partitions;
     private final Map<Source, Backlog> backlogs = new LinkedHashMap<>();
     private final List<Publication> published = new ArrayList<>();
+    private final BitSet delivered = new BitSet();
     private int sessions;
     private long clock;
 
@@ -94,6 +96,18 @@ final class Model {
         long notBeforeMs = sent.delayMs() == 0 ? 0 : sentAtMs + sent.delayMs();
         published.add(new Publication(sent, notBeforeMs, inTransit));
         backlogs.values().forEach(backlog -> backlog.add(sent, notBeforeMs, true));
+    }
+
+    /** After a commit has failed with a rollback. */
+    synchronized void withdraw(List<Sent> messages) {
+        Set<Sent> withdrawn = Set.copyOf(messages);
+        published.removeIf(publication -> withdrawn.contains(publication.sent()));
+        for (Sent sent : messages) {
+            if (delivered.get(sent.id())) {
+                throw new Violation("atomicity", sent + " was delivered, but its transaction is rolled back");
+            }
+            backlogs.values().forEach(backlog -> backlog.withdraw(sent));
+        }
     }
 
     synchronized Session connect(String name) {
@@ -157,6 +171,7 @@ final class Model {
 
     /** Judges a delivery, and returns the message as it was sent. */
     synchronized Sent deliver(Consumer consumer, int id, boolean redelivered, int count, long nowMs) {
+        delivered.set(id);
         return consumer.backlog.deliver(consumer, id, redelivered, count, nowMs);
     }
 

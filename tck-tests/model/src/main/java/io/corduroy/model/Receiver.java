@@ -82,9 +82,11 @@ final class Receiver {
         }
     }
 
-    void start() throws JMSException {
+    void start() throws JMSException, InterruptedException {
+        boolean excluded = excludeFailures();
         model.start(session);
         work.connection.start();
+        failing.release(excluded ? 1 : 0);
         started = true;
     }
 
@@ -117,13 +119,16 @@ final class Receiver {
 
     /** The rollback after an exception is invisible if its message goes to a competitor, hence the timeout. */
     private boolean excludeFailures() throws InterruptedException {
-        return driver.deviates(Deviation.ROLLBACK_UNDOES_STOP) && failing.tryAcquire(2, TimeUnit.SECONDS);
+        return driver.deviates(Deviation.ROLLBACK_RACES_STOP) && failing.tryAcquire(2, TimeUnit.SECONDS);
     }
 
     private boolean mayFail() {
         return !(driver.deviates(Deviation.ROLLBACK_BLOCKS_SESSION)
                         && client.sources().size() > 1)
                 && !(driver.deviates(Deviation.DUPS_OK_DROPS_FAILED) && client.mode() == Mode.DUPS_OK)
+                && !(driver.deviates(Deviation.RECOVER_COUNTS_PREFETCH)
+                        && client.mode().isAutomatic()
+                        && driver.history.traits().contains(History.Trait.PRIORITIES))
                 && failing.tryAcquire();
     }
 

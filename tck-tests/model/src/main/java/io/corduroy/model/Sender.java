@@ -8,6 +8,7 @@ import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.TransactionRolledBackException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
@@ -30,10 +31,24 @@ final class Sender implements CompletionListener {
         producer = work.session.createProducer(null);
     }
 
+    /** A crash loses a transaction's non-persistent sends, and so may roll it back. */
     void send(List<Sent> messages, boolean commit) throws JMSException, XAException, InterruptedException {
-        if (!commit && !transacted) {
-            return;
+        try {
+            if (commit || transacted) {
+                sendAndEnd(messages, commit);
+            }
+        } catch (TransactionRolledBackException | XAException e) {
+            if ((e instanceof XAException xa && !Work.isRollback(xa)) || !driver.isDisrupted()) {
+                throw e;
+            }
+            driver.trace.add("the provider rolled these sends back");
+            driver.model.withdraw(messages);
+            work.forget();
         }
+    }
+
+    private void sendAndEnd(List<Sent> messages, boolean commit)
+            throws JMSException, XAException, InterruptedException {
         boolean async = !transacted && messages.size() > SYNCHRONOUS_COUNT && driver.provider.sendsAsynchronously();
         long[] sentAtMs = new long[messages.size()];
         work.begin();

@@ -100,12 +100,21 @@ final class Work {
         }
     }
 
+    static boolean isRollback(XAException e) {
+        return e.errorCode >= XAException.XA_RBBASE && e.errorCode <= XAException.XA_RBEND;
+    }
+
+    /** Drops a branch that the provider has rolled back. */
+    void forget() {
+        branch = null;
+        prepared = false;
+    }
+
     private Xid end(Xid ended) throws XAException {
         if (!prepared) {
             resource().end(ended, XAResource.TMSUCCESS);
         }
-        branch = null;
-        prepared = false;
+        forget();
         return ended;
     }
 

@@ -66,7 +66,7 @@ final class Artemis implements Provider {
                 Deviation.SHARED_ENDS_LATE,
                 Deviation.RECOVER_COUNTS_PREFETCH,
                 Deviation.DELAY_HOLDS_PREFETCH,
-                Deviation.ROLLBACK_UNDOES_STOP,
+                Deviation.ROLLBACK_RACES_STOP,
                 Deviation.ROLLBACK_BLOCKS_SESSION);
     }
 

@@ -35,10 +35,16 @@ final class Classic implements Provider {
     }
 
     static boolean runs(History history) {
-        return (Set.of(Layout.WILDCARD, Layout.VIRTUAL_TOPIC, Layout.COMPOSITE).contains(history.layout())
+        return (history.layout().isRouted()
                         || (history.layout() == Layout.QUEUE && history.redelivery() == Redelivery.BLOCKING))
                 && history.redelivery() != Redelivery.DELAYED
                 && !history.traits().contains(Trait.DELAYS)
+                // A durable subscription to a pattern reads its topics one after the other.
+                && !(history.layout() == Layout.WILDCARD
+                        && history.groups() > 0
+                        && history.sources().stream().anyMatch(source -> source.kind() == History.Kind.DURABLE))
+                // A consumer stalls after it has rolled back more than its prefetch of 1,000.
+                && history.steps().stream().allMatch(step -> step.count() < 1000)
                 && history.sources().stream().noneMatch(source -> source.kind().isShared());
     }
 
@@ -64,7 +70,8 @@ final class Classic implements Provider {
                 Deviation.PREFETCH_WHILE_STOPPED,
                 Deviation.GROUP_MOVES_EARLY,
                 Deviation.CLOSE_FORGETS,
-                Deviation.ROLLBACK_UNDOES_STOP,
+                Deviation.ROLLBACK_RACES_STOP,
+                Deviation.START_ENDS_DELAY,
                 Deviation.DUPS_OK_DROPS_FAILED,
                 Deviation.CONSUMER_CLOSE_RECOVERS);
     }

@@ -2,6 +2,7 @@ package io.corduroy.model;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.client.url.UrlOption;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.model.History.Layout;
 import io.corduroy.model.History.Redelivery;
@@ -13,21 +14,29 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
-/** Corduroy servers in child processes, and clients with default settings but for {@code routing}. */
+/** Corduroy servers in child processes. Clients have default settings, but their close waits out a restart. */
 final class Corduroy implements Provider {
-    private static final List<String> JVM =
-            List.of(System.getProperty("model.jvm", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m")
-                    .split(" "));
+    /** Only a long run repays the optimizing compiler. */
+    private static final List<String> JVM = List.of(
+            "-XX:TieredStopAtLevel=" + (Integer.getInteger("model.histories", 0) < 5000 ? 1 : 4),
+            "-XX:+UseSerialGC",
+            "-Xmx768m");
+
+    /** An older build has no blocking redelivery delay. */
+    private static final boolean BLOCKS = Stream.of(UrlOption.class.getDeclaredFields())
+            .anyMatch(option -> option.getName().equals("REDELIVERY_BLOCKING"));
 
     private final List<BrokerProcess> nodes = new ArrayList<>();
-    private final Map<Redelivery, CorduroyXAConnectionFactory> factories = new EnumMap<>(Redelivery.class);
+    private final Map<String, CorduroyXAConnectionFactory> factories = new ConcurrentHashMap<>();
+    private final String url;
     private final int partitions;
     private final AdminConnection admin;
 
@@ -37,7 +46,7 @@ final class Corduroy implements Provider {
         for (int id = 1; id <= nodeCount; id++) {
             peers.add(id + "=127.0.0.1:" + LocalPorts.reserve(2));
         }
-        StringJoiner url = new StringJoiner(",", "corduroy://", "?routing=true");
+        StringJoiner addresses = new StringJoiner(",", "corduroy://", "?closeTimeoutMs=" + Driver.PATIENCE_MS);
         for (int id = 1; id <= nodeCount; id++) {
             List<String> settings = new ArrayList<>(List.of(
                     "node.id=" + id,
@@ -50,11 +59,9 @@ final class Corduroy implements Provider {
             }
             List<String> options = settings.stream().map("--set="::concat).toList();
             nodes.add(new BrokerProcess(directory.resolve("node" + id), JVM, options));
-            url.add(nodes.get(id - 1).url().substring("corduroy://".length()));
+            addresses.add(nodes.get(id - 1).url().substring("corduroy://".length()));
         }
-        String delayed = url + "&redeliveryDelayMs=" + History.REDELIVERY_DELAY_MS;
-        factories.put(Redelivery.IMMEDIATE, new CorduroyXAConnectionFactory(url.toString()));
-        factories.put(Redelivery.DELAYED, new CorduroyXAConnectionFactory(delayed));
+        url = addresses.toString();
         try {
             startMissing();
             admin = (AdminConnection) new CorduroyXAConnectionFactory(url + "&connectAttempts=100").createConnection();
@@ -106,23 +113,54 @@ final class Corduroy implements Provider {
 
     @Override
     public Connection connect(History history, boolean xa) throws JMSException {
-        CorduroyXAConnectionFactory factory = Objects.requireNonNull(factories.get(history.redelivery()));
+        String options = (history.layout().isRouted() ? "&routing=true" : "")
+                + (history.redelivery() == Redelivery.IMMEDIATE
+                        ? ""
+                        : "&redeliveryDelayMs=" + History.REDELIVERY_DELAY_MS)
+                + (history.redelivery() == Redelivery.BLOCKING ? "&redeliveryBlocking=true" : "");
+        CorduroyXAConnectionFactory factory =
+                factories.computeIfAbsent(url + options, CorduroyXAConnectionFactory::new);
         return xa ? factory.createXAConnection() : factory.createConnection();
     }
 
     static boolean runs(History history) {
-        return history.redelivery() != Redelivery.BLOCKING;
+        return history.redelivery() != Redelivery.BLOCKING || BLOCKS;
     }
 
     @Override
     public void prepare(History history, String prefix) throws JMSException {
         String count = String.valueOf(history.partitioned() ? partitions : 1);
         if (history.layout() == Layout.STREAM) {
-            admin.administer(
-                    AdminVerb.TOPIC_CREATE, Map.of("name", prefix + ".a.x", "stream", "true", "partitions", count));
+            create(AdminVerb.TOPIC_CREATE, Map.of("name", prefix + ".a.x", "stream", "true", "partitions", count));
+        } else if (history.layout() == Layout.WILDCARD && history.groups() == 0) {
+            for (List<String> topic : history.targets()) { // created without routing, they spread over the partitions
+                create(AdminVerb.TOPIC_CREATE, Map.of("name", prefix + "." + topic.get(0)));
+            }
         } else if (history.partitioned()) {
-            admin.administer(AdminVerb.QUEUE_CREATE, Map.of("name", prefix + ".q", "partitions", count));
+            create(AdminVerb.QUEUE_CREATE, Map.of("name", prefix + ".q", "partitions", count));
         }
+    }
+
+    /** A command that loses its response to a fault is not repeated by the client. */
+    private void create(AdminVerb verb, Map<String, String> arguments) throws JMSException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                admin.administer(verb, arguments);
+                return;
+            } catch (JMSException e) {
+                if (attempt > 1 && "DESTINATION_CONFLICT".equals(e.getErrorCode())) {
+                    return;
+                }
+                if (attempt == 5) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    @Override
+    public Set<Deviation> deviations() {
+        return Deviation.unlessStrict(Deviation.GROUP_MOVES_LATE);
     }
 
     @Override

@@ -53,6 +53,10 @@ final class Findings implements Consumer<Driver> {
                 .toList();
     }
 
+    static boolean isReplay() {
+        return SEED != null;
+    }
+
     @Override
     public void accept(Driver run) {
         histories++;
@@ -83,7 +87,7 @@ final class Findings implements Consumer<Driver> {
         assertThat(histories).as("histories that the provider supports").isPositive();
     }
 
-    private static String summary(Driver run) {
+    static String summary(Driver run) {
         Throwable cause = run.failure().orElseThrow().cause();
         return "seed " + run.history.seed() + " " + run.history.layout() + ": "
                 + (cause instanceof Violation ? cause.getMessage() : cause.toString())

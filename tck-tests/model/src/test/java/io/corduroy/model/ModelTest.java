@@ -1,0 +1,147 @@
+package io.corduroy.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.model.History.Kind;
+import io.corduroy.model.History.Layout;
+import io.corduroy.model.History.Redelivery;
+import io.corduroy.model.History.Selector;
+import io.corduroy.model.History.Source;
+import io.corduroy.model.Model.Consumer;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Each rule of the model rejects the smallest history that breaks it. */
+class ModelTest {
+    private static final Source QUEUE = new Source(0, Kind.QUEUE, "q", List.of("q"), Selector.NONE);
+
+    private final Model model = new Model(
+            new History(
+                    0,
+                    Layout.QUEUE,
+                    false,
+                    Redelivery.IMMEDIATE,
+                    0,
+                    List.of(),
+                    List.of(),
+                    List.of(QUEUE),
+                    List.of(),
+                    List.of(),
+                    List.of()),
+            1,
+            Set.of());
+
+    @Test
+    void anOnlyConsumerGetsARolledBackMessageFirst() {
+        Consumer only = open();
+        send(0, 1);
+        deliver(only, 0, 1);
+        model.rollBack(only.session, 0);
+
+        assertRejected("order", only, 1, 1);
+    }
+
+    @Test
+    void aRedeliveryIsCountedAndAnAcknowledgedMessageIsGone() {
+        Consumer only = open();
+        send(0, 1);
+        deliver(only, 0, 1);
+        assertRejected("duplicate", only, 0, 2);
+        model.rollBack(only.session, 0);
+
+        assertRejected("count", only, 0, 1);
+        assertRejected("count", only, 0, 3);
+        deliver(only, 0, 2);
+        model.acknowledge(only.session);
+        assertRejected("unexpected", only, 0, 3);
+        assertRejected("count", only, 1, 2);
+    }
+
+    @Test
+    void aMessageArrivesLateOnlyAfterACompetitorHasClosed() {
+        Consumer first = open();
+        Consumer second = open();
+        send(0, 1);
+        deliver(second, 1, 1);
+
+        assertRejected("order", second, 0, 1);
+        close(first);
+        deliver(second, 0, 1);
+    }
+
+    @Test
+    void aGroupStaysWithItsConsumerUntilItsEndIsAcknowledged() {
+        Consumer first = open();
+        Consumer second = open();
+        send(0, 4, "g", false, 0);
+        send(1, 4, "g", true, 0);
+        send(2, 4, "g", false, 0);
+
+        assertRejected("group order", first, 1, 1);
+        deliver(first, 0, 1);
+        model.acknowledge(first.session);
+        assertRejected("group", second, 1, 1);
+        deliver(first, 1, 1);
+        assertRejected("group", second, 2, 1);
+        model.acknowledge(first.session);
+        deliver(second, 2, 1);
+    }
+
+    @Test
+    void aBacklogIsDeliveredByPriorityAndNotBeforeItsDelay() {
+        send(0, 4, null, false, 0);
+        send(1, 9, null, false, 0);
+        send(2, 9, null, false, 20);
+        Consumer only = open();
+
+        assertRejected("priority", only, 0, 1);
+        assertRejected("early", only, 2, 1);
+    }
+
+    @Test
+    void aStoppedConsumerGetsNothingAndKeepsOnlyWhatItMayHavePrefetched() {
+        Consumer stopped = open();
+        Consumer running = open();
+        send(0);
+        model.stopped(stopped.session);
+
+        assertRejected("stopped", stopped, 0, 1);
+        assertThat(model.due(null)).isEmpty();
+        send(1);
+        assertThat(model.due(null)).get().asString().startsWith("#1(");
+        close(running);
+        assertThat(model.due(null)).isEmpty();
+    }
+
+    private Consumer open() {
+        Model.Session session = model.connect("c");
+        model.start(session);
+        return model.open(session, QUEUE, Selector.NONE);
+    }
+
+    private void close(Consumer consumer) {
+        model.closing(consumer.session, List.of(consumer), true);
+        model.closed(consumer.session, List.of(consumer));
+    }
+
+    private void send(int... ids) {
+        for (int id : ids) {
+            send(id, 4, null, false, 0);
+        }
+    }
+
+    private void send(int id, int priority, @Nullable String group, boolean closesGroup, int delayMs) {
+        model.send(new Sent(id, 0, List.of("q"), priority, true, 0, group, closesGroup, delayMs, 0), 0, false);
+    }
+
+    private void deliver(Consumer consumer, int id, int count) {
+        model.deliver(consumer, id, count > 1, count, 0);
+    }
+
+    private void assertRejected(String rule, Consumer consumer, int id, int count) {
+        assertThatThrownBy(() -> deliver(consumer, id, count)).hasMessageStartingWith(rule + ":");
+    }
+}
