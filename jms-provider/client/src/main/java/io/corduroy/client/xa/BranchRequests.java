@@ -32,13 +32,24 @@ final class BranchRequests {
     long identity() throws XAException {
         if (identity == 0) {
             try {
-                identity = BranchRequests.<Long>call(
-                        core, (engine, completion) -> completion.onDone(engine.brokerIdentity()));
+                identity = knownIdentity();
+                if (identity == 0) { // a new cluster has none until its first partition has a leader: wait for that
+                    BranchRequests.<List<BranchEntry>>call(
+                            core, (engine, completion) -> engine.recoverBranches(1, completion));
+                    identity = knownIdentity();
+                }
             } catch (JMSException e) {
                 throw XAErrors.of(XAException.XAER_RMFAIL, "the broker is unreachable", e);
             }
         }
+        if (identity == 0) {
+            throw XAErrors.of(XAException.XAER_RMFAIL, "the cluster is still starting; try again");
+        }
         return identity;
+    }
+
+    private long knownIdentity() throws JMSException {
+        return BranchRequests.<Long>call(core, (engine, completion) -> completion.onDone(engine.brokerIdentity()));
     }
 
     /** What is prepared, and what an operator has decided. */
