@@ -36,6 +36,48 @@ class RedeliveryTest {
     }
 
     @Test
+    void aBlockingDelayHoldsBackItsConsumerButNotACompetitor() {
+        alter("redelivery-delay", "1s", "redelivery-blocking", "true");
+        client.send(producer, queue, "bad", "good", "better");
+        client.consume(1, queue, 1);
+        releaseAll();
+        assertThat(client.takeTexts()).isEmpty();
+        assertThat(client.rows("queue.diagnose", Map.of("name", "orders")).get(0))
+                .containsEntry("reason", "delayed")
+                .containsEntry("messages", "2");
+
+        TestClient competitor = TestClient.attached(partition);
+        competitor.consume(1, queue, 1);
+        partition.advance(1_000);
+
+        assertThat(competitor.takeTexts()).containsExactly("good");
+        assertThat(client.takeTexts()).containsExactly("bad");
+    }
+
+    @Test
+    void aBlockingDelayOutlastsARestartAndRecallsWhatItsConsumerClaims() {
+        alter("redelivery-delay", "1m", "redelivery-blocking", "true");
+        client.send(producer, queue, "bad", "good");
+        client.consume(1, queue, 2);
+        List<ServerFrame.Deliver> both = client.takeDeliveries();
+        List<ServerFrame.Deliver> prefetched = both.subList(1, 2);
+        client.release(1, true, both.subList(0, 1));
+
+        partition.crash();
+        client.received.clear();
+        client.attach();
+        client.done(client.consumer(1, 1, queue, SubscriptionSpec.OF_QUEUE, "", 0, TestClient.rangesOf(prefetched)));
+        client.resumed();
+        client.take(ServerFrame.Recall.class);
+        client.release(1, false, prefetched);
+        client.credit(1, 2);
+        assertThat(client.takeTexts()).isEmpty();
+
+        partition.advance(60_000);
+        assertThat(client.takeTexts()).containsExactly("bad", "good");
+    }
+
+    @Test
     void aReleasedMessageRestsAndTheOthersPassIt() {
         alter("redelivery-delay", "1s");
         client.send(producer, queue, "bad", "good");

@@ -212,6 +212,16 @@ public enum DestinationSetting {
             (text, draft) -> {
                 draft.stream = text.equals("true");
                 return draft.stream || text.equals("false");
+            }),
+    /** {@link DestinationSettings#redeliveryBlocking()}. */
+    REDELIVERY_BLOCKING(
+            "redelivery-blocking",
+            "true or false",
+            "A consumer gets no later message during a redelivery delay, which keeps the order. Requires cluster level 3.",
+            settings -> String.valueOf(settings.redeliveryBlocking()),
+            (text, draft) -> {
+                draft.redeliveryBlocking = text.equals("true");
+                return draft.redeliveryBlocking || text.equals("false");
             });
 
     /** Puts the value of a text into a draft, or answers false if it is not allowed. */

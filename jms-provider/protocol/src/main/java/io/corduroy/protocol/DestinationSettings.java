@@ -26,6 +26,7 @@ import java.util.Map;
  * @param paused whether dispatch to consumers is suspended
  * @param layout the log partition of each share, see {@link ShareLayout}; empty if the name decides
  * @param stream whether a topic is a stream; fixed at creation
+ * @param redeliveryBlocking whether a consumer gets no later message while one that it returned waits for its redelivery delay
  */
 public record DestinationSettings(
         int maxDeliveries,
@@ -44,7 +45,48 @@ public record DestinationSettings(
         int partitions,
         boolean paused,
         String layout,
-        boolean stream) {
+        boolean stream,
+        boolean redeliveryBlocking) {
+
+    /** Settings whose redelivery delay does not block. */
+    public DestinationSettings(
+            int maxDeliveries,
+            long redeliveryDelayMs,
+            double redeliveryBackoff,
+            long redeliveryMaxDelayMs,
+            String deadLetterQueue,
+            String expiryQueue,
+            boolean exclusive,
+            DurabilityChoice durability,
+            long maxMessages,
+            long maxBytes,
+            long retentionMs,
+            long retentionBytes,
+            int duplicateIds,
+            int partitions,
+            boolean paused,
+            String layout,
+            boolean stream) {
+        this(
+                maxDeliveries,
+                redeliveryDelayMs,
+                redeliveryBackoff,
+                redeliveryMaxDelayMs,
+                deadLetterQueue,
+                expiryQueue,
+                exclusive,
+                durability,
+                maxMessages,
+                maxBytes,
+                retentionMs,
+                retentionBytes,
+                duplicateIds,
+                partitions,
+                paused,
+                layout,
+                stream,
+                false);
+    }
 
     /** Settings of a destination that is not paused. */
     public DestinationSettings(
@@ -177,6 +219,7 @@ public record DestinationSettings(
         boolean paused;
         String layout;
         boolean stream;
+        boolean redeliveryBlocking;
 
         Draft(DestinationSettings from) {
             maxDeliveries = from.maxDeliveries;
@@ -196,6 +239,7 @@ public record DestinationSettings(
             paused = from.paused;
             layout = from.layout;
             stream = from.stream;
+            redeliveryBlocking = from.redeliveryBlocking;
         }
 
         DestinationSettings toSettings() {
@@ -216,7 +260,8 @@ public record DestinationSettings(
                     partitions,
                     paused,
                     layout,
-                    stream);
+                    stream,
+                    redeliveryBlocking);
         }
     }
 }

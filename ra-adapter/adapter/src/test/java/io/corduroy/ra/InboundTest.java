@@ -328,6 +328,33 @@ class InboundTest {
     }
 
     @Test
+    void aBlockingRedeliveryDelayKeepsTheOrder() throws Exception {
+        int messages = 100;
+        for (int i = 0; i < messages; i++) {
+            application.createProducer().send(orders, String.valueOf(i));
+        }
+        CorduroyActivationSpec spec = of(Queue.class, "orders");
+        spec.setMaxSessions(1);
+        spec.setRedeliveryDelayMs(100L);
+        spec.setRedeliveryBlocking(true);
+
+        adapter.endpointActivation(
+                new TestServer.Bean(true, message -> {
+                    seen.add(text(message));
+                    if (text(message).equals("0")) {
+                        throw new IllegalStateException("the first attempt fails");
+                    }
+                }),
+                spec);
+
+        assertThat(next()).isEqualTo("0");
+        assertThat(next()).isEqualTo("0 again");
+        for (int i = 1; i < messages; i++) {
+            assertThat(next()).isEqualTo(String.valueOf(i));
+        }
+    }
+
+    @Test
     void whatABeanSaysOfRedeliveryHoldsOverItsQueue() throws Exception {
         administer(
                 AdminVerb.QUEUE_CREATE,

@@ -148,6 +148,30 @@ class RedeliveryOrderTest {
                 .isEqualTo(numbers(0, BACKLOG));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void afterABlockingRedeliveryDelay(boolean newSessionEachTime) throws JMSException {
+        fill(queue);
+        broker.factory.setOption("redeliveryDelayMs", "50");
+        broker.factory.setOption("redeliveryBlocking", "true");
+        broker.factory.setOption("maxDeliveries", "3");
+        Connection connection = broker.connect();
+        Session session = connection.createSession(Session.SESSION_TRANSACTED);
+        MessageConsumer consumer = session.createConsumer(queue);
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            assertThat(take(consumer, 1)).containsExactly("0");
+            session.rollback();
+            if (newSessionEachTime) {
+                session.close();
+                session = connection.createSession(Session.SESSION_TRANSACTED);
+                consumer = session.createConsumer(queue);
+            }
+        }
+
+        assertThat(take(consumer, BACKLOG - 1)).isEqualTo(numbers(1, BACKLOG));
+    }
+
     /** One partition decides the branch; the others learn the outcome from it. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -175,6 +199,66 @@ class RedeliveryOrderTest {
         for (MessageConsumer consumer : consumers) {
             assertThat(take(consumer, 50)).isEqualTo(numbers(0, 50));
         }
+    }
+
+    private void sendOfGroup(String group, String text) throws JMSException {
+        Message message = sender.createTextMessage(text);
+        message.setStringProperty("JMSXGroupID", group);
+        sender.createProducer(queue).send(message);
+        sender.commit();
+    }
+
+    @Test
+    void noGroupPassesOneThatTheSameSessionHasInAPreparedBranch() throws Exception {
+        XASession session = broker.connectXA().createXASession();
+        XAResource resource = session.getXAResource();
+        MessageConsumer consumer = session.createConsumer(queue);
+        sendOfGroup("a", "a1");
+        BranchName branch = BranchName.next();
+        resource.start(branch, XAResource.TMNOFLAGS);
+        take(consumer, 1);
+        resource.end(branch, XAResource.TMSUCCESS);
+        resource.prepare(branch);
+
+        sendOfGroup("a", "a2");
+        sendOfGroup("b", "b1");
+        resource.commit(branch, false);
+
+        resource.start(BranchName.next(), XAResource.TMNOFLAGS);
+        assertThat(take(consumer, 2)).containsExactly("a2", "b1");
+    }
+
+    @Test
+    void aRollbackLeavesPrefetchedGroupsWithTheirConsumer() throws JMSException {
+        Session session = broker.connect().createSession(Session.SESSION_TRANSACTED);
+        MessageConsumer first = session.createConsumer(queue);
+        assertThat(first.receiveNoWait()).isNull();
+        sendOfGroup("a", "a1");
+        sendOfGroup("b", "b1");
+        take(first, 1);
+        MessageConsumer second = broker.connect().createSession().createConsumer(queue);
+
+        session.rollback();
+
+        assertThat(second.receiveNoWait()).isNull();
+        assertThat(take(first, 2)).containsExactly("a1", "b1");
+    }
+
+    @Test
+    void aSharedSubscriptionEndsWithItsLastConsumerThoughItsSessionHoldsAMessage() throws JMSException {
+        Topic topic = sender.createTopic("news");
+        Session session = broker.connect().createSession(Session.SESSION_TRANSACTED);
+        try (MessageConsumer first = session.createSharedConsumer(topic, "readers")) {
+            fill(topic);
+            take(first, 1);
+        }
+
+        MessageConsumer second = session.createSharedConsumer(topic, "readers");
+        session.commit();
+        send(sender, topic, "new");
+        sender.commit();
+
+        assertThat(take(second, 1)).containsExactly("new");
     }
 
     @Test

@@ -393,9 +393,14 @@ public final class Deliveries {
     /** A non-durable subscription ends with its last consumer; what that one holds stays acknowledgeable until then. */
     void endIfUnused(SubscriptionDelivery delivery) {
         Subscription subscription = delivery.subscription();
-        boolean unused =
-                !delivery.consumers().hasOpen() && !delivery.consumers().hasHolder();
-        if (!subscription.isDurable() && unused && !subscription.isDeleted()) {
+        if (subscription.isDurable()
+                || subscription.isDeleted()
+                || delivery.consumers().hasOpen()) {
+            return;
+        }
+        if (delivery.consumers().hasHolder()) {
+            state.volatileChanges().freeName(subscription);
+        } else {
             state.volatileChanges().unsubscribe(subscription);
         }
     }

@@ -288,7 +288,11 @@ public final class Subscriptions {
         return switch (spec.kind()) {
             case QUEUE -> destination.subscriptions().get(0);
             case UNSHARED -> ofStale(client, command, destination);
-            case UNSHARED_DURABLE, SHARED, SHARED_DURABLE -> named(client, destination, command);
+            case SHARED -> {
+                Subscription before = ofStale(client, command, destination); // it may have lost its name
+                yield before != null ? before : named(client, destination, command);
+            }
+            case UNSHARED_DURABLE, SHARED_DURABLE -> named(client, destination, command);
         };
     }
 

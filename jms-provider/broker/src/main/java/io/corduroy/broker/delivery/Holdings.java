@@ -1,6 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +129,15 @@ final class Holdings implements GroupReader.Learner {
                 groups.close(group);
             } else {
                 groups.prefer(group, consumer);
+            }
+        }
+    }
+
+    /** The groups of everything that a consumer holds stick to it, although it may not have seen them yet. */
+    void keepGroupsWith(Consumer consumer) {
+        for (LaneRange range : groups.areUsed() ? consumer.heldRanges() : List.<LaneRange>of()) {
+            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
+                groups.prefer(handedOut.group(Subscription.key(range.lane(), s)), consumer);
             }
         }
     }

@@ -22,6 +22,7 @@ public final class RedeliveryPolicy {
             DestinationSetting.REDELIVERY_DELAY,
             DestinationSetting.REDELIVERY_BACKOFF,
             DestinationSetting.REDELIVERY_MAX_DELAY,
+            DestinationSetting.REDELIVERY_BLOCKING,
             DestinationSetting.DEAD_LETTER_QUEUE);
 
     private final Map<String, String> changes;
@@ -66,7 +67,8 @@ public final class RedeliveryPolicy {
 
     /** Whether a redelivery delay blocks the consumer. */
     boolean blocks(DestinationSettings ofDestination) {
-        return false;
+        String own = changes.get(DestinationSetting.REDELIVERY_BLOCKING.key());
+        return own == null ? ofDestination.redeliveryBlocking() : Boolean.parseBoolean(own);
     }
 
     /** The settings that hold. */

@@ -270,6 +270,13 @@ public final class SubscriptionDelivery
      */
     public void onReleasing(List<LaneRange> ranges, @Nullable Consumer unseenBy) {
         consumers.endReservations(ranges, unseenBy);
+        for (LaneRange range : ranges) {
+            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
+                if (holdings.holder(range.lane(), s) instanceof UndecidedSession) {
+                    holdings.give(range.lane(), s, Holder.Nobody.RETURNING);
+                }
+            }
+        }
     }
 
     /**

@@ -35,6 +35,7 @@ public final class WildcardTopics {
                     DestinationSetting.REDELIVERY_DELAY,
                     DestinationSetting.REDELIVERY_BACKOFF,
                     DestinationSetting.REDELIVERY_MAX_DELAY,
+                    DestinationSetting.REDELIVERY_BLOCKING,
                     DestinationSetting.DEAD_LETTER_QUEUE,
                     DestinationSetting.EXPIRY_QUEUE,
                     DestinationSetting.DURABILITY,

@@ -44,6 +44,11 @@ public final class VolatileChanges {
         }
     }
 
+    /** A subscription that {@link #subscribe} made gets no new consumers: one with its name is another subscription. */
+    public void freeName(Subscription subscription) {
+        destinations.freeName(subscription);
+    }
+
     /** Keeps the messages of a non-durable subscription until {@link #endMove}, even if its last consumer closes. */
     public void beginMove(Subscription subscription) {
         subscription.pendingMoves++;

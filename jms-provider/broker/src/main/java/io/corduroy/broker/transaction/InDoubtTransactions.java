@@ -57,8 +57,13 @@ public final class InDoubtTransactions {
             this.draft = draft;
         }
 
-        void giveUp() {
+        /** Its session goes on without it, and may still follow it in its message groups, as Artemis allows. */
+        void leave() {
             givenUp = true;
+        }
+
+        void giveUp() {
+            leave();
             draft.holder.giveUp();
         }
     }
@@ -74,7 +79,7 @@ public final class InDoubtTransactions {
         state.transactions().forEach(open -> {
             Prepared prepared = open.prepared();
             if (prepared != null && prepared.branch() != null) {
-                add(drafts.apply(open)).giveUp();
+                add(drafts.apply(open)).leave();
             } else if (prepared != null && !prepared.isDecidedHere()) {
                 Part part = add(drafts.apply(open));
                 boolean mayReturn = !state.preparations().isLeftBehind(open)

@@ -396,7 +396,7 @@ public final class Transactions {
             draft.decider = decidedBy;
             InDoubtTransactions.Part part = inDoubt.add(draft);
             if (TransactionNumber.isOfBranch(draft.name.number())) {
-                part.giveUp(); // the session goes on: what it has acknowledged is its own no more
+                part.leave(); // the session goes on: what it has acknowledged is its own no more
             }
         }
     }

@@ -183,7 +183,7 @@ public final class XABranches {
             session.draft = null;
         }
         session.ofBranches.remove(draft.number);
-        inDoubt.add(draft).giveUp(); // the session goes on: what it has acknowledged is its own no more
+        inDoubt.add(draft).leave(); // the session goes on: what it has acknowledged is its own no more
     }
 
     /** It is not there: committed in one phase and asked for again, or gone. */

@@ -37,6 +37,7 @@ final class RedeliveryOptions {
                     DestinationSetting.REDELIVERY_MAX_DELAY,
                     "a number from 0 to 2592000000",
                     text -> text + "ms"),
+            new Option("redeliveryBlocking", DestinationSetting.REDELIVERY_BLOCKING, "true or false", text -> text),
             new Option("deadLetterQueue", DestinationSetting.DEAD_LETTER_QUEUE, "the name of a queue", text -> text));
 
     private RedeliveryOptions() {}

@@ -73,6 +73,10 @@ public record UrlOption(String name, String defaultValue, String description) {
                     "redeliveryMaxDelayMs",
                     "",
                     "Maximum redelivery delay, in milliseconds. Overrides the destination's setting."),
+            new UrlOption(
+                    "redeliveryBlocking",
+                    "",
+                    "true: a consumer gets no later message during a redelivery delay, which keeps the order. Overrides the destination's setting."),
             new UrlOption("deadLetterQueue", "", "Name of the dead-letter queue. Overrides the destination's setting."),
             new UrlOption(
                     "deserialization",

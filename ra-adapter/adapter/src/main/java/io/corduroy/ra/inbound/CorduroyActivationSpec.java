@@ -55,6 +55,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
     private @Nullable Long redeliveryDelayMs;
     private @Nullable Double redeliveryBackoff;
     private @Nullable Long redeliveryMaxDelayMs;
+    private @Nullable Boolean redeliveryBlocking;
     private @Nullable String deadLetterQueue;
     private Integer maxSessions = 10;
     private Integer sessionIdleMs = 60_000;
@@ -179,6 +180,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         all.put("redeliveryDelayMs", redeliveryDelayMs);
         all.put("redeliveryBackoff", redeliveryBackoff);
         all.put("redeliveryMaxDelayMs", redeliveryMaxDelayMs);
+        all.put("redeliveryBlocking", redeliveryBlocking);
         all.put("deadLetterQueue", deadLetterQueue);
         Map<String, String> said = new TreeMap<>();
         all.forEach((name, value) -> {
@@ -372,6 +374,16 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
     /** Sets {@link #getRedeliveryMaxDelayMs}. */
     public void setRedeliveryMaxDelayMs(@Nullable Long newRedeliveryMaxDelayMs) {
         redeliveryMaxDelayMs = newRedeliveryMaxDelayMs;
+    }
+
+    /** Whether the bean gets no later message during a redelivery delay; null uses the destination's setting. */
+    public @Nullable Boolean getRedeliveryBlocking() {
+        return redeliveryBlocking;
+    }
+
+    /** Sets {@link #getRedeliveryBlocking}. */
+    public void setRedeliveryBlocking(@Nullable Boolean newRedeliveryBlocking) {
+        redeliveryBlocking = newRedeliveryBlocking;
     }
 
     /** The name of the queue that dead letters of the bean go to; null uses the destination's setting. */

@@ -330,7 +330,8 @@ public final class Ledger {
 
     /** Whether later messages may pass one that waits for its redelivery. */
     private boolean letsLaterMessagesPass(SubscriptionRecord subscription) {
-        return settings.apply(subscription.destination).delayAfterDeliveriesMs(1) > 0;
+        DestinationSettings its = settings.apply(subscription.destination);
+        return its.delayAfterDeliveriesMs(1) > 0 && !its.redeliveryBlocking();
     }
 
     void judgeContent(Consumption consumption, Sight sight) {
@@ -438,7 +439,7 @@ public final class Ledger {
         }
         if (subscription.consumers.size() == 1) {
             totals.count("deliveries judged for order across groups");
-            boolean delaysRedelivery = settings.apply(subscription.destination).delayAfterDeliveriesMs(1) > 0;
+            boolean delaysRedelivery = letsLaterMessagesPass(subscription);
             senderOrder
                     .overtaker(message, sight.consumer)
                     .filter(later -> !SenderOrder.waitedForItsGroup(message, subscription, delaysRedelivery))
