@@ -228,20 +228,50 @@ class RedeliveryOrderTest {
         assertThat(take(consumer, 2)).containsExactly("a2", "b1");
     }
 
-    @Test
-    void aRollbackLeavesPrefetchedGroupsWithTheirConsumer() throws JMSException {
-        Session session = broker.connect().createSession(Session.SESSION_TRANSACTED);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRecalledGroupDoesNotMoveToAConsumerThatIsFurtherOn(boolean stop) throws JMSException {
+        Connection connection = broker.connect();
+        Session session = connection.createSession(Session.SESSION_TRANSACTED);
         MessageConsumer first = session.createConsumer(queue);
         assertThat(first.receiveNoWait()).isNull();
         sendOfGroup("a", "a1");
         sendOfGroup("b", "b1");
         take(first, 1);
         MessageConsumer second = broker.connect().createSession().createConsumer(queue);
+        assertThat(second.receiveNoWait()).isNull();
+        sendOfGroup("c", "c1");
+        sendOfGroup("d", "d1");
+        take(second, 1);
+
+        if (stop) {
+            connection.stop();
+        } else {
+            session.rollback();
+        }
+        sendOfGroup("b", "b2");
+        sendOfGroup("e", "e1");
+
+        assertThat(take(second, 1).get(0)).doesNotStartWith("b");
+        connection.start();
+        assertThat(take(first, stop ? 1 : 2)).endsWith("b1");
+    }
+
+    @Test
+    void aLowerPriorityDoesNotPassWhatWasRolledBack() throws JMSException {
+        MessageProducer producer = sender.createProducer(queue);
+        for (int priority : List.of(9, 7)) {
+            producer.setPriority(priority);
+            producer.send(sender.createTextMessage("priority " + priority));
+        }
+        fill(queue);
+        Session session = broker.connect().createSession(Session.SESSION_TRANSACTED);
+        MessageConsumer consumer = session.createConsumer(queue);
+        take(consumer, 1);
 
         session.rollback();
 
-        assertThat(second.receiveNoWait()).isNull();
-        assertThat(take(first, 2)).containsExactly("a1", "b1");
+        assertThat(take(consumer, 3)).containsExactly("priority 9", "priority 7", "0");
     }
 
     @Test

@@ -29,10 +29,15 @@ final class ConsumerOrder {
         return Math.max(held.end(lane), Math.max(seen.of(lane), passed.of(lane)));
     }
 
-    /** Whether it holds a message that should follow the first of a range. */
+    /** Whether it holds a message that must not pass the first of a range; only a higher priority may. */
     boolean holdsLaterThan(LaneRange range) {
-        int laterLane = range.lane() - LaneRange.FIRST_PERSISTENT_FOR_NOBODY; // see onPassed
-        return held.end(range.lane()) > range.firstSequence() || (laterLane >= 0 && held.end(laterLane) > 0);
+        for (int lane = 0; lane < LaneRange.LANES; lane++) {
+            if (lane % SubscriptionDelivery.PRIORITIES <= range.lane() % SubscriptionDelivery.PRIORITIES
+                    && held.end(lane) > (lane == range.lane() ? range.firstSequence() : 0)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean hasSettledAfter(int lane, long sequence) {

@@ -48,14 +48,15 @@ public final class Consumers {
         return found;
     }
 
-    /** Whether a message is reserved for an open consumer that selects it. */
-    boolean isReserved(int lane, long sequence, Predicate<Consumer> selects) {
+    /** An open consumer that reserves and selects a message, null if there is none. */
+    @Nullable
+    Consumer reserving(int lane, long sequence, Predicate<Consumer> selects) {
         for (Consumer each : all) {
             if (each.isCurrent() && each.order.reserves(lane, sequence) && selects.test(each)) {
-                return true;
+                return each;
             }
         }
-        return false;
+        return null;
     }
 
     /** Messages are released: their reservations end, except those of the holder and of its successor after a reconnect. */

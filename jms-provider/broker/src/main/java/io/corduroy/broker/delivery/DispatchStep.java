@@ -156,9 +156,7 @@ final class DispatchStep {
         if (scan.isToWait(consumer, lane)) {
             return Step.YIELDED;
         }
-        if (dispatcher.isExpired(progress.lane().expirationOf(sequence))
-                && !subscription.destination().name().isOutbox()) {
-            dispatcher.port.expire(subscription, lane, sequence);
+        if (!subscription.hasUnfiltered() && expire(progress, lane, sequence)) {
             return Step.LOOKED;
         }
         // With a selector the mark moves only for a match, because most messages are none.
@@ -186,6 +184,9 @@ final class DispatchStep {
             dispatcher.port.discard(subscription, lane, sequence);
             return Step.LOOKED;
         }
+        if (subscription.hasUnfiltered() && expire(progress, lane, sequence)) { // only what the subscription selects
+            return Step.LOOKED;
+        }
         if (consumer.selector() == null) {
             return null;
         }
@@ -195,6 +196,16 @@ final class DispatchStep {
             return Step.LOOKED;
         }
         return subscription.isDurable(lane) && !marks.cover(consumer, progress, lane, sequence) ? Step.BLOCKED : null;
+    }
+
+    /** Expires a message if it is due, and returns whether it was. */
+    private boolean expire(LaneProgress progress, int lane, long sequence) {
+        boolean expired = dispatcher.isExpired(progress.lane().expirationOf(sequence))
+                && !subscription.destination().name().isOutbox();
+        if (expired) {
+            dispatcher.port.expire(subscription, lane, sequence);
+        }
+        return expired;
     }
 
     private boolean matches(@Nullable Selector selector, Origin origin) {
@@ -214,9 +225,11 @@ final class DispatchStep {
             delivery.onReadStarted();
             return Step.BLOCKED;
         }
-        if (group == Groups.NONE
-                ? timers.isReserved(consumer, lane, sequence, other -> matches(other.selector(), origin))
-                : !holdings.mayTake(consumer, group)) {
+        Consumer keeper = timers.reservedFor(consumer, lane, sequence, other -> matches(other.selector(), origin));
+        if (keeper != null && group != Groups.NONE) {
+            holdings.reserveGroup(group, keeper); // skipping this message alone would let the rest of its group pass it
+        }
+        if (group == Groups.NONE ? keeper != null : !holdings.mayTake(consumer, group)) {
             if (holdings.isReturning(group) && delivery.consumers().openCount() == 1) {
                 return Step.HELD_UP; // an only consumer sees all groups in send order
             }

@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,16 +34,17 @@ final class DispatchTimers {
         this.suspects = suspects;
     }
 
-    /** Whether a message would be out of order for a consumer, and is kept for one that would see it in order. */
-    boolean isReserved(Consumer consumer, int lane, long sequence, Predicate<Consumer> selects) {
+    /** If a message would be out of order for a consumer, the one that it is kept for; otherwise null. */
+    @Nullable
+    Consumer reservedFor(Consumer consumer, int lane, long sequence, Predicate<Consumer> selects) {
         if (!consumer.order.isLate(lane, sequence)
                 || consumer.mode() == Mode.EXCLUSIVE
                 || consumer.order.reserves(lane, sequence)) {
-            return false;
+            return null;
         }
-        boolean reserved = consumers.isReserved(lane, sequence, selects);
-        skippedReserved |= reserved;
-        return reserved;
+        Consumer other = consumers.reserving(lane, sequence, selects);
+        skippedReserved |= other != null;
+        return other;
     }
 
     boolean mustSettleFirst(Consumer consumer, int lane, long sequence) {

@@ -88,6 +88,11 @@ final class Groups {
         return custody == null || custody.isLeftTo(consumer);
     }
 
+    /** Whether a group has a message in flight, or sticks to an open consumer. */
+    boolean isAssigned(long group) {
+        return custodies.get(group) != null || owners.of(group ^ salt) != null;
+    }
+
     /** Whether a message of the group waits only for the record of its rollback. */
     boolean isReturning(long group) {
         Custody custody = isGroup(group) ? custodies.get(group) : null;

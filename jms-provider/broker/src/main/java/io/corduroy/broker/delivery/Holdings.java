@@ -1,7 +1,6 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.Subscription;
-import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -133,12 +132,10 @@ final class Holdings implements GroupReader.Learner {
         }
     }
 
-    /** The groups of everything that a consumer holds stick to it, although it may not have seen them yet. */
-    void keepGroupsWith(Consumer consumer) {
-        for (LaneRange range : groups.areUsed() ? consumer.heldRanges() : List.<LaneRange>of()) {
-            for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
-                groups.prefer(handedOut.group(Subscription.key(range.lane(), s)), consumer);
-            }
+    /** A group goes to the consumer that its next message is reserved for, unless it has a consumer already. */
+    void reserveGroup(long group, Consumer consumer) {
+        if (!groups.isAssigned(group)) {
+            groups.prefer(group, consumer);
         }
     }
 

@@ -69,7 +69,6 @@ final class Redeliveries {
 
     private void recallPrefetch(Consumer consumer) {
         if (consumer.heldCount() > 0) {
-            holdings.keepGroupsWith(consumer); // it is running, so they need not move to a consumer that is further on
             delivery.recall(consumer);
         }
     }
