@@ -1,0 +1,99 @@
+package io.corduroy.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.corduroy.harness.BrokerProcess;
+import jakarta.jms.JMSConsumer;
+import jakarta.jms.JMSContext;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Released clients and released data, where this build gathers topics on one partition. */
+@Timeout(900)
+final class ReleasedTopicsTest {
+
+    private static final int TOPICS = 6;
+    private static final long TIMEOUT_MS = 60_000;
+    private static final String WARNING = "message groups can be reordered";
+
+    private final Build current = Build.current();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aGroupKeepsItsOrderForClientsOfTheSecondRelease() throws Exception {
+        Build released = Release.SECOND.build();
+        try (BrokerProcess server = current.server(directory)) {
+            server.start();
+            try (JMSContext context =
+                    released.client(server.url() + "?routing=true").createContext()) {
+                JMSConsumer queue = context.createConsumer(context.createQueue("Consumer.A.VirtualTopic.*"));
+                JMSConsumer subscriber = context.createConsumer(context.createTopic("VirtualTopic.*"));
+
+                List<Integer> sent = sendGroup(context, "VirtualTopic.");
+
+                assertThat(receive(queue, sent.size())).isEqualTo(sent);
+                assertThat(receive(subscriber, sent.size())).isEqualTo(sent);
+            }
+            assertThat(Files.readString(server.log())).doesNotContain(WARNING);
+        }
+    }
+
+    @Test
+    void topicsThatAReleaseHasStoredApartStayUsableAndDrawAWarning() throws Exception {
+        Build first = Release.FIRST.build();
+        try (BrokerProcess server = first.server(directory)) {
+            server.start();
+            try (JMSContext context = first.client(server.url()).createContext()) {
+                sendGroup(context, "stored.");
+            }
+            server.terminate(TIMEOUT_MS);
+            server.useJar(current.jar());
+            server.start();
+
+            try (JMSContext old = first.client(server.url()).createContext();
+                    JMSContext routing =
+                            current.client(server.url() + "?routing=true").createContext()) {
+                JMSConsumer subscriber = routing.createConsumer(routing.createTopic(">"));
+                for (String prefix : List.of("stored.", "new.")) {
+                    List<Integer> sent = sendGroup(old, prefix);
+
+                    assertThat(receive(subscriber, sent.size())).containsExactlyInAnyOrderElementsOf(sent);
+                    assertThat(Files.readAllLines(server.log()))
+                            .anyMatch(line -> line.contains(WARNING) && line.contains("topic alter " + prefix));
+                }
+
+                sendGroup(routing, "gathered.");
+                assertThatThrownBy(() -> sendGroup(old, "gathered.")).hasMessageContaining("\"hashed\"");
+            }
+        }
+    }
+
+    private static List<Integer> sendGroup(JMSContext context, String prefix) {
+        List<Integer> numbers = IntStream.range(0, 3 * TOPICS).boxed().toList();
+        for (Integer number : numbers) {
+            context.createProducer()
+                    .setProperty("JMSXGroupID", "group")
+                    .send(context.createTopic(prefix + number % TOPICS), number);
+        }
+        return numbers;
+    }
+
+    private static List<Integer> receive(JMSConsumer consumer, int count) {
+        List<Integer> numbers = new ArrayList<>();
+        while (numbers.size() < count) {
+            Integer number = consumer.receiveBody(Integer.class, TIMEOUT_MS);
+            assertThat(number).as("the message after %s", numbers).isNotNull();
+            numbers.add(number);
+        }
+        return numbers;
+    }
+}
