@@ -251,8 +251,7 @@ final class Backlog {
                 if (isOwed(ahead) && isOnlyTaker(consumer, ahead) && !mayPass(consumer, ahead)) {
                     throw violation("order", consumer, copy, "before " + ahead.sent);
                 }
-                boolean mayMove = ahead.group != null && deviates(Deviation.GROUP_MOVES_LATE);
-                ahead.passedBy |= ahead.priority == copy.priority && !mayMove ? consumer.session.bit : 0;
+                ahead.passedBy |= ahead.priority == copy.priority ? consumer.session.bit : 0;
             } else if (outranks(ahead, copy, consumer) && isOnlyTaker(consumer, ahead) && !mayPass(consumer, ahead)) {
                 throw violation("priority", consumer, copy, "before " + ahead.sent);
             }

@@ -4,10 +4,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A rule of the model that a provider does not keep; see docs/model.md. */
+/** A rule of the model that a peer does not keep; see docs/model.md. Corduroy is judged without any. */
 enum Deviation {
-    /** A prefetched group can move to a competitor that has received later messages of other groups. */
-    GROUP_MOVES_LATE,
     /** A rollback or recovery passes the session's prefetched messages to its competitors, out of order. */
     ROLLBACK_RELEASES_PREFETCH,
     /** A group moves on while its earlier messages are prefetched, unacknowledged or waiting for redelivery. */

@@ -35,16 +35,15 @@ final class Classic implements Provider {
     }
 
     static boolean runs(History history) {
+        boolean durable = history.sources().stream().anyMatch(source -> source.kind() == History.Kind.DURABLE);
         return (history.layout().isRouted()
                         || (history.layout() == Layout.QUEUE && history.redelivery() == Redelivery.BLOCKING))
                 && history.redelivery() != Redelivery.DELAYED
                 && !history.traits().contains(Trait.DELAYS)
                 // A durable subscription to a pattern reads its topics one after the other.
-                && !(history.layout() == Layout.WILDCARD
-                        && history.groups() > 0
-                        && history.sources().stream().anyMatch(source -> source.kind() == History.Kind.DURABLE))
-                // A consumer stalls after it has rolled back more than its prefetch of 1,000.
-                && history.steps().stream().allMatch(step -> step.count() < 1000)
+                && !(history.layout() == Layout.WILDCARD && history.groups() > 0 && durable)
+                // A consumer stalls after it has rolled back more than its prefetch.
+                && history.steps().stream().allMatch(step -> step.count() < (durable ? 100 : 1000))
                 && history.sources().stream().noneMatch(source -> source.kind().isShared());
     }
 

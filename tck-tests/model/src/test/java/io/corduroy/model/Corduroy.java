@@ -2,7 +2,6 @@ package io.corduroy.model;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyXAConnectionFactory;
-import io.corduroy.client.url.UrlOption;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.model.History.Layout;
 import io.corduroy.model.History.Redelivery;
@@ -16,11 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Corduroy servers in child processes. Clients have default settings, but their close waits out a restart. */
 final class Corduroy implements Provider {
@@ -29,10 +26,6 @@ final class Corduroy implements Provider {
             "-XX:TieredStopAtLevel=" + (Integer.getInteger("model.histories", 0) < 5000 ? 1 : 4),
             "-XX:+UseSerialGC",
             "-Xmx768m");
-
-    /** An older build has no blocking redelivery delay. */
-    private static final boolean BLOCKS = Stream.of(UrlOption.class.getDeclaredFields())
-            .anyMatch(option -> option.getName().equals("REDELIVERY_BLOCKING"));
 
     private final List<BrokerProcess> nodes = new ArrayList<>();
     private final Map<String, CorduroyXAConnectionFactory> factories = new ConcurrentHashMap<>();
@@ -119,12 +112,13 @@ final class Corduroy implements Provider {
                         : "&redeliveryDelayMs=" + History.REDELIVERY_DELAY_MS)
                 + (history.redelivery() == Redelivery.BLOCKING ? "&redeliveryBlocking=true" : "");
         CorduroyXAConnectionFactory factory =
-                factories.computeIfAbsent(url + options, CorduroyXAConnectionFactory::new);
+                factories.computeIfAbsent(url + options, key -> new CorduroyXAConnectionFactory(key));
         return xa ? factory.createXAConnection() : factory.createConnection();
     }
 
+    /** Another build may be too old for a blocking redelivery delay. */
     static boolean runs(History history) {
-        return history.redelivery() != Redelivery.BLOCKING || BLOCKS;
+        return history.redelivery() != Redelivery.BLOCKING || System.getProperty("model.jar") == null;
     }
 
     @Override
@@ -156,11 +150,6 @@ final class Corduroy implements Provider {
                 }
             }
         }
-    }
-
-    @Override
-    public Set<Deviation> deviations() {
-        return Deviation.unlessStrict(Deviation.GROUP_MOVES_LATE);
     }
 
     @Override
