@@ -95,6 +95,26 @@ class SelectorBacklogTest {
     }
 
     @Test
+    void dispatchDoesNotExpireWhatIsRejected() {
+        partition.checking = false;
+        int expired = client.open(TestClient.ORDERS);
+        client.done(client.admin("topic.alter", Map.of("name", "news", "expiry-queue", "orders")));
+        client.subscribe(1, topic, durable("s1"), EU);
+        for (int i = 0; i < 3_000; i++) {
+            client.tell(draft(1, i == 0 ? "eu" : "us").timeToLiveMs(600).frame());
+            if (i % 500 == 0) {
+                partition.settle();
+            }
+        }
+        partition.advance(1_000);
+
+        client.done(client.commit(1, 3_000, 0));
+        partition.advance(2_000);
+
+        assertThat(partition.depth(expired)).isEqualTo(1);
+    }
+
+    @Test
     void whatIsRejectedDoesNotReachTheExpiryQueueBeforeItIsLookedAt() {
         partition.checking = false;
         int expired = client.open(TestClient.ORDERS);

@@ -61,23 +61,7 @@ final class RandomSettings {
 
     /** The same settings, except that every failed delivery and every expired message becomes a dead letter. */
     static NodeSettings withManyDeadLetters(NodeSettings settings) {
-        BrokerConfig broker = settings.broker().toBuilder()
-                .newDestinations(settings.broker().newDestinations().andThen(RandomSettings::failingFast))
-                .build();
-        return new NodeSettings(
-                settings.partitions(),
-                broker,
-                settings.log(),
-                settings.transientLog(),
-                settings.usualTurnUs(),
-                settings.usualFlushUs());
-    }
-
-    private static DestinationSettings failingFast(DestinationSettings settings) {
-        try {
-            return settings.with(Map.of("max-deliveries", "1", "expiry-queue", Scenario.DEAD_LETTERS));
-        } catch (InvalidArgumentException e) {
-            throw new IllegalStateException(e);
-        }
+        return settings.withDestinations(
+                any -> true, Map.of("max-deliveries", "1", "expiry-queue", Scenario.DEAD_LETTERS));
     }
 }

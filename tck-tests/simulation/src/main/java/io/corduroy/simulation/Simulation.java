@@ -58,6 +58,7 @@ public final class Simulation implements Run {
         Spreads spreads = new Spreads(world.chance("spreads"), partitions);
         NodeSettings settings =
                 RandomSettings.of(chance, retention, spreads, world.chance("backlogs"), partitions, longestRecord);
+        settings = BlockingDelays.among(world, settings);
         settings = Layouts.among(world, StreamTopics.among(world, settings)).withCachedDestinations();
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);

@@ -4,8 +4,10 @@ import io.corduroy.broker.BrokerConfig;
 import io.corduroy.log.LogConfig;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.InvalidArgumentException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * How a simulated node is set up.
@@ -24,6 +26,20 @@ public record NodeSettings(
 
     /** How long the pieces are that long bodies are cut into. */
     public static final int PIECE_BYTES = 4 << 10;
+
+    /** The same settings, except for changes to those of some destinations. */
+    public NodeSettings withDestinations(Predicate<DestinationName> which, Map<String, String> changes) {
+        BrokerConfig changed = broker.toBuilder()
+                .newDestinations(name -> {
+                    try {
+                        return broker.newDestinations().apply(name).with(which.test(name) ? changes : Map.of());
+                    } catch (InvalidArgumentException e) {
+                        throw new IllegalStateException(e);
+                    }
+                })
+                .build();
+        return new NodeSettings(partitions, changed, log, transientLog, usualTurnUs, usualFlushUs);
+    }
 
     /** The same settings, with those of each destination computed once: the checkers ask for them for every message. */
     public NodeSettings withCachedDestinations() {
