@@ -196,7 +196,7 @@ public enum DestinationSetting {
             "layout",
             "even, gathered, hashed, a list of log partitions such as 2,5,5, or empty",
             "The log that holds each partition of a new destination. even: the least used logs. gathered: log 1, for a topic."
-                    + " hashed: the name decides. Empty: gathered for topics that routing uses, otherwise hashed."
+                    + " hashed: the name decides. Empty: gathered for virtual topics and those that a pattern matches, otherwise hashed."
                     + " Requires cluster level 2.",
             DestinationSettings::layout,
             (text, draft) -> {

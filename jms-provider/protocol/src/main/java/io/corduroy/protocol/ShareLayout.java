@@ -35,9 +35,6 @@ public record ShareLayout(List<Integer> partitions, int writable, String id) {
     /** The recorded layout of a gathered topic. Its ID is constant, so that clients continue if it is created again. */
     public static final ShareLayout OF_GATHERED = new ShareLayout(List.of(GATHERING_PARTITION), 1, "0");
 
-    /** The settings with which a connection that has routing on opens a topic at its home. */
-    public static final Map<String, String> GATHERING_REQUEST = Map.of("layout", GATHERED);
-
     /** The argument by which an administrative request to a partition names a share. */
     public static final String SHARE_ARGUMENT = "share";
 

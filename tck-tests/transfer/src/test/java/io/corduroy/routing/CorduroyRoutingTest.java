@@ -47,7 +47,12 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
     Broker start(Path directory) throws Exception {
         AutoCloseable stop = () -> {};
         if (url.isEmpty()) {
-            Node node = Node.start(NodeConfig.defaults()
+            Node node = Node.start(NodeConfig.parse("rules", """
+                    destinations:
+                      rules:
+                        - match: "topic:early*"
+                          layout: gathered
+                    """)
                     .withAssignment("listen.address=127.0.0.1:0")
                     .withAssignment("log.segment-size=8MiB")
                     .withAssignment("node.partitions=" + Integer.getInteger("routing.partitions", 3)));

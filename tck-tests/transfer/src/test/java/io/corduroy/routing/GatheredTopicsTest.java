@@ -196,7 +196,7 @@ class GatheredTopicsTest {
     }
 
     @Test
-    void onlyTopicsThatRoutingUsesAreGathered() throws Exception {
+    void onlyTopicsThatAPatternOrARuleNamesAreGathered() throws Exception {
         start(NodeConfig.parse("rules", """
                 destinations:
                   rules:
@@ -204,21 +204,20 @@ class GatheredTopicsTest {
                       layout: hashed
                     - match: "topic:orders.*"
                       layout: 3
+                    - match: "topic:early.*"
+                      layout: gathered
                 """));
-        List<String> sent = List.of(hashedTo(2, "a"), hashedTo(2, "ticks."), hashedTo(2, "orders."));
-        List<String> created = List.of(hashedTo(2, "b"), hashedTo(4, "ticks."), hashedTo(4, "orders."));
+        client.consumer("t:ticks.*,orders.*,matched.*");
+        List<String> prefixes = List.of("plain.", "matched.", "early.", "ticks.", "orders.");
 
-        connect(false).publish(hashedTo(2, "plain"));
-        client.publish(sent.toArray(String[]::new));
-        for (String topic : created) {
-            administer(AdminVerb.TOPIC_CREATE, topic);
+        List<String> partitions = new ArrayList<>();
+        for (String prefix : prefixes) {
+            client.publish(hashedTo(2, prefix));
+            administer(AdminVerb.TOPIC_CREATE, hashedTo(4, prefix));
+            partitions.add(partitionOf(hashedTo(2, prefix)) + partitionOf(hashedTo(4, prefix)));
         }
 
-        List<String> partitions = new ArrayList<>(List.of(partitionOf(hashedTo(2, "plain"))));
-        for (int i = 0; i < sent.size(); i++) {
-            partitions.add(partitionOf(sent.get(i)) + partitionOf(created.get(i)));
-        }
-        assertThat(partitions).containsExactly("2", "11", "24", "33");
+        assertThat(partitions).containsExactly("24", "11", "11", "24", "33");
         assertThatThrownBy(() -> administer(AdminVerb.QUEUE_CREATE, "q", "layout", "gathered"))
                 .hasMessageContaining("for topics");
     }
@@ -240,7 +239,7 @@ class GatheredTopicsTest {
     @Test
     void clientsOfAGatheredTopicOutliveAServerWithoutADataDirectory() throws Exception {
         start();
-        String topic = hashedTo(2, "news");
+        String topic = hashedTo(2, "VirtualTopic.");
         MessageConsumer subscriber = client.consumer("t:" + topic);
         client.send("t:" + topic, "before");
         client.expect(subscriber, "before");
@@ -255,7 +254,7 @@ class GatheredTopicsTest {
     @Test
     void aDeletedTopicIsGatheredAgainByItsProducer() throws Exception {
         start();
-        String topic = hashedTo(2, "news");
+        String topic = hashedTo(2, "VirtualTopic.");
         MessageProducer producer = client.session.createProducer(client.topic(topic));
         Message message = client.session.createMessage();
         producer.send(message);
@@ -296,7 +295,7 @@ class GatheredTopicsTest {
     @Test
     void aTopicIsMovedOnlyWithoutSubscriptions() throws Exception {
         start();
-        String topic = hashedTo(2, "news");
+        String topic = hashedTo(2, "VirtualTopic.");
         client.session.createDurableSubscriber(client.topic(topic), "s").close();
 
         assertThatThrownBy(() -> administer(AdminVerb.TOPIC_ALTER, topic, "layout", "hashed"))

@@ -33,11 +33,13 @@ interface GroupCases {
         }
     }
 
+    /** Corduroy needs a rule that gathers such topics. */
     @ParameterizedTest
-    @ValueSource(strings = {"*.$.*", "a.$.0,b.$.1,a.$.2,b.$.3,a.$.4,b.$.5"})
+    @ValueSource(strings = {"*.$.*", "earlya.$.0,earlyb.$.1,earlya.$.2,earlyb.$.3,earlya.$.4,earlyb.$.5"})
     default void topicsMayBeInUseBeforeThePattern(String pattern) throws Exception {
         RoutingClient client = client();
-        GroupedOrders orders = new GroupedOrders(client, List.of("a.$.0", "b.$.1", "a.$.2", "b.$.3", "a.$.4", "b.$.5"));
+        GroupedOrders orders = new GroupedOrders(
+                client, List.of("earlya.$.0", "earlyb.$.1", "earlya.$.2", "earlyb.$.3", "earlya.$.4", "earlyb.$.5"));
         for (String topic : orders.topics()) {
             client.consumer("t:" + topic);
             client.publish(topic);

@@ -25,7 +25,6 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.KeptCommand;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -227,11 +226,10 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
                 journal.createShare(name, ofHome);
             }
         } else if (command.create() && (temporary || config.autoCreate() || client.instance.isInternal())) {
-            Map<String, String> given = settings.equals(ShareLayout.GATHERING_REQUEST) ? settings : Map.of();
             journal.createDestination(
                     name,
                     temporary ? client.client().number() : 0,
-                    TopicGathering.settingsFor(name, given, client.link.protocolVersion(), state, journal));
+                    TopicGathering.settingsFor(name, Map.of(), client.link.protocolVersion(), state, journal));
         }
     }
 

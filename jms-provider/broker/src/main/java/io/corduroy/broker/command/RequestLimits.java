@@ -12,7 +12,6 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +67,7 @@ public final class RequestLimits {
     private @Nullable String admitDestination(ClientFrame.OpenDestination command) {
         DestinationName name = command.destination();
         boolean temporary = name.kind().isTemporary();
-        boolean share = !command.settings().isEmpty() && !command.settings().equals(ShareLayout.GATHERING_REQUEST);
+        boolean share = !command.settings().isEmpty();
         boolean creates = state.destination(name) == null && (share || (command.create() && (temporary || autoCreate)));
         return creates ? memory.admitDestination(Footprint.destinationBytes(name.name()), temporary || share) : null;
     }

@@ -22,7 +22,7 @@ public final class TopicGathering {
     /**
      * The settings to create a destination with.
      *
-     * @param given the creator's settings; a connection with routing on asks for gathering
+     * @param given the creator's settings
      * @param protocolVersion the creator's; version 1 could not use a gathered topic
      */
     public static Map<String, String> settingsFor(
@@ -31,17 +31,14 @@ public final class TopicGathering {
             int protocolVersion,
             PartitionState state,
             Journal journal) {
-        boolean asked = ShareLayout.textIn(given).equals(ShareLayout.GATHERED);
-        if (!asked && given.containsKey(LAYOUT)) {
+        if (given.containsKey(LAYOUT)) {
             return given;
         }
         Map<String, String> settings = new LinkedHashMap<>(given);
-        settings.remove(LAYOUT);
         if (name.kind() == DestinationName.Kind.TOPIC
                 && protocolVersion >= ProtocolVersion.V2
                 && journal.configured(name).layout().isEmpty()
-                && (asked
-                        || name.name().startsWith(VirtualQueue.TOPIC_PREFIX)
+                && (name.name().startsWith(VirtualQueue.TOPIC_PREFIX)
                         || state.routes().hasPatternFor(name))) {
             settings.put(LAYOUT, ShareLayout.GATHERED);
         }

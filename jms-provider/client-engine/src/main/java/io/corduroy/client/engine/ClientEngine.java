@@ -37,7 +37,6 @@ public final class ClientEngine {
     private final Uplink uplink;
     private final Wire wire;
     private final Registry registry = new Registry();
-    private final Resumption resumption;
     private final ConnectionLife life;
     private final FrameReader reader;
     private final Openings openings;
@@ -63,7 +62,7 @@ public final class ClientEngine {
         wire = new Wire(uplink);
         credits = new Credits(wire, registry);
         ConsumerEnds ends = new ConsumerEnds(outbox, wire, registry);
-        resumption = new Resumption(wire, registry, credits, ends, outbox);
+        Resumption resumption = new Resumption(wire, registry, credits, ends, outbox);
         life = new ConnectionLife(outbox, uplink, wire, registry, resumption);
         openings = new Openings(temporaryPrefix(config.instance()), uplink, wire, registry, resumption);
         sends = new Sends(uplink, wire, registry, openings, config.instance().hashCode());
@@ -100,11 +99,6 @@ public final class ClientEngine {
         if (!life.failsAtOnce(completion)) {
             life.setClientId(clientId, nowMs, completion);
         }
-    }
-
-    /** Has the topics that this connection creates placed on one partition, so that a pattern keeps their groups in order. */
-    public void gatherTopics() {
-        resumption.gatherTopics();
     }
 
     /** Lets deliveries come: grants credit to all consumers, present and future. */

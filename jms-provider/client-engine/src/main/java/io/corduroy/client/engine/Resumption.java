@@ -1,11 +1,9 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
-import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.ProtocolVersion;
-import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame.Attached;
 import io.corduroy.protocol.frame.ServerFrame.DestinationOpened;
@@ -36,7 +34,6 @@ final class Resumption {
     private final Credits credits;
     private final ConsumerEnds ends;
     private final EngineOutbox outbox;
-    private boolean gathersTopics;
 
     Resumption(Wire wire, Registry registry, Credits credits, ConsumerEnds ends, EngineOutbox outbox) {
         this.wire = wire;
@@ -331,19 +328,6 @@ final class Resumption {
         return options;
     }
 
-    /** Asks for the topics that this connection creates from now on to be gathered. */
-    void gatherTopics() {
-        gathersTopics = true;
-    }
-
-    private Map<String, String> settingsToOpen(DestinationState destination) {
-        boolean gathers = gathersTopics
-                && destination.isHome()
-                && destination.name.kind() == DestinationName.Kind.TOPIC
-                && wire.uplink.version(destination.partition) >= ProtocolVersion.V3;
-        return gathers ? ShareLayout.GATHERING_REQUEST : destination.settingsForShare();
-    }
-
     void openDestination(DestinationState destination, Runnable afterwards) {
         destination.state = DestinationState.State.OPENING;
         wire.sendNow(new Request(
@@ -354,7 +338,7 @@ final class Resumption {
                         id,
                         destination.storedName,
                         destination.create,
-                        settingsToOpen(destination)),
+                        destination.settingsForShare()),
                 answer -> {
                     if (answer instanceof DestinationOpened opened) {
                         if (destination.isReplacedBy(opened.destinationId())) {

@@ -10,9 +10,7 @@ import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
-import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
@@ -279,10 +277,8 @@ public final class NameResolver {
                     .filter(TopicPattern::isWildcardTopic)
                     .ifPresent(wildcard -> arguments.put(key, wildcard.name()));
         }
-        boolean gathers = verb == AdminVerb.TOPIC_CREATE
-                && options.routing() == RoutingMode.ON
-                && !given.containsKey(DestinationSetting.LAYOUT.key());
-        List<Map<String, String>> rows = gathers ? createGathered(arguments) : execute(verb, arguments);
+        List<Map<String, String>> rows =
+                core.askInterruptibly((engine, completion) -> AdminClient.execute(engine, verb, arguments, completion));
         Optional<VirtualQueue> virtual = VirtualQueue.of(given.getOrDefault(AdminArgument.NAME.key(), ""));
         if (verb == AdminVerb.QUEUE_CREATE
                 && virtual.isPresent()
@@ -290,22 +286,5 @@ public final class NameResolver {
             bindings.ensure(virtual.get().queue());
         }
         return rows;
-    }
-
-    private List<Map<String, String>> createGathered(Map<String, String> arguments) throws JMSException {
-        Map<String, String> gathered = new LinkedHashMap<>(arguments);
-        gathered.putAll(ShareLayout.GATHERING_REQUEST);
-        try {
-            return execute(AdminVerb.TOPIC_CREATE, gathered);
-        } catch (JMSException e) {
-            if (!ErrorCode.INVALID_ARGUMENT.name().equals(e.getErrorCode())) {
-                throw e;
-            }
-            return execute(AdminVerb.TOPIC_CREATE, arguments); // an older server does not know the layout
-        }
-    }
-
-    private List<Map<String, String>> execute(AdminVerb verb, Map<String, String> arguments) throws JMSException {
-        return core.askInterruptibly((engine, completion) -> AdminClient.execute(engine, verb, arguments, completion));
     }
 }

@@ -3,8 +3,6 @@ package io.corduroy.client.session;
 import io.corduroy.client.config.BrokerUrl;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.config.CorduroyMetaData;
-import io.corduroy.client.config.RoutingMode;
-import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.EngineConfig;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.LinkConnector;
@@ -76,9 +74,6 @@ public record ConnectionSetup(
                 FIRST_BACKOFF_MS,
                 MAX_BACKOFF_MS);
         BrokerClient client = BrokerClient.connect(dialer, config);
-        if (options.routing() == RoutingMode.ON) {
-            client.core().post(ClientEngine::gatherTopics);
-        }
         if (options.keepJvmAlive()) {
             client.core().status().keepJvmAlive();
         }
