@@ -205,11 +205,14 @@ final class Driver {
     }
 
     /** A first connect does not wait for a broker that is down, so the application repeats it. */
-    Connection connect(Mode mode) throws JMSException, InterruptedException {
+    Connection connect(Mode mode, @Nullable String clientId) throws JMSException, InterruptedException {
         while (true) {
             try {
                 Connection connection = provider.connect(history, mode == Mode.XA);
                 connections.add(connection);
+                if (clientId != null) {
+                    setClientId(connection, clientId);
+                }
                 return connection;
             } catch (JMSException e) {
                 if (!disrupted || trace.idleMs() > PATIENCE_MS) {
@@ -217,6 +220,15 @@ final class Driver {
                 }
                 Thread.sleep(100);
             }
+        }
+    }
+
+    private static void setClientId(Connection connection, String clientId) throws JMSException {
+        try {
+            connection.setClientID(clientId);
+        } catch (JMSException e) {
+            connection.close();
+            throw e;
         }
     }
 

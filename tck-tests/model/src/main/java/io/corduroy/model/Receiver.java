@@ -5,7 +5,6 @@ import io.corduroy.model.History.Kind;
 import io.corduroy.model.History.Mode;
 import io.corduroy.model.History.Source;
 import jakarta.jms.BytesMessage;
-import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
@@ -49,14 +48,9 @@ final class Receiver {
         model = driver.model;
         script = new SplittableRandom(seed);
         session = model.connect(name);
-        Connection connection = driver.connect(client.mode());
-        for (Source source : client.sources()) {
-            if (source.kind() == Kind.DURABLE) {
-                connection.setClientID(driver.names.prefix() + "-" + name);
-                break;
-            }
-        }
-        work = new Work(connection, client.mode());
+        boolean named = client.sources().stream().anyMatch(source -> source.kind() == Kind.DURABLE);
+        String clientId = named ? driver.names.prefix() + "-" + name : null;
+        work = new Work(driver.connect(client.mode(), clientId), client.mode());
     }
 
     void open() throws JMSException, InterruptedException {

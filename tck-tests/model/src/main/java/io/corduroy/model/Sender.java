@@ -27,7 +27,7 @@ final class Sender implements CompletionListener {
     Sender(Driver driver, Mode mode) throws JMSException, InterruptedException {
         this.driver = driver;
         transacted = mode != Mode.AUTO;
-        work = new Work(driver.connect(mode), mode);
+        work = new Work(driver.connect(mode, null), mode);
         producer = work.session.createProducer(null);
     }
 
@@ -51,18 +51,25 @@ final class Sender implements CompletionListener {
             throws JMSException, XAException, InterruptedException {
         boolean async = !transacted && messages.size() > SYNCHRONOUS_COUNT && driver.provider.sendsAsynchronously();
         long[] sentAtMs = new long[messages.size()];
+        int pending = 0;
         work.begin();
         for (int i = 0; i < sentAtMs.length; i++) {
             sentAtMs[i] = System.currentTimeMillis();
             if (!transacted) {
                 driver.model.send(messages.get(i), sentAtMs[i], false);
             }
-            send(messages.get(i), async);
+            try {
+                send(messages.get(i), async);
+                pending += async ? 1 : 0;
+            } catch (TransactionRolledBackException e) { // a send to a composite is a transaction of its own
+                if (transacted || !driver.isDisrupted()) {
+                    throw e;
+                }
+                driver.model.withdraw(List.of(messages.get(i)));
+            }
             driver.trace.touch();
         }
-        if (async) {
-            completed.acquire(messages.size());
-        }
+        completed.acquire(pending);
         if (messages.size() % 2 == 0) {
             work.prepare();
         }
