@@ -230,13 +230,25 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
             session.loaded().unload(this, which).forEach(each -> unseen.add(each.lane(), each.sequence()));
         }
         onSettled(unseen.toList());
-        unseen.addAll(queue.revoke(which));
+        unseen.addAll(onRemoved(queue.revoke(which)));
         return unseen.toList();
     }
 
     @Override
     public List<LaneRange> recall(Predicate<Delivery> which) {
-        return queue.recall(which);
+        synchronized (lock) {
+            return onRemoved(queue.recall(which));
+        }
+    }
+
+    /** Messages have left the queue. If some were put back, their redeliveries must still count as taken, or credit stops. */
+    private List<LaneRange> onRemoved(List<LaneRange> removed) {
+        synchronized (lock) {
+            putBackCount = (int) Math.max(
+                    0,
+                    putBackCount - removed.stream().mapToLong(LaneRange::count).sum());
+        }
+        return removed;
     }
 
     @Override
