@@ -107,7 +107,7 @@ final class Lanes {
                 : countWanting(destination, laneNumber, sender, message, logId);
         append(destination, laneNumber, position, index, recordBytes, expirationMs, needers);
         indexTime(destination, message, recordBytes);
-        for (Destination wildcard : wildcardsEntered(destination)) {
+        for (Destination wildcard : wildcardsEntered(destination, laneNumber)) {
             enqueue(wildcard, laneNumber, position, index, recordBytes, expirationMs, sender, message, logId);
         }
     }
@@ -142,15 +142,15 @@ final class Lanes {
                 message.expirationMs(),
                 needers);
         indexTime(destination, null, message.recordBytes());
-        for (Destination wildcard : wildcardsEntered(destination)) {
+        for (Destination wildcard : wildcardsEntered(destination, message.lane())) {
             enqueue(wildcard, message);
         }
     }
 
-    /** A wildcard topic may have groups once a topic that has them feeds it. */
-    private List<Destination> wildcardsEntered(Destination destination) {
+    /** A wildcard topic may have groups once a topic that has them feeds it. That is replicated state, so only the durable log sets it. */
+    private List<Destination> wildcardsEntered(Destination destination, int lane) {
         List<Destination> wildcards = routes.onArrival(destination);
-        if (destination.hasHadGroups()) {
+        if (destination.hasHadGroups() && !isTransient(lane)) {
             wildcards.forEach(Destination::onGroup);
         }
         return wildcards;
