@@ -228,6 +228,26 @@ class RedeliveryOrderTest {
         assertThat(take(consumer, 2)).containsExactly("a2", "b1");
     }
 
+    @Test
+    void aGroupWaitsForTheRedeliveryDelayOfAPreparedBranch() throws Exception {
+        broker.factory.setOption("redeliveryDelayMs", "200");
+        sendOfGroup("a", "a1");
+        sendOfGroup("a", "a2");
+        XASession session = broker.connectXA().createXASession();
+        XAResource resource = session.getXAResource();
+        MessageConsumer consumer = session.createConsumer(queue);
+        BranchName branch = BranchName.next();
+        resource.start(branch, XAResource.TMNOFLAGS);
+        take(consumer, 1);
+        resource.end(branch, XAResource.TMSUCCESS);
+        resource.prepare(branch);
+
+        resource.rollback(branch);
+
+        resource.start(BranchName.next(), XAResource.TMNOFLAGS);
+        assertThat(take(consumer, 2)).containsExactly("a1", "a2");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRecalledGroupDoesNotMoveToAConsumerThatIsFurtherOn(boolean stop) throws JMSException {

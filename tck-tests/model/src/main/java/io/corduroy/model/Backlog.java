@@ -192,6 +192,8 @@ final class Backlog {
         require(consumer.selector.selects(copy.sent), "selector", consumer, copy, "against its selector");
         require(nowMs >= copy.notBeforeMs, "early", consumer, copy, "before its delay ended");
         boolean counted = model.overcounts ? count > copy.count : count == copy.count + 1; // 3.4.7, 3.5.11
+        // A rollback whose response is lost with the connection is repeated, and may count twice (3.5.11).
+        counted |= model.restarted && copy.returnedBy != null && count == copy.count + 2;
         if (redelivered != count > 1 || !(counted || copy.uncounted || closingForgets())) {
             String seen = "with JMSRedelivered=" + redelivered + " and count " + count + " after count " + copy.count;
             throw violation("count", consumer, copy, seen);

@@ -9,6 +9,8 @@ import java.util.function.LongSupplier;
 final class Calm {
     static final long SECOND_US = 1_000_000;
     private static final long LONGEST_US = 120 * SECOND_US;
+    /** A backlog may be consumed with one commit per message on a slow disk. */
+    private static final long PER_MESSAGE_US = 100_000;
 
     private final World world;
     private final Totals totals;
@@ -32,7 +34,8 @@ final class Calm {
 
     /** Lets time pass until nobody has got or wanted anything for a while; that it comes to this is judged as well. */
     void untilNothingMoves() {
-        long end = world.nowUs() + LONGEST_US;
+        long longestUs = LONGEST_US + PER_MESSAGE_US * totals.of("sends CONFIRMED");
+        long end = world.nowUs() + longestUs;
         long quietSince = world.nowUs();
         long deliveries = -1;
         while (world.violations().isEmpty() && world.nowUs() - quietSince < quietUs) {
@@ -41,7 +44,7 @@ final class Calm {
             deliveries = totals.of("deliveries");
             quietSince = moved ? world.nowUs() : Math.max(quietSince, lastCauseUs.getAsLong());
             if (world.nowUs() > end) {
-                world.violated("does not come to rest within " + LONGEST_US / SECOND_US + " s of calm: "
+                world.violated("does not come to rest within " + longestUs / SECOND_US + " s of calm: "
                         + population.whoIsBusy());
             }
         }

@@ -62,7 +62,10 @@ final class Redeliveries {
 
     /** A recall may have been lost with the previous link or leader. */
     void onResumed(Consumer consumer) {
-        if (consumer.heldCount() > 0 && (isBlocked(consumer) || subscription.hasAvailableRedelivery())) {
+        boolean groupMayWait = holdings.delayedCount() > 0
+                && (holdings.areGroupsUsed() || subscription.destination().hasHadGroups());
+        if (consumer.heldCount() > 0
+                && (groupMayWait || isBlocked(consumer) || subscription.hasAvailableRedelivery())) {
             recallPrefetch(consumer);
         }
     }

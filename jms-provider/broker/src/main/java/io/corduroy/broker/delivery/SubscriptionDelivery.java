@@ -191,24 +191,24 @@ public final class SubscriptionDelivery
             }
         }
         boolean releasesAll = ranges.stream().mapToLong(LaneRange::count).sum() == releasing.heldCount();
-        aheadOf(releasing, ranges).stream()
+        aheadOf(releasing.sessionName()::isFollowedBy, ranges).stream()
                 .filter(each -> each != releasing || !releasesAll)
                 .forEach(this::recall);
     }
 
     /** The same where a consumer's session has acknowledged them, and goes on before it is known whether that holds. */
     public void recallBehind(Consumer acknowledging, List<LaneRange> ranges) {
-        aheadOf(acknowledging, ranges).forEach(this::recall);
+        aheadOf(acknowledging.sessionName()::isFollowedBy, ranges).forEach(this::recall);
     }
 
-    private Set<Consumer> aheadOf(Consumer releasing, List<LaneRange> ranges) {
+    /** @param ifUnknown selects the consumers that may have more of a group which has not been read yet */
+    private Set<Consumer> aheadOf(Predicate<Consumer> ifUnknown, List<LaneRange> ranges) {
         Set<Consumer> ahead = new LinkedHashSet<>();
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
                 if (subscription.destination().hasHadGroups() && holdings.isOfUnknownGroup(range.lane(), s)) {
                     consumers.all().stream()
-                            .filter(each -> each.heldCount() > 0
-                                    && releasing.sessionName().isFollowedBy(each))
+                            .filter(each -> each.heldCount() > 0 && ifUnknown.test(each))
                             .forEach(ahead::add);
                 } else {
                     ahead.addAll(holdings.inGroupOf(range.lane(), s));
@@ -270,13 +270,16 @@ public final class SubscriptionDelivery
      */
     public void onReleasing(List<LaneRange> ranges, @Nullable Consumer unseenBy) {
         consumers.endReservations(ranges, unseenBy);
+        RangeBuilder ofTransaction = new RangeBuilder();
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
                 if (holdings.holder(range.lane(), s) instanceof UndecidedSession) {
                     holdings.give(range.lane(), s, Holder.Nobody.RETURNING);
+                    ofTransaction.add(range.lane(), s);
                 }
             }
         }
+        aheadOf(any -> true, ofTransaction.build()).forEach(this::recall); // their groups wait, also during a delay
     }
 
     /**
