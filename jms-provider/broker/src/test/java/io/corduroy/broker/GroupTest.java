@@ -100,6 +100,31 @@ class GroupTest {
     }
 
     @Test
+    void aReturnedGroupStaysWithItsConsumerAcrossARestart() {
+        client.consume(1, queue, 1);
+        sendTo("a", "a1");
+        other.consume(1, queue, 1);
+        sendTo("b", "b1");
+        List<ServerFrame.Deliver> later = other.takeDeliveries();
+        other.acknowledge(1, later);
+        client.release(1, false, client.takeDeliveries());
+
+        partition.crash();
+        for (TestClient each : List.of(client, other)) {
+            each.attach();
+            each.consume(1, queue, 0);
+        }
+        other.release(1, true, later); // how a client reports its progress
+        client.resumed();
+        other.resumed();
+        other.credit(1, 10);
+        assertThat(other.takeTexts()).isEmpty();
+
+        client.credit(1, 10);
+        assertThat(client.takeTexts()).containsExactly("a1");
+    }
+
+    @Test
     void groupsAreSpreadOverConsumers() {
         client.consume(1, queue, 10);
         other.consume(1, queue, 10);

@@ -104,6 +104,7 @@ final class Groups {
         if (!isGroup(group) || consumer.isClosed()) {
             return;
         }
+        used = true;
         Consumer before = owners.of(group ^ salt);
         owners.assign(group ^ salt, consumer);
         if (before != null && before != consumer) {

@@ -75,6 +75,8 @@ public final class DispatchWatch {
     /** Whose outcome another partition has told since this one was asked to prepare its part, maybe before that was answered. */
     private final Set<TransactionKey> told = new HashSet<>();
 
+    /** Rolled back by their client. A prepared part responds only after its messages have come back. */
+    private final Set<TransactionKey> rollingBack = new HashSet<>();
     /** What a consumer says that it holds when it is opened, until it gives it back. */
     private final Map<ConsumerKey, Set<Owed>> claiming = new HashMap<>();
 
@@ -183,6 +185,7 @@ public final class DispatchWatch {
             onPrepare(client, prepare);
         } else if (command instanceof ClientFrame.Rollback rollback) {
             TransactionKey unit = new TransactionKey(client, rollback.sessionId(), rollback.transaction());
+            rollingBack.add(unit);
             whenDone.put(new RequestKey(client, rollback.requestId()), () -> onGivenUp(unit));
         } else if (command instanceof ClientFrame.PrepareBranch prepare) {
             onPrepareBranch(client, prepare);
@@ -310,7 +313,7 @@ public final class DispatchWatch {
         TransactionKey unit = new TransactionKey(name.instance(), name.session(), name.number());
         told.add(unit);
         onDecided(unit);
-        if (TransactionNumber.isOfBranch(name.number())) {
+        if (TransactionNumber.isOfBranch(name.number()) || rollingBack.remove(unit)) {
             acknowledged.inTransaction.getOrDefault(unit, List.of()).forEach(inFlight::remove);
         }
     }
