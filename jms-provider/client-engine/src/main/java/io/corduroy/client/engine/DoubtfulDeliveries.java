@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import java.util.List;
 
 /**

@@ -1,6 +1,12 @@
 package io.corduroy.client.engine;
 
-/** The released name of {@link io.corduroy.protocol.LaneRangeSet}. */
+/**
+ * A set of messages of one destination's lanes.
+ *
+ * @deprecated use {@link io.corduroy.protocol.LaneRangeSet}
+ */
+@Deprecated
+@SuppressWarnings("SameNameButDifferent")
 public final class LaneRangeSet extends io.corduroy.protocol.LaneRangeSet {
     /** An empty set. */
     public LaneRangeSet() {}

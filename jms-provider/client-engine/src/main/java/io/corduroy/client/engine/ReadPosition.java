@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ServerFrame;

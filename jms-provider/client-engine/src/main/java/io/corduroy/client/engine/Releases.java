@@ -2,6 +2,7 @@ package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.corduroy.client.engine;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.stream.StreamStart;
 import java.util.List;

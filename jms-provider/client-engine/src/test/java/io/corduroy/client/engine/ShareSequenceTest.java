@@ -3,6 +3,7 @@ package io.corduroy.client.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package io.corduroy.client.receive;
 
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.LaneRangeSet;
 import io.corduroy.client.link.DeliveryTarget;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
-package io.corduroy.client.engine;
+package io.corduroy.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.protocol.LaneRange;
 import java.util.List;
 import java.util.TreeSet;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -47,11 +47,27 @@ class LaneRangeSetPropertyTest {
         }
         assertThat(found).isEqualTo(numbers);
         assertThat(ranges.count()).isEqualTo(numbers.size());
+        assertThat(ranges.end(4)).isEqualTo(numbers.isEmpty() ? 0 : numbers.last() + 1);
         for (long n = 0; n < 50; n++) {
             assertThat(ranges.contains(4, n)).isEqualTo(numbers.contains(n));
             assertThat(ranges.containsAll(new LaneRange(4, n, n + 2)))
                     .isEqualTo(numbers.containsAll(List.of(n, n + 1, n + 2)));
         }
+    }
+
+    @Example
+    void slidesOverInterleavedMessages() {
+        LaneRangeSet window = new LaneRangeSet();
+
+        for (long n = 0; n < 20_000; n += 2) {
+            window.add(4, n);
+            window.remove(4, 0, n - 4_000);
+        }
+
+        assertThat(window.toList()).hasSize(2_000).startsWith(new LaneRange(4, 16_000, 16_000));
+        window.remove(4, 0, 20_000);
+        window.add(4, 7);
+        assertThat(window.toList()).containsExactly(new LaneRange(4, 7, 7));
     }
 
     @Provide
