@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A rule of the model that a peer does not keep; see docs/model.md. Corduroy is judged without any. */
+/** A rule of the model that a provider does not keep; see docs/model.md. */
 enum Deviation {
     /** A rollback or recovery passes the session's prefetched messages to its competitors, out of order. */
     ROLLBACK_RELEASES_PREFETCH,
@@ -33,7 +33,9 @@ enum Deviation {
     /** Starting a connection ends a blocking redelivery delay, out of order. The driver does not stop then. */
     START_ENDS_DELAY,
     /** Closing a consumer returns what its session holds. The driver closes the connection with it. */
-    CONSUMER_CLOSE_RECOVERS;
+    CONSUMER_CLOSE_RECOVERS,
+    /** A group loses its order across topics that are older than the pattern. The driver uses each pattern before any send. */
+    TOPICS_PRECEDE_PATTERN;
 
     /** The given deviations, without the one that {@code model.strict} names, which shows that a provider needs it. */
     static Set<Deviation> unlessStrict(Deviation... deviations) {

@@ -47,7 +47,7 @@ record Names(String prefix, Layout layout, String anyWords) {
         return prefix + "-s" + source.number();
     }
 
-    private Topic topic(Session session, String names) throws JMSException {
+    Topic topic(Session session, String names) throws JMSException {
         return session.createTopic(Stream.of(names.split(",")).map(this::full).collect(Collectors.joining(",")));
     }
 
