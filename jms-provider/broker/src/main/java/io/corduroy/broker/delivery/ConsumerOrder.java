@@ -33,7 +33,7 @@ final class ConsumerOrder {
     boolean holdsLaterThan(LaneRange range) {
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
             if (lane % SubscriptionDelivery.PRIORITIES <= range.lane() % SubscriptionDelivery.PRIORITIES
-                    && held.end(lane) > (lane == range.lane() ? range.firstSequence() : 0)) {
+                    && held.end(lane) > (lane == range.lane() ? range.firstSequence() + 1 : 0)) {
                 return true;
             }
         }

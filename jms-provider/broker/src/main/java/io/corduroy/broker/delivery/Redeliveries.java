@@ -31,15 +31,15 @@ final class Redeliveries {
 
     /** Each of the messages is now available, delayed, dispatched again or a dead letter. */
     void onBack(List<LaneRange> ranges, Predicate<Consumer> returnedThem) {
-        RangeBuilder available = new RangeBuilder();
+        RangeBuilder pending = new RangeBuilder();
         RangeBuilder delayed = new RangeBuilder();
         for (LaneRange range : ranges) {
             LaneProgress progress = subscription.lane(range.lane());
             for (long s = range.firstSequence(); progress != null && s <= range.lastSequence(); s++) {
                 if (holdings.holder(range.lane(), s) == Holder.Nobody.RESTING) {
                     delayed.add(range.lane(), s);
-                } else if (progress.isPending(s) && !progress.isTaken(s)) {
-                    available.add(range.lane(), s);
+                } else if (progress.isPending(s)) {
+                    pending.add(range.lane(), s);
                 }
             }
         }
@@ -51,7 +51,7 @@ final class Redeliveries {
         for (Consumer each : concerned) {
             each.delayed.addAll(delayed.build());
             attributed.addAll(delayed.build());
-            if (isBlocked(each) || available.build().stream().anyMatch(each.order::holdsLaterThan)) {
+            if (isBlocked(each) || pending.build().stream().anyMatch(each.order::holdsLaterThan)) {
                 recallPrefetch(each);
             }
         }

@@ -145,8 +145,8 @@ public record Delivery(
         for (Delivery each : waiting) {
             boolean sameLane = each.lane == lane;
             boolean later = sameLane ? sequence < each.sequence : priority() > each.priority();
-            if (each.partition != partition) {
-                later = priority() > each.priority(); // sequences of different partitions are unrelated
+            if (each.partition != partition || each.streamPartition() != streamPartition()) {
+                later = priority() > each.priority(); // sequences of different partitions or shares are unrelated
             } else if (sameLane && !later) {
                 behind = 0;
             }

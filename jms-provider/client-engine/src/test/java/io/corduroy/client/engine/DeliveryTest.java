@@ -59,6 +59,16 @@ class DeliveryTest {
     }
 
     @Test
+    void aReturnedOneComesBeforeLaterOnesOfItsShareThoughAnotherShareIsOnItsPartition() {
+        delivery(1, PERSISTENT, ShareSequence.of(1, 6), 1).addTo(waiting);
+        delivery(1, PERSISTENT, ShareSequence.of(0, 9), 1).addTo(waiting);
+
+        delivery(1, PERSISTENT, ShareSequence.of(1, 5), 2).addTo(waiting);
+
+        assertThat(waiting).extracting(Delivery::offset).containsExactly(5L, 6L, 9L);
+    }
+
+    @Test
     void aReturnedOneHasNoPlaceAmongThoseOfOtherPartitions() {
         addOfShare(1, 4, 5, 1);
         addOfShare(0, 9, 1, 1);
