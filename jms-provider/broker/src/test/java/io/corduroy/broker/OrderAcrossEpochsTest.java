@@ -185,6 +185,27 @@ class OrderAcrossEpochsTest {
         partition.assertRebuilt();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatARefusedConsumerClaimsComesBackFlagged(boolean restart) {
+        sender.send(producer, queue, numbers(0, 3));
+        TestClient client = consuming(3);
+        List<Deliver> seen = client.takeDeliveries();
+        if (restart) {
+            restartCleanly();
+        } else {
+            partition.disconnect(client, false);
+        }
+
+        client.attach();
+        client.failed(client.consumer(1, 1, queue, SubscriptionSpec.OF_QUEUE, "(", 0, TestClient.rangesOf(seen)));
+        client.resumed();
+
+        assertThat(consuming(3).takeDeliveries())
+                .extracting(Deliver::deliveryCount)
+                .containsExactly(2, 2, 2);
+    }
+
     @Test
     void aCleanRestartFlagsOnlyWhatAMissingConsumerHeld() {
         sender.send(producer, queue, numbers(0, 300));

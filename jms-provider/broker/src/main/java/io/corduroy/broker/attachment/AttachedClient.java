@@ -45,6 +45,9 @@ public final class AttachedClient {
     /** Between the attachment and Resumed. */
     public boolean resuming;
 
+    /** Consumers that it has opened with claims which were not accepted, for example because it lost a right. */
+    public int refusedClaims;
+
     public boolean attached;
     public boolean attaching;
     public boolean detaching;

@@ -105,6 +105,9 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             }
             return;
         }
+        if (command instanceof ClientFrame.OpenConsumer open && !open.held().isEmpty()) {
+            client.refusedClaims++; // until Deliveries accepts them
+        }
         Optional<String> denial = rules.denial(client, command);
         if (denial.isPresent()) {
             client.access.auditDenial(command.getClass().getSimpleName(), denial.get(), journal.nowMs());

@@ -259,8 +259,11 @@ public final class AttachedClients {
         client.resuming = false;
         NumberMap<Consumer> unclaimed = client.stale;
         client.stale = new NumberMap<>();
-        unclaimed.forEach(sessions()::discard);
-        stopAwaiting(client, true);
+        // Only if all its claims were accepted is the rest known to be unseen.
+        boolean complete = client.refusedClaims == 0;
+        client.refusedClaims = 0;
+        unclaimed.forEach(complete ? sessions()::discard : sessions()::closeConsumer);
+        stopAwaiting(client, complete);
         journal.doneWhenApplied(client.link, command.requestId());
     }
 

@@ -413,6 +413,9 @@ public final class Deliveries {
         if (delivery == null) {
             return;
         }
+        if (!command.held().isEmpty() && client.refusedClaims > 0) {
+            client.refusedClaims--;
+        }
         boolean hadCredit = !command.redelivery().containsKey(OpenConsumer.NO_CREDIT_YET_OPTION);
         delivery.onClaiming(consumer, command.held(), hadCredit && clients.isAwaited(client));
         for (LaneRange range : command.held()) {
