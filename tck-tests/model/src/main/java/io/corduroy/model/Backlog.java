@@ -159,8 +159,10 @@ final class Backlog {
         for (Consumer other : consumers) {
             competitors |= other == consumer ? 0 : other.session.bit;
         }
+        // A competitor that gets them late can return them to a later consumer of the closing one's session.
+        long takers = competitors == 0 ? 0 : competitors | consumer.session.bit;
         for (Copy copy : waiting) {
-            copy.mayPass |= consumer.selector.selects(copy.sent) ? competitors : 0;
+            copy.mayPass |= consumer.selector.selects(copy.sent) ? takers : 0;
         }
     }
 
@@ -410,6 +412,7 @@ final class Backlog {
                     && consumer.selector.selects(copy.sent)
                     && (copy.waitingSince < session.stoppedAt
                             || copy.returnedBy == session
+                            || model.restarted // a new leader does not know which consumer had it
                             || deviates(Deviation.PREFETCH_WHILE_STOPPED))) {
                 return true;
             }

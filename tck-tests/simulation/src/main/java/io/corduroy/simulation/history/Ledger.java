@@ -313,7 +313,7 @@ public final class Ledger {
         if (consumption.returnedTick > 0
                 && slot.equals(consumption.lastSeenBy)
                 && !letsLaterMessagesPass(subscription)
-                && (only || !reassignments.cameFromEndedCompetitor(consumer, message.number))) {
+                && (only || !reassignments.cameFromCompetitor(consumer, message.number))) {
             totals.count("redeliveries judged for order");
             redeliveryOrder
                     .overtaker(slot, consumption, false)

@@ -21,6 +21,8 @@ public final class Reassignments {
 
     private final Map<String, Receiver> competing = new HashMap<>();
     private final Map<Receiver, Set<Long>> reassigned = new HashMap<>();
+    /** The same, whether or not the competitor has ended. */
+    private final Map<Receiver, Set<Long>> viaCompetitor = new HashMap<>();
     /** For each consumer that has had a message, whether it has ended since. */
     private final Map<Message, Map<Receiver, Tenure>> receivers = new HashMap<>();
 
@@ -72,6 +74,9 @@ public final class Reassignments {
         Map<Receiver, Tenure> all =
                 receivers.computeIfAbsent(new Message(subscription, number), any -> new HashMap<>());
         all.forEach((earlier, tenure) -> {
+            if (!earlier.equals(receiver)) {
+                viaCompetitor.computeIfAbsent(receiver, any -> new HashSet<>()).add(number);
+            }
             if (!earlier.equals(receiver) && (tenure.ended || dropped.test(earlier.client))) {
                 reassigned.computeIfAbsent(receiver, any -> new HashSet<>()).add(number);
             }
@@ -81,10 +86,18 @@ public final class Reassignments {
 
     /** Whether a competitor had the message and ended before this consumer got it. */
     boolean cameFromEndedCompetitor(String consumer, long number) {
+        return isIn(reassigned, consumer, number);
+    }
+
+    /** Whether a competitor had the message before this consumer got it. */
+    boolean cameFromCompetitor(String consumer, long number) {
+        return isIn(viaCompetitor, consumer, number);
+    }
+
+    private boolean isIn(Map<Receiver, Set<Long>> messages, String consumer, long number) {
         Receiver receiver = competing.get(consumer);
         return receiver != null
                 && onTheWire.getOrDefault(receiver, Set.of(receiver)).stream()
-                        .anyMatch(
-                                each -> reassigned.getOrDefault(each, Set.of()).contains(number));
+                        .anyMatch(each -> messages.getOrDefault(each, Set.of()).contains(number));
     }
 }
