@@ -142,6 +142,7 @@ final class TransactionCoordinator {
         List<Work> working = new ArrayList<>();
         int[] parts = new int[1];
         for (Work work : branch.works) {
+            branch.rollbackOnly |= work.session().client.isGone(); // it does not respond, where a real one fails
             TransactionCoordinator.<List<Integer>>ask(
                     work.session().client,
                     (engine, completion) ->
