@@ -34,6 +34,20 @@ class ConsumerStateTest {
         assertThat(consumer.hasClaims()).isFalse();
     }
 
+    /** A broker that has dropped the client must not send it earlier messages that a competitor has returned. */
+    @Test
+    void reportsItsProgressInANonPersistentLaneUntilTheEpochEnds() {
+        LaneRange nonPersistent = new LaneRange(14, 7, 7);
+        consumer.held.add(nonPersistent);
+
+        consumer.onAcknowledgmentDone(List.of(nonPersistent));
+        assertThat(consumer.lastSeen()).containsExactly(nonPersistent);
+        consumer.onEpochChanged();
+        consumer.onAcknowledgmentDone(List.of(nonPersistent));
+
+        assertThat(consumer.lastSeen()).isEmpty();
+    }
+
     /** The leader before may have given it to another client, whose claim comes later. */
     @Test
     void doesNotClaimWhatNobodySawAndIsGivenBack() {
