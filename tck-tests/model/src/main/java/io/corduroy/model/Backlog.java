@@ -230,10 +230,16 @@ final class Backlog {
         if (owner != null && owner != consumer) {
             releaseIfClosing(owner.session, consumer.session);
             group.unjudged |= owner.closing && deviates(Deviation.GROUP_MOVES_EARLY);
-            boolean free = group.held == 0 || owner.session == consumer.session;
+            boolean free = group.held == 0 || owner.session == consumer.session || mayHaveLostAllHeld(group);
             boolean ended = !group.pinned || owner.closing || model.restarted;
             require(group.unjudged || (free && ended), "group", consumer, copy, "while " + owner + " has the group");
         }
+    }
+
+    /** A broker cannot keep a group for messages that it lost in a restart. */
+    private boolean mayHaveLostAllHeld(Group group) {
+        return model.restarted
+                && held.values().stream().flatMap(List::stream).noneMatch(copy -> copy.group == group && isOwed(copy));
     }
 
     /**
