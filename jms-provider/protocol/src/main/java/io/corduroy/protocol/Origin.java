@@ -8,7 +8,8 @@ import java.util.Optional;
  * @param destination as {@link #textOf} writes it; empty if that destination has been deleted since
  * @param reason {@code DELIVERIES_USED_UP}, {@code EXPIRED} or {@code COMMAND}; later versions may know others. Empty if the
  *     message was not moved
- * @param identity the JMSMessageID of a message that was forwarded from another partition; from protocol version 2
+ * @param identity the JMSMessageID of a message that was forwarded from another partition, from protocol version 2, or that
+ *     is a {@linkplain #copyOf copy}
  */
 public record Origin(String destination, String reason, Optional<MessageIdentity> identity) {
     /** Of a message that has not left its partition. */
@@ -27,6 +28,11 @@ public record Origin(String destination, String reason, Optional<MessageIdentity
 
     /** The property of a delivered message that holds {@link #reason}, also in selectors. */
     public static final String REASON_PROPERTY = "JMS_CORDUROY_MoveReason";
+
+    /** Of a new message that has the JMSMessageID of another, as the copies of a composite send do. */
+    public static Origin copyOf(MessageIdentity original) {
+        return new Origin("", "", Optional.of(original));
+    }
 
     /**
      * Whether the message was moved.

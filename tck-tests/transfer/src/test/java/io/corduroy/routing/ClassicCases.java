@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Session;
 import java.util.List;
@@ -95,6 +96,40 @@ interface ClassicCases extends WildcardCases, GroupCases {
 
         client.expect(client.consumer("q:$.a"), "committed");
         client.expect(client.consumer("q:$.b"), "committed");
+    }
+
+    @Test
+    default void theCopiesOfACompositeSendHaveTheIdThatTheSenderSees() throws Exception {
+        RoutingClient client = client();
+        MessageConsumer subscriber = client.consumer("t:$.t.*");
+        MessageConsumer virtual = client.consumer("q:Consumer.A.VirtualTopic.$");
+        Message sent = client.session.createMessage();
+
+        client.session
+                .createProducer(client.destination("q:$.a,$.b,$.c,$.d,topic://$.t.x,topic://VirtualTopic.$"))
+                .send(sent);
+
+        String id = sent.getJMSMessageID();
+        assertThat(client.next(subscriber).getJMSMessageID()).isEqualTo(id);
+        assertThat(client.next(virtual).getJMSMessageID()).isEqualTo(id);
+        for (String queue : List.of("q:$.a", "q:$.b", "q:$.c", "q:$.d")) {
+            Message copy = client.next(
+                    client.session.createConsumer(client.destination(queue), "JMSMessageID = '" + id + "'"));
+            assertThat(copy.getJMSMessageID()).isEqualTo(id);
+        }
+    }
+
+    @Test
+    default void spacesAroundANameDoNotCount() throws Exception {
+        RoutingClient client = client();
+        MessageConsumer subscriber = client.consumer("t: $.* ");
+
+        client.send("q:$ ", "1");
+        client.send("q:\t$", "2");
+        client.send("t: $.a", "3");
+
+        client.expect(client.consumer("q: $?consumer.exclusive=true "), "1", "2");
+        client.expect(subscriber, "3");
     }
 
     @Test

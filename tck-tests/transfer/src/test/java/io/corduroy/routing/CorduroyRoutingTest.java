@@ -174,6 +174,36 @@ class CorduroyRoutingTest extends BrokerFixture implements ClassicCases, Artemis
     }
 
     @Test
+    void aCopyOfACompositeSendIsDelayedAndDeadLetteredLikeAnyMessage() throws Exception {
+        administer(AdminVerb.QUEUE_CREATE, Map.of("name", "$.b", "max-deliveries", "1", "dead-letter-queue", "$.dead"));
+        MessageProducer producer = client.session.createProducer(client.destination("q:$.a,$.b"));
+        Session transacted = client.transacted();
+        Message sent = client.session.createMessage();
+        producer.setDeliveryDelay(3_600_000);
+        producer.send(client.session.createMessage());
+        producer.setDeliveryDelay(0);
+        producer.send(sent);
+
+        Message copy = client.next(transacted.createConsumer(client.destination("q:$.b")));
+        transacted.rollback();
+        Message dead = client.next(client.consumer("q:$.dead"));
+
+        assertThat(copy.getJMSMessageID()).isEqualTo(sent.getJMSMessageID());
+        assertThat(copy.propertyExists(Origin.REASON_PROPERTY)).isFalse();
+        assertThat(dead.getJMSMessageID()).isEqualTo(sent.getJMSMessageID());
+        assertThat(dead.getStringProperty(Origin.DESTINATION_PROPERTY)).isEqualTo("queue://" + client.word + ".b");
+    }
+
+    @Test
+    void aQueueThatIsStoredWithSpacesStaysReachable() throws Exception {
+        try (RoutingClient literal = connectWith("?routing=false")) {
+            literal.send("q:" + client.word + " ", "stored");
+        }
+
+        client.expect(client.consumer("q:$ "), "stored");
+    }
+
+    @Test
     void aCompositeSendCallsItsCompletionListenerOnce() throws Exception {
         List<Object> calls = new CopyOnWriteArrayList<>();
         Message message = client.session.createMessage();

@@ -56,7 +56,7 @@ public final class MessageRecord {
     /** Upper bound of the bytes that the origin of a forwarded message adds to the head. */
     public static int originBound(Send send) {
         Origin from = send.origin();
-        return send.isForwarded()
+        return send.hasOrigin()
                 ? 5 * Varints.MAX_BYTES
                         + 3 * (from.destination().length() + from.reason().length())
                 : 0;
@@ -82,7 +82,7 @@ public final class MessageRecord {
                 | (send.deliveryDelayMs() > 0 ? DELIVERY_DELAY : 0)
                 | (send.groupId().isEmpty() ? 0 : GROUP)
                 | (send.pieces() > 0 ? PIECES : 0)
-                | (send.isForwarded() ? FORWARDED : 0)
+                | (send.hasOrigin() ? FORWARDED : 0)
                 | (hasDuplicateId ? DUPLICATE_ID : 0);
         out.put((byte) RecordType.MESSAGE);
         out.put((byte) (send.priority()
@@ -167,7 +167,7 @@ public final class MessageRecord {
                 sentTo, reason, Optional.of(new MessageIdentity(in.getLong(), Varints.get(in), Varints.get(in))));
     }
 
-    /** Where a message that was forwarded from another partition comes from; {@link Origin#HERE} for any other. */
+    /** Where a message that was forwarded from another partition comes from, or the ID of a copy; otherwise {@link Origin#HERE}. */
     public Origin origin() {
         return origin;
     }
@@ -218,7 +218,7 @@ public final class MessageRecord {
 
     /** How long the message is held back here: 0 if it was forwarded, because its delay has passed. */
     public long deliveryDelayMs() {
-        return origin.identity().isPresent() ? 0 : deliveryDelayMs;
+        return origin.isElsewhere() ? 0 : deliveryDelayMs;
     }
 
     /** JMSExpiration: 0 for never. */

@@ -48,6 +48,9 @@ public final class RecordWriter {
         if (send.isForwarded() && level.getAsInt() < ClusterLevel.L2) {
             throw new IllegalStateException(ClusterLevel.required("a forwarded message", ClusterLevel.L2));
         }
+        if (send.isCopy() && level.getAsInt() < ClusterLevel.L3) {
+            throw new IllegalStateException(ClusterLevel.required("a shared JMSMessageID", ClusterLevel.L3));
+        }
         ByteBuffer out = room(MessageRecord.headBound(send));
         MessageRecord.putHead(out, send, transaction, repeated, hasDuplicateId, baseTimestampMs);
         return out.flip();

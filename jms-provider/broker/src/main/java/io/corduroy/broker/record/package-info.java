@@ -65,6 +65,7 @@
  * 80 REPLAY_STARTED        subscription:v  kind:v (0 rewind, 2 and 3 fork)  target:v  selector:s  count:v { lane:v  from:v }
  * 81 REPLAY_ADVANCED       subscription:v  kind:v  ranges  lane:v  next:v (the replay ends when every lane is at its end)
  * 82 SUBSCRIPTION_CREATED_AT lane:v  from:v, then as SUBSCRIPTION_CREATED (starts a replay of kind 1)
+ *  1 MESSAGE               extras bit 5 with an empty reason: a copy of a composite send, which was not forwarded (level 3)
  * 90 RESTORED              time:v (level 3; ends all clients and group members, and raises client and producer numbers)
  *
  *  ranges                  count:v  { lane:v  first:v  length:v }

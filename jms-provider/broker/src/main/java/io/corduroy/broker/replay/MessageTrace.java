@@ -84,7 +84,7 @@ final class MessageTrace {
         MessageRecord message = copy.message();
         long address = RelocatedRecord.address(copy.position(), copy.index());
         if (!copy.relocated() || copy.equals(search.copies.get(0))) {
-            boolean forwarded = message.origin().identity().isPresent();
+            boolean forwarded = message.origin().isElsewhere();
             events.add(forwarded ? "forwarded" : "sent", forwarded ? "from another partition" : describe(message))
                     .at(copy.relocated() ? 0 : address, copy.storedMs())
                     .on(state.destination(message.destination()))

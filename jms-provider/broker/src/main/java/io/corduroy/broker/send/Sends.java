@@ -33,9 +33,12 @@ import io.corduroy.protocol.message.DuplicateDetection;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Producers and what they send: checks, finds repetitions, appends, confirms. */
 public final class Sends {
+    private static final Logger LOG = LoggerFactory.getLogger(Sends.class);
     private static final String REFUSED_BEFORE = "the first attempt of this send was rejected";
     static final String DISK_FULL =
             "the disk of the broker is full: consume messages, free space, or add a disk (without a data directory, raise"
@@ -57,6 +60,7 @@ public final class Sends {
     private final LargeSends large;
     private final Appends appends;
     private final PatternGroups patternGroups;
+    private boolean warnedOfCopies;
 
     public Sends(
             int partition,
@@ -149,6 +153,17 @@ public final class Sends {
     }
 
     public void onSend(AttachedClient client, Send send) {
+        if (send.isCopy() && journal.level() < ClusterLevel.L3) {
+            if (!warnedOfCopies) {
+                warnedOfCopies = true;
+                LOG.warn(
+                        "each copy of a composite send gets its own JMSMessageID: partition={} reason={}",
+                        partition,
+                        ClusterLevel.required("a shared ID", ClusterLevel.L3));
+            }
+            onSend(client, send.withoutOrigin());
+            return;
+        }
         Producer producer = state.producer(send.producer());
         if (producer == null || producer.client() != client.client) {
             reject(client, send, ErrorCode.PRODUCER_UNKNOWN, "producer " + send.producer() + " is not open here");

@@ -24,7 +24,7 @@ public final class Origins {
      * The origin of a message that is in a lane of a destination.
      *
      * @param message its record, as read
-     * @return {@link Origin#HERE} if it is where it was sent to
+     * @return an origin without a reason if it is where it was sent to
      */
     public Origin of(Destination destination, Lane lane, long sequence, MessageRecord message) {
         Optional<DestinationName> source = sourceOfOutbox(destination);
@@ -34,18 +34,19 @@ public final class Origins {
                     reasonOf(lane.moveReasonOf(sequence)),
                     message.origin().identity());
         }
-        if (message.origin().identity().isPresent()) {
+        if (message.origin().isElsewhere()) {
             return ofForwarded(destination, lane.moveReasonOf(sequence), message.origin());
         }
         if (message.destination() == destination.id()) {
-            return Origin.HERE;
+            return message.origin();
         }
-        int reason = lane.moveReasonOf(sequence);
         Destination sentTo = state.destination(message.destination());
-        if (TopicPattern.isWildcardTopic(destination.name())) {
-            return new Origin(sentTo == null ? "" : Origin.textOf(sentTo.name()), Origin.WILDCARD);
-        }
-        return new Origin(sentTo == null ? "" : Origin.textOf(sentTo.name()), reasonOf(reason));
+        return new Origin(
+                sentTo == null ? "" : Origin.textOf(sentTo.name()),
+                TopicPattern.isWildcardTopic(destination.name())
+                        ? Origin.WILDCARD
+                        : reasonOf(lane.moveReasonOf(sequence)),
+                message.origin().identity());
     }
 
     /** The queue that all messages of an outbox count as coming from; its {@code expiry-queue} setting names it. */

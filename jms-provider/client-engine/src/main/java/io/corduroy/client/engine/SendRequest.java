@@ -21,7 +21,8 @@ import java.nio.ByteBuffer;
  * @param groupId JMSXGroupID, empty if none
  * @param pieces how many pieces were sent before, 0 for a message that is whole
  * @param message its bytes, which must not change any more
- * @param origin {@link Origin#HERE}, unless a server forwards the message from another partition
+ * @param origin {@link Origin#HERE}, unless a server forwards the message from another partition or it is a
+ *     {@linkplain Origin#copyOf copy}
  */
 public record SendRequest(
         int sessionId,

@@ -70,7 +70,7 @@ final class Sends {
         DestinationState destination = found.get();
         Optional<TransactionState> tx = request.transacted() ? Optional.of(session.transaction()) : Optional.empty();
         tx.ifPresent(open -> open.part(request.partition()).sends++);
-        if (request.origin().identity().isPresent()) {
+        if (request.origin().isElsewhere()) {
             // The target commits before the source lets go, so the next forwarded batch cannot overtake this one.
             tx.ifPresent(open -> open.decideAt(request.partition()));
         }

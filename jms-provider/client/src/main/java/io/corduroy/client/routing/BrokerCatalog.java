@@ -76,20 +76,21 @@ final class BrokerCatalog {
 
     /** An older server would take the reserved names literally. */
     void requireRouting(DestinationName name) throws JMSException {
-        int version = protocolVersion();
-        while (version == 0) { // reconnecting: the listing waits for that
-            list(1, AdminVerb.TOPIC_LIST, AdminColumn.NAME, TopicPattern.PREFIX);
-            version = protocolVersion();
-        }
-        if (version < ProtocolVersion.V2) {
+        if (protocolVersion() < ProtocolVersion.V2) {
             throw new JMSException(
                     name + " needs a server with cluster level 2; upgrade it, or set routing=false for a literal name",
                     ErrorCode.UNSUPPORTED_VERSION.name());
         }
     }
 
-    private int protocolVersion() throws JMSException {
-        return core.<Integer>ask((engine, completion) -> completion.onDone(engine.protocolVersion()));
+    int protocolVersion() throws JMSException {
+        while (true) {
+            int version = core.<Integer>ask((engine, completion) -> completion.onDone(engine.protocolVersion()));
+            if (version != 0) {
+                return version;
+            }
+            list(1, AdminVerb.TOPIC_LIST, AdminColumn.NAME, TopicPattern.PREFIX); // waits for the reconnect
+        }
     }
 
     private List<Map<String, String>> list(int partition, AdminVerb verb, AdminColumn column, String name)

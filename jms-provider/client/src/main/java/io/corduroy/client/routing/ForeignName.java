@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A parsed name: {@code member[,member…][?options]} or {@code address::queue[?options]}.
+ * A parsed name: {@code member[,member…][?options]} or {@code address::queue[?options]}. As in Classic, spaces
+ * around the name and around each member do not count.
  *
  * @param written the whole name
  * @param members distinct, at least one; the queue part of {@code address::queue}
@@ -23,6 +24,9 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
     /** Whether a name needs parsing. Called for every send. */
     static boolean isForeign(DestinationName destination) {
         String name = destination.name();
+        if (name.trim().length() < name.length()) {
+            return !destination.kind().isTemporary() && !StreamOptions.areIn(destination);
+        }
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
             if (c == ',' || c == '?' || c == ':' || c == '*' || c == '>' || c == '#') {
@@ -44,7 +48,7 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
     }
 
     static ForeignName parse(DestinationName written) throws InvalidDestinationException {
-        String[] parts = written.name().split("\\?", 2);
+        String[] parts = written.name().trim().split("\\?", 2);
         NameOptions options = NameOptions.parse(written, parts.length == 2 ? parts[1] : "");
         if (parts[0].contains("::")) {
             String[] qualified = parts[0].split("::", -1);
@@ -56,8 +60,8 @@ record ForeignName(DestinationName written, List<DestinationName> members, Strin
         }
         Set<DestinationName> members = new LinkedHashSet<>();
         for (String member : parts[0].split(",", -1)) {
-            if (!member.isBlank()) {
-                members.add(member(written, member.strip()));
+            if (!member.trim().isEmpty()) {
+                members.add(member(written, member.trim()));
             }
         }
         if (members.isEmpty()) {

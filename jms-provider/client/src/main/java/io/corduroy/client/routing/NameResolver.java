@@ -11,6 +11,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.routing.TopicPattern;
 import io.corduroy.protocol.routing.VirtualQueue;
@@ -125,6 +126,10 @@ public final class NameResolver {
         if (name.members().stream().anyMatch(ForeignName::isPattern)) {
             throw NameProblems.unsupported(
                     name.written(), "wildcards are for subscribers; send to a destination without one");
+        }
+        if (name.members().size() > 1 && catalog.protocolVersion() < ProtocolVersion.V3) {
+            NameProblems.warn(
+                    name.written(), "gives each copy its own JMSMessageID; upgrade the server to cluster level 3");
         }
         for (DestinationName member : name.members()) {
             bindings.ensure(member);

@@ -5,6 +5,8 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.message.CorduroyBytesMessage;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
 import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -13,9 +15,9 @@ import java.util.List;
 
 /** Sends a message to all members of a composite destination or to none: in the session's transaction, or in one of its own. */
 record CompositeSend(CorduroySession session, List<CorduroyDestination> members, Sender sender) {
-    /** Sends to one member, transacted. */
+    /** Sends to one member, transacted, and returns the JMSMessageID. */
     interface Sender {
-        void sendTo(CorduroyDestination member) throws JMSException;
+        MessageIdentity sendTo(CorduroyDestination member, Origin origin) throws JMSException;
     }
 
     void run(Message message, boolean inTransaction) throws JMSException {
@@ -39,9 +41,9 @@ record CompositeSend(CorduroySession session, List<CorduroyDestination> members,
     }
 
     private void sendInSessionTransaction() throws JMSException {
-        sender.sendTo(members.get(0));
+        MessageIdentity first = sender.sendTo(members.get(0), Origin.HERE);
         try {
-            sendTo(members.subList(1, members.size()));
+            sendCopiesOf(first);
         } catch (JMSException | RuntimeException e) {
             Failure partial = new Failure(
                     Failure.Kind.REFUSED,
@@ -54,7 +56,7 @@ record CompositeSend(CorduroySession session, List<CorduroyDestination> members,
 
     private void sendAndCommit() throws JMSException {
         try {
-            sendTo(members);
+            sendCopiesOf(sender.sendTo(members.get(0), Origin.HERE));
         } catch (JMSException | RuntimeException e) {
             try {
                 session.core().<Nothing>ask((engine, completion) -> engine.rollback(session.id(), completion));
@@ -72,9 +74,10 @@ record CompositeSend(CorduroySession session, List<CorduroyDestination> members,
         }
     }
 
-    private void sendTo(List<CorduroyDestination> some) throws JMSException {
-        for (CorduroyDestination member : some) {
-            sender.sendTo(member);
+    /** All copies have the ID that the sender sees, so that a reply to any of them correlates. */
+    private void sendCopiesOf(MessageIdentity first) throws JMSException {
+        for (CorduroyDestination member : members.subList(1, members.size())) {
+            sender.sendTo(member, Origin.copyOf(first));
         }
     }
 }

@@ -6,7 +6,6 @@ import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
-import io.corduroy.client.engine.Nothing;
 import io.corduroy.client.engine.ProducerIdentity;
 import io.corduroy.client.engine.Route;
 import io.corduroy.client.engine.SendCompletion;
@@ -150,7 +149,13 @@ public final class SessionSends {
             throws JMSException {
         List<CorduroyDestination> targets = session.names().targetsOf(destination);
         if (targets.size() == 1) {
-            sendTo(message, targets.get(0), NameResolver.partitionOf(destination, targets.get(0)), asked, listener);
+            sendTo(
+                    message,
+                    targets.get(0),
+                    NameResolver.partitionOf(destination, targets.get(0)),
+                    Origin.HERE,
+                    asked,
+                    listener);
             return;
         }
         sendLock.lock();
@@ -158,7 +163,10 @@ public final class SessionSends {
         try {
             requireNotClosing();
             transacted = true;
-            new CompositeSend(session, targets, target -> sendTo(message, target, OptionalInt.empty(), asked, null))
+            new CompositeSend(
+                            session,
+                            targets,
+                            (target, origin) -> sendTo(message, target, OptionalInt.empty(), origin, asked, null))
                     .run(message, inTransaction);
             message.setJMSDestination(destination);
             if (listener != null) {
@@ -170,10 +178,11 @@ public final class SessionSends {
         }
     }
 
-    private void sendTo(
+    private MessageIdentity sendTo(
             Message message,
             CorduroyDestination destination,
             OptionalInt share,
+            Origin origin,
             Terms asked,
             @Nullable CompletionListener listener)
             throws JMSException {
@@ -184,20 +193,19 @@ public final class SessionSends {
             throw new JMSException("message not sent: " + problem.get(), ErrorCode.INVALID_ARGUMENT.name());
         }
         if (ours instanceof CorduroyBytesMessage bytes && bytes.hasStreamedBody()) {
-            sendOnce(ours, message, destination, share, asked, listener); // a stream cannot be read twice
-        } else {
-            core.resolvingAgain(destination.destinationName(), () -> {
-                sendOnce(ours, message, destination, share, asked, listener);
-                return Nothing.NOTHING;
-            });
+            return sendOnce(ours, message, destination, share, origin, asked, listener); // it cannot be read twice
         }
+        return core.resolvingAgain(
+                destination.destinationName(),
+                () -> sendOnce(ours, message, destination, share, origin, asked, listener));
     }
 
-    private void sendOnce(
+    private MessageIdentity sendOnce(
             CorduroyMessage ours,
             Message message,
             CorduroyDestination destination,
             OptionalInt share,
+            Origin origin,
             Terms asked,
             @Nullable CompletionListener listener)
             throws JMSException {
@@ -215,6 +223,7 @@ public final class SessionSends {
         PendingResponse<ProducerIdentity> reply = new PendingResponse<>();
         long sequence;
         ProducerIdentity identity;
+        MessageIdentity id;
         sendLock.lock();
         try {
             requireNotClosing();
@@ -238,7 +247,8 @@ public final class SessionSends {
             }
 
             identity = lane.identity;
-            setHeaders(ours, message, destination, terms, nowMs, identity, sequence);
+            id = origin.identity().orElse(new MessageIdentity(identity.logId(), identity.number(), sequence));
+            setHeaders(ours, message, destination, terms, nowMs, id);
 
             SendRequest request = new SendRequest(
                     sessionId,
@@ -253,6 +263,7 @@ public final class SessionSends {
                     terms.deliveryDelayMs(),
                     ours.groupId(),
                     pieceCount,
+                    origin,
                     encoded);
             window.acquire(encoded.remaining()); // last: nothing may throw between this and the post that releases it
             Posted posted = new Posted(
@@ -276,13 +287,15 @@ public final class SessionSends {
                 routes.onAccepted(destination.destinationName());
             }
             if (!told.equals(identity)) {
+                id = new MessageIdentity(told.logId(), told.number(), sequence);
                 try {
-                    setHeaders(ours, message, destination, terms, nowMs, told, sequence);
+                    setHeaders(ours, message, destination, terms, nowMs, id);
                 } catch (JMSException | RuntimeException e) {
                     LOG.warn("a message was sent, but its JMSMessageID could not be updated", e);
                 }
             }
         }
+        return id;
     }
 
     /** Chooses the thread that writes a send, so that it shares the write with the frame before or after it. */
@@ -414,11 +427,10 @@ public final class SessionSends {
             CorduroyDestination destination,
             Terms terms,
             long nowMs,
-            ProducerIdentity identity,
-            long sequence)
+            MessageIdentity id)
             throws JMSException {
         ours.setProviderHeaders(new ProviderHeaders(
-                new MessageIdentity(identity.logId(), identity.number(), sequence),
+                id,
                 destination,
                 terms.persistent(),
                 terms.priority(),

@@ -70,14 +70,14 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
                 .number("transaction", command.transaction())
                 .octet((command.priority() << 1)
                         | (command.persistent() ? 1 : 0)
-                        | (command.isForwarded() ? ClientFrameReader.FORWARDED : 0)
+                        | (command.hasOrigin() ? ClientFrameReader.FORWARDED : 0)
                         | (command.repeated() ? ClientFrameReader.REPEATED : 0))
                 .signed(command.timestampMs())
                 .number("timeToLiveMs", command.timeToLiveMs())
                 .number("deliveryDelayMs", command.deliveryDelayMs())
                 .string("groupId", command.groupId(), Limits.TEXT_BYTES)
                 .number("pieces", command.pieces());
-        if (command.isForwarded()) {
+        if (command.hasOrigin()) {
             out.origin(command.origin());
         }
         out.payload(command.message());

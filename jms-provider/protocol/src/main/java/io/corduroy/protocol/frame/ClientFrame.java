@@ -351,12 +351,49 @@ public sealed interface ClientFrame extends Frame {
 
         /** Whether a server forwards the message from another partition. */
         public boolean isForwarded() {
-            return origin.isElsewhere() || origin.identity().isPresent();
+            return origin.isElsewhere();
+        }
+
+        /** Whether it is a new message with the JMSMessageID of another; see {@link Origin#copyOf}. */
+        public boolean isCopy() {
+            return !isForwarded() && origin.identity().isPresent();
+        }
+
+        /** Whether the frame and its record carry an origin. */
+        public boolean hasOrigin() {
+            return isForwarded() || isCopy();
+        }
+
+        /** The same send with a JMSMessageID of its own. */
+        public Send withoutOrigin() {
+            return new Send(
+                    partition,
+                    producer,
+                    sequence,
+                    destinationId,
+                    transaction,
+                    persistent,
+                    repeated,
+                    priority,
+                    timestampMs,
+                    timeToLiveMs,
+                    deliveryDelayMs,
+                    groupId,
+                    pieces,
+                    message);
         }
 
         @Override
         public int sinceVersion() {
+            if (isCopy()) {
+                return ProtocolVersion.V3;
+            }
             return isForwarded() ? ProtocolVersion.V2 : ProtocolVersion.OLDEST;
+        }
+
+        @Override
+        public Frame forVersion(int version) {
+            return isCopy() && version < ProtocolVersion.V3 ? withoutOrigin() : this;
         }
 
         @Override

@@ -1,0 +1,57 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.protocol.MessageIdentity;
+import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.frame.ClientFrame.Send;
+import io.corduroy.protocol.frame.FrameVersions;
+import org.junit.jupiter.api.Test;
+
+/** A client may give a new message the JMSMessageID of another, but cannot pass it off as moved. */
+class SharedMessageIdTest {
+    private static final Origin COPY = Origin.copyOf(new MessageIdentity(2, 3, 4));
+
+    private static Send send(long producer, int queue, Origin origin) {
+        return new Send(1, producer, 1, queue, 0, true, false, 4, 5, 0, 0, "", 0, origin, TestClient.text("x"));
+    }
+
+    private static TestClient sendAndConsume(int level, Origin origin) {
+        TestPartition partition = TestPartition.atLevel(level);
+        TestClient client = TestClient.attached(partition);
+        int queue = client.open(TestClient.ORDERS);
+        client.tell(send(client.producer(1), queue, origin));
+        partition.settle();
+        client.consume(1, queue, 10);
+        partition.assertRebuilt();
+        return client;
+    }
+
+    @Test
+    void aCopyIsDeliveredWithTheSharedId() {
+        assertThat(sendAndConsume(ClusterLevel.L3, COPY).deliveries())
+                .singleElement()
+                .satisfies(delivery -> assertThat(delivery.origin()).isEqualTo(COPY));
+    }
+
+    @Test
+    void belowLevel3ACopyHasItsOwnId() {
+        assertThat(sendAndConsume(ClusterLevel.L2, COPY).deliveries())
+                .singleElement()
+                .satisfies(delivery -> assertThat(delivery.origin()).isEqualTo(Origin.HERE));
+    }
+
+    @Test
+    void anOlderServerGetsAPlainSend() {
+        assertThat(FrameVersions.fit(send(1, 1, COPY), ProtocolVersion.V2)).isEqualTo(send(1, 1, Origin.HERE));
+    }
+
+    @Test
+    void aClientCannotForward() {
+        Origin moved = new Origin("queue://a", "EXPIRED", COPY.identity());
+
+        assertThat(sendAndConsume(ClusterLevel.L3, moved).deliveries()).isEmpty();
+    }
+}
