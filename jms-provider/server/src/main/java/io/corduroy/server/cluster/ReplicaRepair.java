@@ -275,7 +275,8 @@ final class ReplicaRepair {
         } else if (state == State.UNREADABLE && nowNs - escalateNs > RETRY_NS) {
             escalateNs = nowNs;
             LOG.error(
-                    "damaged replica is waiting for a quorum of the other replicas; start their nodes: partition={}",
+                    "damaged replica is waiting for a leader among the other replicas: partition={}; start their nodes,"
+                            + " or if they are running see \"Self-repair\" in docs/clustering.md",
                     partition);
             owner.onIsolated();
         }

@@ -7,8 +7,10 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.simulation.world.Chance;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /** One flipped bit in a segment, a checkpoint or the vote file of one replica. */
 record BitRot(Machine machine, int partition) {
@@ -39,8 +41,24 @@ record BitRot(Machine machine, int partition) {
         return Optional.of(rot);
     }
 
+    /**
+     * Whether the partition needs an operator: this replica is closed until there is a leader, and a second one, which
+     * truncated its last write, votes for none until this one responds.
+     */
+    boolean blocksElection() {
+        return !isRepaired()
+                && machine.cluster.machines().stream()
+                        .filter(other -> other != machine)
+                        .flatMap(other -> filesOn(other).stream())
+                        .anyMatch(path -> path.contains("/cut-"));
+    }
+
     private List<String> files() {
-        return machine.disk().files().stream()
+        return filesOn(machine);
+    }
+
+    private List<String> filesOn(Machine holder) {
+        return holder.disk().files().stream()
                 .filter(path -> path.startsWith("/partition-" + partition + "/"))
                 .toList();
     }
@@ -59,9 +77,19 @@ record BitRot(Machine machine, int partition) {
             for (LogExtent extent : opened.log().extents()) {
                 new LogRepair(directory).verify(extent, Long.MAX_VALUE);
             }
-            return files().stream().noneMatch(path -> path.endsWith(".damaged"));
+            return files().stream().noneMatch(path -> path.endsWith(".damaged") || isDamagedVoteFile(path));
         } catch (IOException e) {
             return false;
         }
+    }
+
+    private boolean isDamagedVoteFile(String path) {
+        if (!path.endsWith("/promise")) {
+            return false;
+        }
+        byte[] bytes = machine.disk().bytes(path);
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, 0, bytes.length - Integer.BYTES);
+        return ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES) != (int) crc.getValue();
     }
 }

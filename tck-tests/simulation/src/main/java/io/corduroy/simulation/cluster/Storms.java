@@ -13,6 +13,9 @@ public final class Storms {
     private static final List<Long> EVERY_MS = List.of(500L, 2_000L, 5_000L, 20_000L);
     private static final List<Long> LONGEST_CUT_US = List.of(200_000L, 2_000_000L, 8_000_000L);
 
+    /** Long enough for every repair and election that needs no operator. */
+    private static final long OPERATOR_US = 60_000_000;
+
     private final World world;
     private final SimulatedCluster cluster;
     private final Chance chance;
@@ -163,5 +166,14 @@ public final class Storms {
             leader.crash(chance.oneIn(2));
         }
         cluster.calmDown();
+        world.after(OPERATOR_US, this::emptyBlockingNode);
+    }
+
+    /** The manual's remedy for two damaged replicas. Torn writes were never confirmed, so it may lose nothing here. */
+    private void emptyBlockingNode() {
+        cluster.bitRot.filter(BitRot::blocksElection).ifPresent(rot -> {
+            cluster.totals().count("nodes emptied by the operator");
+            rot.machine().loseDisk();
+        });
     }
 }
