@@ -5,11 +5,12 @@ import io.corduroy.protocol.DestinationName;
 import jakarta.jms.Destination;
 import jakarta.jms.InvalidDestinationException;
 import java.io.Serializable;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable reference to a queue or topic, usable with any connection. Two destinations are equal if their kind and
- * name are equal.
+ * name are equal; an {@link AdministeredDestination} equals the destination that it wraps.
  */
 public abstract class CorduroyDestination implements Destination, Serializable {
     private static final long serialVersionUID = 1L;
@@ -50,17 +51,15 @@ public abstract class CorduroyDestination implements Destination, Serializable {
      * @throws InvalidDestinationException if it is null or belongs to another provider
      */
     public static CorduroyDestination ofOurs(@Nullable Destination destination) throws InvalidDestinationException {
-        if (destination instanceof CorduroyDestination ours) {
-            return ours;
-        }
-        if (destination instanceof AdministeredDestination administered) {
-            try {
-                return administered.destination();
-            } catch (IllegalArgumentException e) {
-                InvalidDestinationException unusable = new InvalidDestinationException(e.getMessage());
-                unusable.initCause(e);
-                throw unusable;
+        try {
+            CorduroyDestination ours = unwrap(destination);
+            if (ours != null) {
+                return ours;
             }
+        } catch (IllegalArgumentException e) {
+            InvalidDestinationException unusable = new InvalidDestinationException(e.getMessage());
+            unusable.initCause(e);
+            throw unusable;
         }
         throw new InvalidDestinationException(
                 destination == null
@@ -68,6 +67,27 @@ public abstract class CorduroyDestination implements Destination, Serializable {
                         : "destination " + destination + " of "
                                 + destination.getClass().getName()
                                 + " belongs to another provider; create it with this provider's session");
+    }
+
+    /**
+     * Like {@link #ofOurs}, for objects that need not be Corduroy's.
+     *
+     * @param object any object
+     * @return empty if it is not a usable Corduroy destination or administered object
+     */
+    public static Optional<CorduroyDestination> find(@Nullable Object object) {
+        try {
+            return Optional.ofNullable(unwrap(object));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // an administered object without a valid name
+        }
+    }
+
+    private static @Nullable CorduroyDestination unwrap(@Nullable Object object) {
+        if (object instanceof CorduroyDestination ours) {
+            return ours;
+        }
+        return object instanceof AdministeredDestination administered ? administered.destination() : null;
     }
 
     /**
@@ -92,9 +112,8 @@ public abstract class CorduroyDestination implements Destination, Serializable {
 
     @Override
     public final boolean equals(@Nullable Object other) {
-        return other instanceof CorduroyDestination destination
-                && kind == destination.kind
-                && name.equals(destination.name);
+        CorduroyDestination that = find(other).orElse(null);
+        return that != null && kind == that.kind && name.equals(that.name);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.corduroy.ra;
 
 import io.corduroy.client.AdministeredDestination;
+import io.corduroy.client.CorduroyDestination;
 import jakarta.resource.Referenceable;
 import jakarta.resource.spi.ConfigProperty;
 import java.io.Serializable;
@@ -54,16 +55,19 @@ public abstract class AdministeredObject implements AdministeredDestination, Ref
         return present;
     }
 
+    /** Equal to the destination that it stands for; as long as it has no valid name, only to its like. */
     @Override
     public final boolean equals(@Nullable Object other) {
-        return other instanceof AdministeredObject object
-                && object.getClass() == getClass()
-                && object.name.equals(name);
+        return CorduroyDestination.find(this)
+                .map(destination -> destination.equals(other))
+                .orElseGet(() -> other instanceof AdministeredObject object
+                        && object.getClass() == getClass()
+                        && object.name.equals(name));
     }
 
     @Override
     public final int hashCode() {
-        return name.hashCode();
+        return CorduroyDestination.find(this).map(Object::hashCode).orElse(0);
     }
 
     /** The name alone, as of the destination that it stands for. */

@@ -148,7 +148,7 @@ class OperationTest {
     }
 
     @Test
-    void aPoolTellsOfItsConnectionsAndLeaks() throws Exception {
+    void aPoolTellsOfItsConnections() throws Exception {
         CorduroyManagedConnectionFactory configuration = new CorduroyManagedConnectionFactory();
         configuration.setResourceAdapter(adapter);
         ConnectionFactory factory = (ConnectionFactory) configuration.createConnectionFactory(server.new Pool());
@@ -161,13 +161,14 @@ class OperationTest {
         pooled.getConnection(null, null); // as WildFly's recovery does, which closes none
         pooled.cleanup();
         assertThat(figure(name, "LeaksFound")).isEqualTo(0L);
-        factory.createContext();
+        JMSContext injected = factory.createContext();
 
         pooled.cleanup();
+        injected.close();
 
         assertThat(List.of(
                         figure(name, "ConnectionsOpen"), figure(name, "ConnectionsInUse"), figure(name, "LeaksFound")))
-                .containsExactly(1, 0, 1L);
+                .containsExactly(1, 0, 0L);
         pooled.destroy();
         assertThat(figure(name, "ConnectionsOpen")).isEqualTo(0);
     }

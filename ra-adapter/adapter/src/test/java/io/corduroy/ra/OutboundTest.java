@@ -78,7 +78,8 @@ class OutboundTest {
     }
 
     @Test
-    void sessionsOfOneUserShareTheirLink() throws Exception {
+    void sessionsWithAClientIdentifierShareTheirLink() throws Exception {
+        configuration.setClientId("orders");
         Queue queue = outside.createQueue("shared link");
         try (AdminConnection operator = (AdminConnection) new CorduroyConnectionFactory(URL).createConnection()) {
             int before = clients(operator);

@@ -133,9 +133,7 @@ public final class ForeignMessages {
         } else {
             copy.setJMSCorrelationIDAsBytes(correlationIdAsBytes(message));
         }
-        if (message.getJMSReplyTo() instanceof CorduroyDestination ours) {
-            copy.setJMSReplyTo(ours);
-        }
+        copy.setJMSReplyTo(CorduroyDestination.find(message.getJMSReplyTo()).orElse(null));
     }
 
     private static byte @Nullable [] correlationIdAsBytes(Message message) {

@@ -31,6 +31,20 @@ final class PropertyNames {
     private static final Set<String> RESERVED_WORDS =
             Set.of("NULL", "TRUE", "FALSE", "NOT", "AND", "OR", "BETWEEN", "LIKE", "IN", "IS", "ESCAPE");
 
+    /** A property of such a name would be mistaken for the header field. */
+    private static final Set<String> HEADER_FIELDS = Set.of(
+            "JMSDestination",
+            "JMSDeliveryMode",
+            "JMSExpiration",
+            "JMSDeliveryTime",
+            "JMSPriority",
+            "JMSMessageID",
+            "JMSTimestamp",
+            "JMSCorrelationID",
+            "JMSReplyTo",
+            "JMSType",
+            "JMSRedelivered");
+
     private PropertyNames() {}
 
     /**
@@ -65,9 +79,11 @@ final class PropertyNames {
         if (RESERVED_WORDS.contains(name.toUpperCase(Locale.ROOT))) {
             throw refused(name, "is a selector keyword" + advice);
         }
-        boolean isReserved = name.startsWith("JMS") && !name.startsWith("JMS_");
-        if (isReserved && !name.equals(GROUP_ID) && !name.equals(GROUP_SEQ) && !isSetByProvider(name)) {
-            throw refused(name, "begins with the reserved prefix JMS" + advice);
+        if (HEADER_FIELDS.contains(name)) {
+            throw refused(name, "is that of a header field; call set" + name + " instead");
+        }
+        if (name.startsWith("JMSX") && !name.equals(GROUP_ID) && !name.equals(GROUP_SEQ) && !isSetByProvider(name)) {
+            throw refused(name, "begins with the reserved prefix JMSX" + advice);
         }
     }
 

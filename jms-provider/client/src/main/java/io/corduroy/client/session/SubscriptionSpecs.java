@@ -17,12 +17,14 @@ final class SubscriptionSpecs {
 
     static SubscriptionSpec unnamed(CorduroyConnection connection, @Nullable Destination destination, boolean noLocal)
             throws JMSException {
+        boolean isTopic = CorduroyDestination.find(destination)
+                .filter(ours -> !ours.destinationName().kind().isQueue())
+                .isPresent();
+        if (!isTopic) {
+            return SubscriptionSpec.OF_QUEUE; // an unusable destination is refused when the consumer opens
+        }
         requireLocalKnown(connection, noLocal);
-        boolean isTopic = destination instanceof CorduroyDestination ours
-                && !ours.destinationName().kind().isQueue();
-        return isTopic
-                ? new SubscriptionSpec(Kind.UNSHARED, connection.clientIdOrEmpty(), "", noLocal)
-                : SubscriptionSpec.OF_QUEUE;
+        return new SubscriptionSpec(Kind.UNSHARED, connection.clientIdOrEmpty(), "", noLocal);
     }
 
     /** What the connection itself has sent, the broker tells by the client, or by its identifier. */

@@ -19,7 +19,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NullUnmarked // hands over null, and takes for granted what has to be there
 class PropertyNamesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"a", "_a1", "$", "größe", "JMSXGroupID", "JMS_OTHER_x", "JMS_", "jmsx", "notes", "𝒳"})
+    @ValueSource(
+            strings = {
+                "a",
+                "_a1",
+                "$",
+                "größe",
+                "JMSXGroupID",
+                "JMS_OTHER_x",
+                "JMS_",
+                "JMSCONTEXT",
+                "jmsx",
+                "notes",
+                "𝒳"
+            })
     void identifiersAreTaken(String name) throws JMSException {
         CorduroyMessage message = new CorduroyMessage();
         message.setStringProperty(name, "x");
@@ -66,8 +79,7 @@ class PropertyNamesTest {
                 "ESCAPE",
                 "JMSXFuture",
                 "JMSType",
-                "JMSFoo",
-                "JMS",
+                "JMSReplyTo",
                 "JMS_CORDUROY_Foo"
             })
     void namesThatAreNoIdentifiersOrNotTheClientsAreRefused(String name) {

@@ -7,6 +7,7 @@ import io.corduroy.ra.CorduroyResourceAdapter;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
+import jakarta.jms.XAConnectionFactory;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConfigProperty;
 import jakarta.resource.spi.ConnectionDefinition;
@@ -21,7 +22,9 @@ import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
 import jakarta.resource.spi.ValidatingManagedConnectionFactory;
 import jakarta.resource.spi.security.PasswordCredential;
 import java.io.PrintWriter;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -41,11 +44,15 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         implements ManagedConnectionFactory, ValidatingManagedConnectionFactory, ResourceAdapterAssociation {
     private static final long serialVersionUID = 1L;
 
+    private static final int MAX_FACTORIES = 64;
+
     private @Nullable String clientId;
     private @Nullable String transactionSupportLevel;
     private @Nullable CorduroyResourceAdapter adapter;
     private transient @Nullable PrintWriter logWriter;
     private transient @Nullable PoolFigures figures; // guarded by this
+    private transient @Nullable Map<BrokerAccess, CorduroyXAConnectionFactory> factories; // guarded by this
+    private transient volatile @Nullable Container container;
     private transient volatile boolean lazy;
 
     /** Called by the application server. */
@@ -53,7 +60,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
 
     // Configuration
 
-    /** The JMS client identifier: only one connection may have it at a time, so the pool must hold no more. */
+    /** The JMS client identifier: the pool's connections share it, and no other client may have it. */
     public @Nullable String getClientId() {
         return clientId;
     }
@@ -131,7 +138,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         PoolFigures present = figures;
         if (present == null) {
             String broker = access().broker();
-            present = new PoolFigures(broker);
+            present = new PoolFigures(broker, new Leaks(System::nanoTime));
             figures = present;
             if (adapter != null) {
                 adapter.show("ConnectionFactory", broker, present);
@@ -155,7 +162,44 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         return access().factory();
     }
 
+    /** A process is either an application client or a server, so the first answer holds. */
+    boolean isInApplicationClient() {
+        Container known = container;
+        if (known == null || known == Container.UNKNOWN) {
+            known = Container.ofCaller();
+            if (known != Container.UNKNOWN) {
+                container = known;
+            }
+        }
+        return known == Container.APPLICATION_CLIENT;
+    }
+
+    /**
+     * One factory for each login, because the connections of a factory share sockets. Pooled connections with a client identifier also
+     * share their link, since only one client may have it. Others do not: {@code noLocal} tells connections apart by their link.
+     */
+    synchronized CorduroyXAConnectionFactory factoryFor(BrokerAccess access) {
+        Map<BrokerAccess, CorduroyXAConnectionFactory> known = factories;
+        if (known == null || known.size() > MAX_FACTORIES) {
+            known = new HashMap<>();
+            factories = known;
+        }
+        return known.computeIfAbsent(access, wanted -> {
+            CorduroyXAConnectionFactory factory = wanted.factory();
+            if (container != Container.APPLICATION_CLIENT
+                    && !factory.getClientID().isEmpty()
+                    && !factory.hasOption("sharedLink")) {
+                factory.setSharedLink(true);
+            }
+            return factory;
+        });
+    }
+
     // Connections
+
+    boolean isLoggedIn(SessionRequest request) {
+        return figures().isLoggedIn(access(null, request));
+    }
 
     /** As whom: the server's subject comes first, then what the application has said, then what is configured. */
     private BrokerAccess access(@Nullable Subject subject, @Nullable ConnectionRequestInfo request) {
@@ -177,8 +221,13 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
             throws ResourceException {
         try {
             BrokerAccess access = access(subject, request);
+            if (container == Container.APPLICATION_CLIENT) {
+                return new ClientSignOn(access);
+            }
+            XAConnectionFactory factory = factoryFor(access);
             boolean detached = getTransactionSupport() == TransactionSupportLevel.NoTransaction;
-            ManagedSession session = lazy ? new LazySession(access, figures()) : new ManagedSession(access, figures());
+            ManagedSession session =
+                    lazy ? new LazySession(access, factory, figures()) : new ManagedSession(access, factory, figures());
             if (detached) {
                 session.detach();
             }
@@ -202,6 +251,9 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
                     && session.isUsable()
                     && session.access().equals(wanted)) {
                 return session;
+            }
+            if (each instanceof ClientSignOn signOn && signOn.access().equals(wanted)) {
+                return signOn;
             }
         }
         return null;

@@ -1,5 +1,6 @@
 package io.corduroy.ra.outbound;
 
+import io.corduroy.client.error.RuntimeExceptions;
 import jakarta.jms.CompletionListener;
 import jakarta.jms.IllegalStateException;
 import jakarta.jms.JMSConsumer;
@@ -85,6 +86,7 @@ final class Guard implements InvocationHandler {
         try {
             Rule rule = Rule.of(method);
             requireAllowed(rule, method, arguments);
+            use.domain().requireAllowed(method.getName());
             if (made == null && MODE_DEPENDENT.contains(method.getName()) && !use.isInTransaction()) {
                 return outsideTransaction(method.getName());
             }
@@ -107,7 +109,7 @@ final class Guard implements InvocationHandler {
         } catch (InvocationTargetException e) {
             throw e.getCause() == null ? e : e.getCause();
         } catch (JMSException e) {
-            throw isChecked(method) ? e : SessionUse.unchecked(e);
+            throw isChecked(method) ? e : RuntimeExceptions.of(e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.corduroy.ra.outbound;
 
 import io.corduroy.ra.BrokerAccess;
 import jakarta.jms.JMSException;
+import jakarta.jms.XAConnectionFactory;
 import jakarta.resource.spi.DissociatableManagedConnection;
 import jakarta.resource.spi.LazyEnlistableManagedConnection;
 
@@ -12,7 +13,7 @@ import jakarta.resource.spi.LazyEnlistableManagedConnection;
 final class LazySession extends ManagedSession
         implements LazyEnlistableManagedConnection, DissociatableManagedConnection {
 
-    LazySession(BrokerAccess access, PoolFigures figures) throws JMSException {
-        super(access, figures);
+    LazySession(BrokerAccess access, XAConnectionFactory factory, PoolFigures figures) throws JMSException {
+        super(access, factory, figures);
     }
 }

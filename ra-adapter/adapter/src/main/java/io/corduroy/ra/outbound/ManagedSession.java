@@ -8,6 +8,7 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Session;
 import jakarta.jms.XAConnection;
+import jakarta.jms.XAConnectionFactory;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ConnectionEvent;
 import jakarta.resource.spi.ConnectionEventListener;
@@ -49,13 +50,9 @@ class ManagedSession implements ManagedConnection {
     private boolean started; // guarded by this
     private @Nullable PrintWriter logWriter;
 
-    ManagedSession(BrokerAccess access, PoolFigures figures) throws JMSException {
+    ManagedSession(BrokerAccess access, XAConnectionFactory factory, PoolFigures figures) throws JMSException {
         this.access = access;
         this.figures = figures;
-        CorduroyXAConnectionFactory factory = access.factory();
-        if (!factory.hasOption("sharedLink")) {
-            factory.setSharedLink(true);
-        }
         connection = factory.createXAConnection();
         try {
             connection.setExceptionListener(this::onLost);
@@ -98,7 +95,7 @@ class ManagedSession implements ManagedConnection {
         if (lost) {
             throw new IllegalStateException("this pooled connection has lost the broker; the pool must replace it");
         }
-        SessionUse use = new SessionUse(this);
+        SessionUse use = new SessionUse(this, figures.leaks());
         uses.add(use);
         return use.handle();
     }
@@ -200,9 +197,7 @@ class ManagedSession implements ManagedConnection {
     @Override
     public void cleanup() {
         for (SessionUse left : new ArrayList<>(uses)) {
-            if (left.onTakenBack()) {
-                figures.onLeak();
-            }
+            left.onTakenBack();
             uses.remove(left);
         }
         session.liftFence(); // the next user has nothing to do with a transaction that timed out

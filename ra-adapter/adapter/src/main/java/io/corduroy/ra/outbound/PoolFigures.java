@@ -1,5 +1,6 @@
 package io.corduroy.ra.outbound;
 
+import io.corduroy.ra.BrokerAccess;
 import io.corduroy.ra.operation.ConnectionFactoryMXBean;
 import io.corduroy.ra.operation.LastFailure;
 import java.util.Set;
@@ -10,11 +11,12 @@ import java.util.concurrent.atomic.AtomicLong;
 final class PoolFigures implements ConnectionFactoryMXBean {
     private final String broker;
     private final Set<ManagedSession> open = ConcurrentHashMap.newKeySet();
-    private final AtomicLong leaks = new AtomicLong();
+    private final Leaks leaks;
     private final AtomicLong failures = new AtomicLong();
     private final LastFailure lastFailure = new LastFailure();
 
-    PoolFigures(String broker) {
+    PoolFigures(String broker, Leaks leaks) {
+        this.leaks = leaks;
         this.broker = broker;
     }
 
@@ -24,10 +26,17 @@ final class PoolFigures implements ConnectionFactoryMXBean {
 
     void onClosed(ManagedSession session) {
         open.remove(session);
+        leaks.reportOverdue();
     }
 
-    void onLeak() {
-        leaks.incrementAndGet();
+    /** Whether the broker has accepted this login for a connection that is still open. */
+    boolean isLoggedIn(BrokerAccess access) {
+        return open.stream()
+                .anyMatch(session -> session.isUsable() && session.access().equals(access));
+    }
+
+    Leaks leaks() {
+        return leaks;
     }
 
     void onFailed(Exception why) {
@@ -52,7 +61,7 @@ final class PoolFigures implements ConnectionFactoryMXBean {
 
     @Override
     public long getLeaksFound() {
-        return leaks.get();
+        return leaks.count();
     }
 
     @Override

@@ -51,7 +51,7 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
 
     // Sessions
 
-    private synchronized Object open(int mode) throws JMSException {
+    private synchronized Object open(Domain domain, int mode) throws JMSException {
         requireOpen();
         SessionUse present = session;
         if (present != null && present.isOpen()) {
@@ -60,7 +60,7 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
                             + " at a time: close the open session or create another connection");
         }
         Object given = pool.allocate();
-        Object made = SessionUse.open(given, pool, false, started, mode);
+        Object made = SessionUse.open(given, pool, domain, started, mode);
         if (present != null && present.hasTemporary()) {
             before.add(present);
         }
@@ -68,30 +68,34 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
         return made;
     }
 
+    private static int modeOf(boolean transacted, int acknowledgeMode) {
+        return transacted ? Session.SESSION_TRANSACTED : acknowledgeMode;
+    }
+
     /** The session is in the caller's transaction if there is one, and otherwise acknowledges automatically (12.3). */
     @Override
     public Session createSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return (Session) open(acknowledgeMode);
+        return (Session) open(Domain.SESSION, modeOf(transacted, acknowledgeMode));
     }
 
     @Override
     public Session createSession(int sessionMode) throws JMSException {
-        return (Session) open(sessionMode);
+        return (Session) open(Domain.SESSION, sessionMode);
     }
 
     @Override
     public Session createSession() throws JMSException {
-        return (Session) open(Session.AUTO_ACKNOWLEDGE);
+        return (Session) open(Domain.SESSION, Session.AUTO_ACKNOWLEDGE);
     }
 
     @Override
     public QueueSession createQueueSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return (QueueSession) open(acknowledgeMode);
+        return (QueueSession) open(Domain.QUEUES, modeOf(transacted, acknowledgeMode));
     }
 
     @Override
     public TopicSession createTopicSession(boolean transacted, int acknowledgeMode) throws JMSException {
-        return (TopicSession) open(acknowledgeMode);
+        return (TopicSession) open(Domain.TOPICS, modeOf(transacted, acknowledgeMode));
     }
 
     // Life

@@ -1,11 +1,11 @@
 package io.corduroy.ra.outbound;
 
+import io.corduroy.client.error.RuntimeExceptions;
 import io.corduroy.ra.BrokerAccess;
 import jakarta.jms.Connection;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
-import jakarta.jms.JMSRuntimeException;
 import jakarta.jms.QueueConnection;
 import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.TopicConnection;
@@ -17,7 +17,10 @@ import javax.naming.NamingException;
 import javax.naming.Reference;
 import org.jspecify.annotations.Nullable;
 
-/** What an application looks up: its connections take their sessions from the server's pool. */
+/**
+ * What an application looks up. In a web or EJB container its connections take their sessions from the server's pool; in an application
+ * client they are the plain client's.
+ */
 public final class PooledConnectionFactory
         implements ConnectionFactory, QueueConnectionFactory, TopicConnectionFactory, Referenceable, Serializable {
     private static final long serialVersionUID = 1L;
@@ -45,38 +48,48 @@ public final class PooledConnectionFactory
 
     // Connections
 
-    private PooledConnection open(@Nullable String user, @Nullable String password) {
-        return new PooledConnection(poolFor(user, password));
+    private static PooledConnection open(ServerPool sessions) throws JMSException {
+        sessions.logIn();
+        return new PooledConnection(sessions);
     }
 
     @Override
-    public Connection createConnection() {
-        return open(null, null);
+    public Connection createConnection() throws JMSException {
+        return createConnection(null, null);
     }
 
     @Override
-    public Connection createConnection(@Nullable String user, @Nullable String password) {
-        return open(user, password);
+    public Connection createConnection(@Nullable String user, @Nullable String password) throws JMSException {
+        ServerPool sessions = poolFor(user, password);
+        return configuration.isInApplicationClient()
+                ? ClientSignOn.factoryFrom(sessions).createConnection()
+                : open(sessions);
     }
 
     @Override
-    public QueueConnection createQueueConnection() {
-        return open(null, null);
+    public QueueConnection createQueueConnection() throws JMSException {
+        return createQueueConnection(null, null);
     }
 
     @Override
-    public QueueConnection createQueueConnection(@Nullable String user, @Nullable String password) {
-        return open(user, password);
+    public QueueConnection createQueueConnection(@Nullable String user, @Nullable String password) throws JMSException {
+        ServerPool sessions = poolFor(user, password);
+        return configuration.isInApplicationClient()
+                ? ClientSignOn.factoryFrom(sessions).createQueueConnection()
+                : open(sessions);
     }
 
     @Override
-    public TopicConnection createTopicConnection() {
-        return open(null, null);
+    public TopicConnection createTopicConnection() throws JMSException {
+        return createTopicConnection(null, null);
     }
 
     @Override
-    public TopicConnection createTopicConnection(@Nullable String user, @Nullable String password) {
-        return open(user, password);
+    public TopicConnection createTopicConnection(@Nullable String user, @Nullable String password) throws JMSException {
+        ServerPool sessions = poolFor(user, password);
+        return configuration.isInApplicationClient()
+                ? ClientSignOn.factoryFrom(sessions).createTopicConnection()
+                : open(sessions);
     }
 
     // Contexts
@@ -96,15 +109,13 @@ public final class PooledConnectionFactory
         return createContext(user, password, JMSContext.AUTO_ACKNOWLEDGE);
     }
 
-    /** The mode is the server's affair: the session is in the transaction of the caller, else it acknowledges by itself (12.3). */
+    /** In a server the session is in the caller's transaction if there is one, and otherwise acknowledges automatically (12.3). */
     @Override
     public JMSContext createContext(@Nullable String user, @Nullable String password, int sessionMode) {
         ServerPool sessions = poolFor(user, password);
-        try {
-            return (JMSContext) SessionUse.open(sessions.allocate(), sessions, true, true, sessionMode);
-        } catch (JMSException e) {
-            throw new JMSRuntimeException(e.getMessage(), e.getErrorCode(), e);
-        }
+        return RuntimeExceptions.get(() -> configuration.isInApplicationClient()
+                ? ClientSignOn.factoryFrom(sessions).createContext(sessionMode)
+                : (JMSContext) SessionUse.open(sessions.allocate(), sessions, Domain.CONTEXT, true, sessionMode));
     }
 
     // In the server's directory

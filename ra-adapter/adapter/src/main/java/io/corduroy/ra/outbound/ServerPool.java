@@ -33,6 +33,13 @@ record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory co
         }
     }
 
+    /** Fails if the broker refuses the login. Borrows a session for that, unless the pool has one with the same login. */
+    void logIn() throws JMSException {
+        if (!configuration.isLoggedIn(request)) {
+            SessionUse.of(allocate()).close();
+        }
+    }
+
     /** Asks for another session for a use that has lost its own. */
     void associate(Object handle) throws JMSException {
         if (manager instanceof LazyAssociatableConnectionManager lazy) {

@@ -1,14 +1,10 @@
 package io.corduroy.ra.outbound;
 
 import jakarta.jms.IllegalStateException;
-import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
-import jakarta.jms.JMSRuntimeException;
-import jakarta.jms.QueueSession;
 import jakarta.jms.Session;
 import jakarta.jms.TemporaryQueue;
 import jakarta.jms.TemporaryTopic;
-import jakarta.jms.TopicSession;
 import jakarta.jms.TransactionRolledBackException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -29,8 +25,10 @@ final class SessionUse {
     private final Object handle;
     /** Shown if it is never closed. */
     private final Throwable place = new Throwable("allocated here");
-    /** Whether the application has a JMSContext, which the server's pool does not know. */
-    private volatile boolean simplified;
+
+    private final Leaks leaks;
+    /** What the application has, which the server's pool does not know. */
+    private volatile Domain domain = Domain.SESSION;
     /** Where it comes from; null if no application has it at all: WildFly's recovery takes handles for itself, and closes none. */
     private volatile @Nullable ServerPool pool;
     /** Whether messages come, now and in the next session. */
@@ -56,7 +54,8 @@ final class SessionUse {
         void delete() throws JMSException;
     }
 
-    SessionUse(ManagedSession managed) {
+    SessionUse(ManagedSession managed, Leaks leaks) {
+        this.leaks = leaks;
         this.managed = managed;
         handle = proxy(new Guard(this, null, null), SessionHandle.class);
     }
@@ -80,20 +79,36 @@ final class SessionUse {
      * @param start whether messages come at once
      * @param mode the session mode that the application asked for
      */
-    static Object open(Object given, ServerPool pool, boolean simplified, boolean start, int mode) throws JMSException {
+    static Object open(Object given, ServerPool pool, Domain domain, boolean start, int mode) throws JMSException {
         SessionUse use = of(given);
         use.dupsOk = mode == Session.DUPS_OK_ACKNOWLEDGE;
-        use.simplified = simplified;
+        use.domain = domain;
         use.started = start;
         use.pool = pool;
         try {
             use.prepare(use.managed());
+            use.requireKnown(mode);
         } catch (JMSException | RuntimeException e) {
             use.close();
             throw e;
         }
-        Guard guard = new Guard(use, null, given);
-        return simplified ? proxy(guard, JMSContext.class) : proxy(guard, QueueSession.class, TopicSession.class);
+        return proxy(new Guard(use, null, given), domain.interfaces());
+    }
+
+    /** Inside a transaction the mode is ignored, whatever it is (12.3). */
+    private void requireKnown(int mode) throws JMSException {
+        if ((mode < Session.SESSION_TRANSACTED || mode > Session.DUPS_OK_ACKNOWLEDGE) && !isInTransaction()) {
+            throw new JMSException("session mode " + mode + " is not available in a web or EJB container:"
+                    + " use AUTO_ACKNOWLEDGE (1), DUPS_OK_ACKNOWLEDGE (3) or a JTA transaction");
+        }
+    }
+
+    Domain domain() {
+        return domain;
+    }
+
+    private boolean isContext() {
+        return domain == Domain.CONTEXT;
     }
 
     Object handle() {
@@ -106,7 +121,7 @@ final class SessionUse {
 
     private synchronized @Nullable ManagedSession present() throws IllegalStateException {
         if (closed) {
-            throw new IllegalStateException(simplified ? "the context is closed" : "the session is closed");
+            throw new IllegalStateException(isContext() ? "the context is closed" : "the session is closed");
         }
         return managed;
     }
@@ -128,7 +143,7 @@ final class SessionUse {
     /** The session or context of the client, which does what is asked. */
     Object target() throws JMSException {
         ManagedSession present = managed();
-        return simplified ? present.context() : present.session();
+        return isContext() ? present.context() : present.session();
     }
 
     /** Before anything is sent or received: some servers take a session into the transaction only now. */
@@ -165,7 +180,7 @@ final class SessionUse {
 
     /** A pooled session is as its last use has left it. */
     private void prepare(ManagedSession next) throws JMSException {
-        if (simplified) {
+        if (isContext()) {
             next.context().setAutoStart(started);
         }
         next.setStarted(started);
@@ -261,7 +276,7 @@ final class SessionUse {
 
     void close() {
         closeOpened();
-        if (simplified) {
+        if (isContext()) {
             deleteTemporary();
         }
         ManagedSession last;
@@ -272,6 +287,7 @@ final class SessionUse {
             before = closed;
             closed = true;
         }
+        leaks.onClosed(place);
         ServerPool told = pool;
         if (last != null) {
             last.onClosed(this);
@@ -280,30 +296,16 @@ final class SessionUse {
         }
     }
 
-    /** The server takes the session back, and nobody has closed this; returns whether an application should have. */
-    boolean onTakenBack() {
-        if (pool != null) {
-            LOG.warn(
-                    "connection leak: the application did not close a {}; closing it now",
-                    simplified ? "JMSContext" : "Session or its Connection",
-                    place);
-        }
+    /** The server takes the session back before the application has closed this. */
+    void onTakenBack() {
         closeOpened();
         deleteTemporary();
         synchronized (this) {
+            if (!closed && pool != null) {
+                leaks.onTakenBack(place, isContext() ? "JMSContext" : "Session or its Connection");
+            }
             managed = null;
             closed = true;
         }
-        return pool != null;
-    }
-
-    /** As the simplified interface tells it. */
-    static JMSRuntimeException unchecked(JMSException why) {
-        if (why instanceof TransactionRolledBackException) {
-            return new jakarta.jms.TransactionRolledBackRuntimeException(why.getMessage(), why.getErrorCode(), why);
-        }
-        return why instanceof IllegalStateException
-                ? new jakarta.jms.IllegalStateRuntimeException(why.getMessage(), why.getErrorCode(), why)
-                : new JMSRuntimeException(why.getMessage(), why.getErrorCode(), why);
     }
 }
