@@ -23,7 +23,7 @@ class ClusterLevelTest {
     // end.
     private static final String STATE_VERSION_1 = "01010000000000c0ffee0101010101010b";
     private static final String STATE_VERSION_2 = "01020000000000c0ffee010101010101020b";
-    private static final String STATE_VERSION_3 = "01030000000000c0ffee010101010101030b";
+    private static final String STATE_VERSION_3 = "01030000000000c0ffee01eeff83861001010101030b";
 
     private final TestPartition partition = TestPartition.atLevel(ClusterLevel.L1);
 

@@ -5,6 +5,7 @@ import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
@@ -35,6 +36,8 @@ final class TestClient {
     final boolean resumable;
     /** Whom the server has let in. */
     String user = "";
+
+    int protocolVersion = ProtocolVersion.NEWEST;
 
     final List<ServerFrame> received = new ArrayList<>();
     private final TestPartition partition;

@@ -294,7 +294,9 @@ final class TestPartition implements PartitionShell {
 
     TestClient connect(TestClient client) {
         clients.put(client.id, client);
-        engine.onConnected(client.id, new ClientInfo(client.resumable, client.clientId, client.user));
+        engine.onConnected(
+                client.id,
+                new ClientInfo(client.resumable, client.clientId, client.user, false, client.protocolVersion));
         return client;
     }
 

@@ -55,6 +55,8 @@ public final class AttachedClient {
     public boolean wasGivenUp;
     /** It was attached to this partition before. */
     public boolean reattached;
+    /** Until Resumed: it was attached to a log that this one has replaced, and its protocol version does not notice that. */
+    public boolean hasStaleSequences;
 
     /** When it is given up, while it is not connected. */
     public long graceEndMs;

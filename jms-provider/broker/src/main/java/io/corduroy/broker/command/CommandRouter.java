@@ -106,6 +106,10 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             return;
         }
         if (command instanceof ClientFrame.OpenConsumer open && !open.held().isEmpty()) {
+            if (client.hasStaleSequences) {
+                clients.refuseStaleClaim(client);
+                return;
+            }
             client.refusedClaims++; // until Deliveries accepts them
         }
         Optional<String> denial = rules.denial(client, command);

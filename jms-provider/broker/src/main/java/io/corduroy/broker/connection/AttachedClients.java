@@ -35,6 +35,8 @@ public final class AttachedClients {
     private static final Logger LOG = LoggerFactory.getLogger(AttachedClients.class);
     private static final String RESTORED = "the broker's data was restored to an earlier state, so this connection"
             + " cannot resume: its recent sends and acknowledgments may be undone; open a new connection";
+    private static final String EMPTIED = "the broker has started without its earlier data, so this connection cannot"
+            + " resume: the unacknowledged messages that it holds no longer exist; open a new connection";
 
     private final int partition;
     private final PartitionSettings config;
@@ -226,6 +228,8 @@ public final class AttachedClients {
         client.reattached = command.client() != 0;
         client.attaching = true;
         client.wasGivenUp = !known && command.client() != 0;
+        client.hasStaleSequences |=
+                client.link.protocolVersion() < ProtocolVersion.V3 && state.isFromAnotherLog(command.client());
         if (durable == null) {
             journal.append(
                     journal.write.clientAttached(client.instance, client.info.resumable(), client.info.clientId()));
@@ -255,8 +259,19 @@ public final class AttachedClients {
         });
     }
 
+    /** Ends a client that claims deliveries of a replaced log: it would acknowledge new messages that it never received. */
+    public void refuseStaleClaim(AttachedClient client) {
+        LOG.warn(
+                "refused a client with deliveries of an earlier log: partition={} client={}",
+                partition,
+                client.instance);
+        client.link.send(new ServerFrame.Refused(ErrorCode.RESTORED, EMPTIED));
+        detach(client);
+    }
+
     public void onResumed(AttachedClient client, Resumed command) {
         client.resuming = false;
+        client.hasStaleSequences = false;
         NumberMap<Consumer> unclaimed = client.stale;
         client.stale = new NumberMap<>();
         // Only if all its claims were accepted is the rest known to be unseen.

@@ -50,7 +50,7 @@
  * 33 RESTED                subscription:v  time:v (ms since 1970; what was to rest longer is not meant)  ranges
  *
  * From cluster level 2:
- * 34 LEVEL_RAISED          level:v (precedes every record of that level)
+ * 34 LEVEL_RAISED          level:v (precedes every record of that level; 3 before any client sets the first client number)
  * 35 DESTINATION_REPLACED  destination:v, then as DESTINATION_CREATED (deletes and creates in one step)
  *  1 MESSAGE               extras bit 5, forwarded: destination:s  reason:s  logId:8  producer:v  sequence:v (last in the head)
  * 40 CONSUMER_REGISTERED   subscription:v  client:v (precedes the first delivery to that client)

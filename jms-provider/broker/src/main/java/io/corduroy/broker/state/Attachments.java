@@ -60,6 +60,23 @@ final class Attachments {
         return restoreNumber != 0 && client != 0 && (client <= restoreNumber || client >= nextClient);
     }
 
+    /** A log that reaches level 3 before its first client numbers its clients from a start of its own. */
+    void onLevel3(long logId) {
+        if (nextClient == 1) {
+            nextClient = firstClientOf(logId);
+        }
+    }
+
+    private static long firstClientOf(long logId) {
+        return MIN_SKIP + Math.floorMod(logId, MIN_SKIP);
+    }
+
+    /** For a log that has not been restored. One that numbers its clients from 1 cannot tell. */
+    boolean isFromAnotherLog(long client, long logId) {
+        long first = firstClientOf(logId);
+        return restoreNumber == 0 && nextClient >= first && client != 0 && (client < first || client >= nextClient);
+    }
+
     void add(Client client) {
         clients.put(client.number(), client);
         clientsByInstance.put(client.instance(), client);

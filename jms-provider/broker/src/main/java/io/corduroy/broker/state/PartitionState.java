@@ -162,7 +162,7 @@ public final class PartitionState {
         switch (type) {
             case RecordType.PARTITION_CREATED -> logId = record.getLong();
             case RecordType.EPOCH_STARTED -> applyEpochStarted(Varints.get(record));
-            case RecordType.LEVEL_RAISED -> raiseLevel(Varints.getInt(record));
+            case RecordType.LEVEL_RAISED -> applyLevelRaised(Varints.getInt(record));
             case RecordType.RESTORED -> applyRestored(Varints.get(record));
             case RecordType.CLIENT_ATTACHED -> attachments.applyClientAttached(record, dispatchHistory);
             case RecordType.CLIENT_DETACHED -> applyClientDetached(Varints.get(record));
@@ -239,6 +239,13 @@ public final class PartitionState {
 
     private void release(boolean transientLog, long timeMs, int atMost) {
         schedules.release(transientLog, destinations.all, timeMs, atMost);
+    }
+
+    private void applyLevelRaised(int newLevel) {
+        raiseLevel(newLevel);
+        if (level >= ClusterLevel.L3) {
+            attachments.onLevel3(logId);
+        }
     }
 
     void raiseLevel(int newLevel) {
@@ -366,6 +373,11 @@ public final class PartitionState {
     /** Whether a client number was given in a history that a restore has cut off, where sequences meant other messages. */
     public boolean isFromBeforeRestore(long client) {
         return attachments.isFromBeforeRestore(client);
+    }
+
+    /** Whether a client number was given by the log that this one has replaced, as when a server starts with no data. */
+    public boolean isFromAnotherLog(long client) {
+        return attachments.isFromAnotherLog(client, logId);
     }
 
     /** The producer number in the IDs of messages that are appended in batches: no session has it, and a restore changes it. */
