@@ -61,7 +61,7 @@ final class ConsumerState {
     /** Acknowledgments that wait for the end of the turn, by the session that they are made through. */
     private final NavigableMap<Integer, PendingAcknowledgment> pending = new TreeMap<>();
 
-    /** By lane, the highest sequence that the application has acknowledged or rolled back. */
+    /** By lane, the highest sequence that the application has acknowledged or rolled back, or has seen and cannot claim. */
     private final NavigableMap<Integer, Long> lastSeen = new TreeMap<>();
 
     private int wireId;
@@ -142,6 +142,7 @@ final class ConsumerState {
             forgetFleeting(held);
             lastSeen.keySet().removeIf(this::isFleeting);
             releases.forEach(release -> forgetFleeting(release.ranges));
+            noteSeen(reclaimed.toList());
             held.removeAll(reclaimed.toList());
             unclaimed.addAll(reclaimed.toList());
             releases.forEach(release -> release.ranges.removeAll(reclaimed.toList()));

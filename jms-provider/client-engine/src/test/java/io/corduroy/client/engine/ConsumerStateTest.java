@@ -48,6 +48,17 @@ class ConsumerStateTest {
         assertThat(consumer.lastSeen()).isEmpty();
     }
 
+    @Test
+    void reportsWhatItNoLongerClaimsAsProgress() {
+        deliver(1);
+        consumer.onRevoked(List.of());
+
+        consumer.onEpochChanged();
+
+        assertThat(consumer.claims()).isEmpty();
+        assertThat(consumer.lastSeen()).containsExactly(SECOND);
+    }
+
     /** The leader before may have given it to another client, whose claim comes later. */
     @Test
     void doesNotClaimWhatNobodySawAndIsGivenBack() {
