@@ -36,13 +36,15 @@ class ForeignUrlsTest {
             tcp://a:61616?compressLargeMessage=true&minLargeMessageSize=5000 | corduroy://a:61616?compression=lz4&compressionMinBytes=5000
             failover:(tcp://a:61616)?jms.useCompression=true               | corduroy://a:61616?compression=lz4&connectAttempts=-1&reconnectTimeoutMs=-1
             tcp://a:61616?jms.userName=u&jms.password=p&jms.clientID=c     | corduroy://a:61616?user=u&password=p&clientID=c
-            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=3           | corduroy://a:1?maxDeliveries=4&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000
-            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=-1          | corduroy://a:1?maxDeliveries=-1&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000
-            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=2147483647  | corduroy://a:1?maxDeliveries=-1&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000
-            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=500      | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=500&redeliveryBackoff=1&redeliveryMaxDelayMs=500
-            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=0&jms.redeliveryPolicy.redeliveryDelay=900&jms.redeliveryPolicy.backOffMultiplier=3 | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=900&redeliveryBackoff=1&redeliveryMaxDelayMs=900
-            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=10&jms.redeliveryPolicy.redeliveryDelay=900&jms.redeliveryPolicy.useExponentialBackOff=true | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=10&redeliveryBackoff=5&redeliveryMaxDelayMs=2592000000
-            tcp://a:1?jms.redeliveryPolicy.useExponentialBackOff=true&jms.redeliveryPolicy.backOffMultiplier=3&jms.redeliveryPolicy.maximumRedeliveryDelay=9000 | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=1000&redeliveryBackoff=3&redeliveryMaxDelayMs=9000
+            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=3           | corduroy://a:1?maxDeliveries=4&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000&redeliveryBlocking=true
+            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=-1          | corduroy://a:1?maxDeliveries=-1&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000&redeliveryBlocking=true
+            tcp://a:1?jms.redeliveryPolicy.maximumRedeliveries=2147483647  | corduroy://a:1?maxDeliveries=-1&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000&redeliveryBlocking=true
+            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=500      | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=500&redeliveryBackoff=1&redeliveryMaxDelayMs=500&redeliveryBlocking=true
+            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=0&jms.redeliveryPolicy.redeliveryDelay=900&jms.redeliveryPolicy.backOffMultiplier=3 | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=900&redeliveryBackoff=1&redeliveryMaxDelayMs=900&redeliveryBlocking=true
+            tcp://a:1?jms.redeliveryPolicy.initialRedeliveryDelay=10&jms.redeliveryPolicy.redeliveryDelay=900&jms.redeliveryPolicy.useExponentialBackOff=true | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=10&redeliveryBackoff=5&redeliveryMaxDelayMs=2592000000&redeliveryBlocking=true
+            tcp://a:1?jms.redeliveryPolicy.useExponentialBackOff=true&jms.redeliveryPolicy.backOffMultiplier=3&jms.redeliveryPolicy.maximumRedeliveryDelay=9000 | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=1000&redeliveryBackoff=3&redeliveryMaxDelayMs=9000&redeliveryBlocking=true
+            tcp://a:1?jms.nonBlockingRedelivery=true&jms.redeliveryPolicy.maximumRedeliveries=3 | corduroy://a:1?maxDeliveries=4&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000&redeliveryBlocking=false
+            tcp://a:1?jms.nonBlockingRedelivery=false                      | corduroy://a:1?maxDeliveries=7&redeliveryDelayMs=1000&redeliveryBackoff=1&redeliveryMaxDelayMs=1000&redeliveryBlocking=true
             tcp://a:1?jms.redeliveryPolicy.useCollisionAvoidance=true      | corduroy://a:1
             tcp://a:1?sslEnabled=TRUE;trustStorePath=t;trustStorePassword=x; | corduroy+ssl://a:1?tls.trustStore=t&tls.trustStorePassword=x
             (tcp://a:1,tcp://b:2)?sslEnabled=true                          | corduroy+ssl://a:1,b:2

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Collects options of ActiveMQ Classic and Artemis. Each is translated, ignored with a warning, or rejected. */
@@ -18,10 +19,13 @@ public final class ForeignOptions {
     private final Map<String, String> translated = new LinkedHashMap<>();
     private final ForeignValues values = new ForeignValues();
     private final List<String> rejected = new ArrayList<>();
+    private final Consumer<String> warnings;
     private boolean enablesTls;
     private boolean disablesTls;
 
-    ForeignOptions() {}
+    ForeignOptions(Consumer<String> warnings) {
+        this.warnings = warnings;
+    }
 
     /** Whether this is a supported bean property of Classic's connection factory, such as {@code userName}. */
     public static boolean isFactoryProperty(String name) {
@@ -35,7 +39,7 @@ public final class ForeignOptions {
      * @throws IllegalArgumentException naming the unsupported properties
      */
     public static Map<String, String> ofFactoryProperties(Map<String, String> properties) {
-        ForeignOptions options = new ForeignOptions();
+        ForeignOptions options = new ForeignOptions(UrlWarnings::once);
         properties.forEach((name, value) -> {
             if (isFactoryProperty(name)) {
                 options.add(FACTORY_PREFIX + name, value);
@@ -92,7 +96,7 @@ public final class ForeignOptions {
         } else if (UrlOption.exists(name)) {
             put(name, value);
         } else if (IgnoredOptions.contains(key)) {
-            IgnoredOptions.log(name);
+            warnings.accept("option " + name + " has no effect in Corduroy and can be removed");
         } else {
             return false;
         }
@@ -112,7 +116,7 @@ public final class ForeignOptions {
     Map<String, String> toOurs(boolean failover) {
         Map<String, String> ours = new LinkedHashMap<>(translated);
         ForeignRetries.toOurs(values, failover).forEach(ours::putIfAbsent);
-        ForeignRedelivery.toOurs(values).forEach(ours::putIfAbsent);
+        ForeignRedelivery.toOurs(values, warnings).forEach(ours::putIfAbsent);
         return ours;
     }
 

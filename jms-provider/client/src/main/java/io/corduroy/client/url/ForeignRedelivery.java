@@ -2,10 +2,12 @@ package io.corduroy.client.url;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Translates a redelivery policy of ActiveMQ Classic. If a URL sets part of it, the rest has Classic's defaults. */
 final class ForeignRedelivery {
     static final String PREFIX = "jms.redeliverypolicy.";
+    static final String NON_BLOCKING = "jms.nonblockingredelivery";
 
     private static final long CLASSIC_DELAY_MS = 1_000;
     private static final long CLASSIC_REDELIVERIES = 6;
@@ -15,9 +17,9 @@ final class ForeignRedelivery {
 
     private ForeignRedelivery() {}
 
-    static Map<String, String> toOurs(ForeignValues values) {
+    static Map<String, String> toOurs(ForeignValues values, Consumer<String> warnings) {
         Map<String, String> ours = new LinkedHashMap<>();
-        if (!values.hasAnyBelow(PREFIX)) {
+        if (!values.hasAnyBelow(PREFIX) && !values.has(NON_BLOCKING)) {
             return ours;
         }
         long redeliveries = values.number(PREFIX + "maximumredeliveries", CLASSIC_REDELIVERIES);
@@ -30,7 +32,12 @@ final class ForeignRedelivery {
         if (values.flag(PREFIX + "useexponentialbackoff", false)
                 && values.factor(PREFIX + "backoffmultiplier", CLASSIC_MULTIPLIER) > 1) {
             long maxMs = values.number(PREFIX + "maximumredeliverydelay", -1);
-            ours.put("redeliveryDelayMs", Long.toString(initialMs > 0 ? initialMs : laterMs));
+            long firstMs = initialMs > 0 ? initialMs : laterMs;
+            ours.put("redeliveryDelayMs", Long.toString(firstMs));
+            if (firstMs != initialMs) {
+                warnings.accept("jms.redeliveryPolicy: the first redelivery is not immediate; the backoff starts at "
+                        + firstMs + " ms");
+            }
             ours.put(
                     "redeliveryBackoff",
                     values.text(PREFIX + "backoffmultiplier", Integer.toString(CLASSIC_MULTIPLIER)));
@@ -41,7 +48,24 @@ final class ForeignRedelivery {
             ours.put("redeliveryDelayMs", delayMs);
             ours.put("redeliveryBackoff", "1");
             ours.put("redeliveryMaxDelayMs", delayMs); // or the destination's maximum could shorten it
+            if (initialMs != laterMs) {
+                warnings.accept(
+                        "jms.redeliveryPolicy: every redelivery waits " + delayMs + " ms, although Classic waits "
+                                + initialMs + " ms first and then " + laterMs
+                                + " ms; set initialRedeliveryDelay and redeliveryDelay to the same value");
+            }
         }
+        ours.put("redeliveryBlocking", Boolean.toString(!values.flag(NON_BLOCKING, false)));
         return ours;
+    }
+
+    /** Classic's default policy is not applied, because it would override the destinations' settings. */
+    static void warnIfUnstated(Map<String, String> ours, Consumer<String> warnings) {
+        if (!ours.containsKey("maxDeliveries") && !ours.containsKey("redeliveryDelayMs")) {
+            warnings.accept(
+                    "the broker URL has no redelivery policy, so each destination's settings apply, by default 10"
+                            + " deliveries without delay as in Artemis; for ActiveMQ Classic's 7 deliveries, 1 s apart and in order, add"
+                            + " jms.redeliveryPolicy.maximumRedeliveries=6; a corduroy:// URL with routing=true does not warn");
+        }
     }
 }

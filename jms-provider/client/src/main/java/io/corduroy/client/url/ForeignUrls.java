@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,11 +25,18 @@ public final class ForeignUrls {
     /** Artemis also lists further addresses in the fragment. */
     private static final Pattern BEFORE_ADDRESS = Pattern.compile("[,#](?=\\s*[\\w+]+://)");
 
-    private final String url;
-    private final ForeignOptions options = new ForeignOptions();
+    /** URLs that Classic would not accept: a bare list, a numbered broker, or one of Artemis's common options. */
+    private static final Pattern ONLY_ARTEMIS = Pattern.compile(
+            "(?s)\\(.*|vm://\\d+\\b.*|.*[?&;](?:ha|type|sslEnabled|reconnectAttempts|consumerWindowSize)=.*");
 
-    private ForeignUrls(String url) {
+    private final String url;
+    private final Consumer<String> warnings;
+    private final ForeignOptions options;
+
+    private ForeignUrls(String url, Consumer<String> warnings) {
         this.url = url;
+        this.warnings = warnings;
+        this.options = new ForeignOptions(warnings);
     }
 
     /**
@@ -38,20 +46,24 @@ public final class ForeignUrls {
      * @throws IllegalArgumentException if it is malformed or has an unsupported option
      */
     public static Optional<String> toOurs(String url) {
+        return toOurs(url, UrlWarnings::once);
+    }
+
+    static Optional<String> toOurs(String url, Consumer<String> warnings) {
         String text = url.strip();
         Matcher failover = FAILOVER.matcher(text);
         if (failover.lookingAt()) {
-            return Optional.of(new ForeignUrls(text).remote(text.substring(failover.end()), true));
+            return Optional.of(new ForeignUrls(text, warnings).remote(text.substring(failover.end()), true));
         }
         if (text.startsWith(VM)) {
-            return Optional.of(new ForeignUrls(text).embedded());
+            return Optional.of(new ForeignUrls(text, warnings).embedded());
         }
         if (text.startsWith("vm:")) {
-            throw new ForeignUrls(text)
+            throw new ForeignUrls(text, warnings)
                     .invalid("is not supported, expected vm://name or vm://name?broker.persistent=false");
         }
         boolean isForeign = text.startsWith("(") || (isAddress(text) && !text.startsWith("corduroy"));
-        return isForeign ? Optional.of(new ForeignUrls(text).remote(text, false)) : Optional.empty();
+        return isForeign ? Optional.of(new ForeignUrls(text, warnings).remote(text, false)) : Optional.empty();
     }
 
     /** Whether an Artemis URL asks JNDI for an XA factory, as {@code type=XA_CF} does. */
@@ -180,6 +192,9 @@ public final class ForeignUrls {
             throw invalid("has unsupported options: " + String.join(", ", options.rejected())
                     + "; see docs/migration.md, or to go without them write \"" + UrlText.withoutPasswords(translated)
                     + "\"");
+        }
+        if (!ONLY_ARTEMIS.matcher(url).matches()) {
+            ForeignRedelivery.warnIfUnstated(ours, warnings);
         }
         return translated;
     }

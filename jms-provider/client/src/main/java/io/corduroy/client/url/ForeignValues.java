@@ -8,8 +8,12 @@ import java.util.Set;
 /** Foreign options that have a meaning only in combination, by lower-case name. Values are checked when added. */
 final class ForeignValues {
     private static final String POLICY = ForeignRedelivery.PREFIX;
-    private static final Set<String> FLAGS =
-            Set.of("useexponentialbackoff", POLICY + "useexponentialbackoff", "broker.persistent", "create");
+    private static final Set<String> FLAGS = Set.of(
+            "useexponentialbackoff",
+            POLICY + "useexponentialbackoff",
+            ForeignRedelivery.NON_BLOCKING,
+            "broker.persistent",
+            "create");
     private static final Set<String> FACTORS = Set.of(
             "reconnectdelayexponent", "backoffmultiplier", "retryintervalmultiplier", POLICY + "backoffmultiplier");
     private static final Set<String> NUMBERS = Set.of(

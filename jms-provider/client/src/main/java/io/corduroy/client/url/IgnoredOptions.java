@@ -2,15 +2,10 @@ package io.corduroy.client.url;
 
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Foreign options that only tune the other client's threads, buffers and sockets. Each is logged once per process. */
+/** Foreign options that only tune the other client's threads, buffers and sockets. */
 final class IgnoredOptions {
-    private static final Logger LOG = LoggerFactory.getLogger(IgnoredOptions.class);
-
     private static final String CLASSIC_TRANSPORT = """
             randomize priorityBackup priorityURIs backup backupPoolSize trackMessages trackTransactionProducers
             maxCacheSize updateURIsSupported rebalanceUpdateURIs reconnectSupported reconnectDelay
@@ -49,18 +44,10 @@ final class IgnoredOptions {
             .toLowerCase(Locale.ROOT)
             .split("\\s+", -1));
     private static final Pattern GROUPS = Pattern.compile("(?:nested|wireformat|transport|socket)\\.[\\w.]+");
-    private static final int MAX_LOGGED = 200;
-    private static final Set<String> LOGGED = ConcurrentHashMap.newKeySet();
 
     private IgnoredOptions() {}
 
     static boolean contains(String key) {
         return KEYS.contains(key) || GROUPS.matcher(key).matches();
-    }
-
-    static void log(String name) {
-        if (LOGGED.size() < MAX_LOGGED && LOGGED.add(name)) {
-            LOG.warn("option {} has no effect in Corduroy and can be removed; see docs/migration.md", name);
-        }
     }
 }

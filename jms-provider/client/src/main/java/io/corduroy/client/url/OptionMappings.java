@@ -61,7 +61,7 @@ final class OptionMappings {
         map(flag("tls.verifyHostName", "true", "false"), "verifyHost", "verifyHostName", "socket.verifyHostName");
 
         map(only("CF", "QUEUE_CF", "TOPIC_CF", "XA_CF", "QUEUE_XA_CF", "TOPIC_XA_CF"), "type");
-        map(only("true"), "blockOnDurableSend", "jms.consumerExpiryCheckEnabled", "jms.nonBlockingRedelivery");
+        map(only("true"), "blockOnDurableSend", "jms.consumerExpiryCheckEnabled");
         map(only("CORE"), "protocols"); // copied from an acceptor
         map(only("-1"), "consumerMaxRate", "producerMaxRate");
         map(

@@ -3,6 +3,7 @@ package io.corduroy.protocol.frame;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.ProtocolVersion;
@@ -511,6 +512,29 @@ public sealed interface ClientFrame extends Frame {
             public boolean isBrowser() {
                 return this == BROWSE || this == BROWSE_RETAINED;
             }
+        }
+
+        /** An older server would refuse the consumer, and Classic's redelivery policy in a URL implies this setting. */
+        @Override
+        public Frame forVersion(int version) {
+            String blocking = DestinationSetting.REDELIVERY_BLOCKING.key();
+            if (version >= ProtocolVersion.ofSetting(blocking) || !redelivery.containsKey(blocking)) {
+                return this;
+            }
+            Map<String, String> known = new LinkedHashMap<>(redelivery);
+            known.remove(blocking);
+            return new OpenConsumer(
+                    partition,
+                    requestId,
+                    consumerId,
+                    sessionId,
+                    destinationId,
+                    subscription,
+                    selector,
+                    credit,
+                    mode,
+                    held,
+                    known);
         }
 
         @Override

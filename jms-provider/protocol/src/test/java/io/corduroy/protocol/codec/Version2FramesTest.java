@@ -7,6 +7,7 @@ import io.corduroy.protocol.Golden;
 import io.corduroy.protocol.MessageIdentity;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
+import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.FrameVersions;
@@ -67,6 +68,25 @@ class Version2FramesTest {
         assertThat(FrameVersions.fit(deliver, 2)).isSameAs(deliver);
         assertThat(FrameVersions.fit(new ClientFrame.Release(1, 2, 3, 4, false, List.of(), true), 1))
                 .isEqualTo(new ClientFrame.Release(1, 2, 3, 4, false, List.of()));
+    }
+
+    @Test
+    void aVersion2PeerGetsNoRedeliverySettingThatItWouldRefuse() {
+        ClientFrame.OpenConsumer open = new ClientFrame.OpenConsumer(
+                1,
+                2,
+                3,
+                4,
+                5,
+                SubscriptionSpec.OF_QUEUE,
+                "",
+                6,
+                ClientFrame.OpenConsumer.Mode.SHARED,
+                List.of(),
+                Map.of("max-deliveries", "7", "redelivery-blocking", "true"));
+
+        assertThat(FrameVersions.fit(open, 2).redelivery()).isEqualTo(Map.of("max-deliveries", "7"));
+        assertThat(FrameVersions.fit(open, 3)).isSameAs(open);
     }
 
     @Test
