@@ -81,7 +81,7 @@ class SendAndReceiveTest {
         Message received = session.createConsumer(queue).receive();
         session.createProducer(session.createQueue("archive")).send(received);
 
-        assertThat(received.getLongProperty("AMQ_SCHEDULED_DELAY")).isEqualTo(40);
+        assertThat(received.propertyExists("AMQ_SCHEDULED_DELAY")).isFalse();
         assertThat(received.getJMSDeliveryTime()).isEqualTo(received.getJMSTimestamp());
     }
 

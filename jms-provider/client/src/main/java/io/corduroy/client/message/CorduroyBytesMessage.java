@@ -20,6 +20,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,9 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
     /** The same as {@link #SAVE_STREAM}. */
     public static final String OUTPUT_STREAM = PropertyNames.VENDOR_PREFIX + "OutputStream";
 
+    private static final String ARTEMIS_INPUT_STREAM = "JMS_AMQ_InputStream";
+    private static final Set<String> OUTPUT_STREAMS =
+            Set.of(SAVE_STREAM, OUTPUT_STREAM, "JMS_AMQ_SaveStream", "JMS_AMQ_OutputStream");
     private static final int STREAM_BUFFER_BYTES = 1 << 16;
 
     private @Nullable WrittenBytes written = new WrittenBytes();
@@ -239,12 +243,12 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
 
     @Override
     public void setObjectProperty(@Nullable String name, @Nullable Object value) throws JMSException {
-        if (INPUT_STREAM.equals(name)) {
+        if (INPUT_STREAM.equals(name) || ARTEMIS_INPUT_STREAM.equals(name)) {
             checkPropertiesWriteable();
             changeBody();
             emptyBody();
             input = instance(InputStream.class, INPUT_STREAM, value);
-        } else if (SAVE_STREAM.equals(name) || OUTPUT_STREAM.equals(name)) {
+        } else if (name != null && OUTPUT_STREAMS.contains(name)) {
             saveTo(instance(OutputStream.class, SAVE_STREAM, value));
         } else {
             super.setObjectProperty(name, value);
@@ -253,7 +257,7 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
 
     @Override
     public @Nullable Object getObjectProperty(@Nullable String name) throws JMSException {
-        return INPUT_STREAM.equals(name) ? input : super.getObjectProperty(name);
+        return INPUT_STREAM.equals(name) || ARTEMIS_INPUT_STREAM.equals(name) ? input : super.getObjectProperty(name);
     }
 
     private static <T> T instance(Class<T> type, String name, @Nullable Object value) throws MessageFormatException {

@@ -123,7 +123,14 @@ final class MessageProperties {
             case PropertyNames.GROUP_ID -> received.groupId().orElse(null);
             case PropertyNames.GROUP_SEQ ->
                 received.groupSeq().isPresent() ? received.groupSeq().getAsInt() : null;
-            default -> received.property(name);
+            case VendorProperties.SCHEDULED_DELAY -> null; // an older client has sent it along
+            default -> {
+                Object value = received.property(name);
+                if (value == null) {
+                    VendorProperties.PROCESS.onMissing(name);
+                }
+                yield value;
+            }
         };
     }
 
@@ -139,7 +146,9 @@ final class MessageProperties {
 
     /** Whether a property of this name is what was received says. */
     private boolean isSenders(String name) {
-        return !PropertyNames.OF_DELIVERY.contains(name) && (sender == null || !SenderProperties.ALL.contains(name));
+        return !PropertyNames.OF_DELIVERY.contains(name)
+                && !name.equals(VendorProperties.SCHEDULED_DELAY)
+                && (sender == null || !SenderProperties.ALL.contains(name));
     }
 
     /** The names, without those of header fields; JMSXDeliveryCount is a property (3.5.11). */
@@ -233,7 +242,7 @@ final class MessageProperties {
                 if (value != null) {
                     fields.groupSeq((Integer) value);
                 }
-            } else {
+            } else if (!name.equals(VendorProperties.SCHEDULED_DELAY)) { // the send turns it into a delivery delay
                 fields.property(name, value);
             }
         });

@@ -1,19 +1,28 @@
 package io.corduroy.client.message;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns once per name about properties that control ActiveMQ Classic or Artemis and are plain properties here. */
-final class VendorProperties {
+/**
+ * Warns once per name about properties that have a meaning in ActiveMQ Classic or Artemis and are plain properties here:
+ * those that control the broker when they are set, and those that the broker sets when they are read or selected.
+ */
+public final class VendorProperties {
+    /** Classic removes it when the delay has passed, so that copying all properties does not delay the next message. */
+    public static final String SCHEDULED_DELAY = "AMQ_SCHEDULED_DELAY";
+
     private static final Logger LOG = LoggerFactory.getLogger(VendorProperties.class);
 
-    static final VendorProperties PROCESS = new VendorProperties(name -> LOG.warn(
-            "property {} has no effect in Corduroy and is sent as a plain property; see docs/migration.md",
-            name.replaceAll("\\p{Cc}", "?")));
+    static final VendorProperties PROCESS =
+            new VendorProperties(text -> LOG.warn("{}; see docs/migration.md", text.replaceAll("\\p{Cc}", "?")));
 
     /** Bounds the memory and the log if an application generates names. */
     static final int MAX_WARNINGS = 100;
@@ -25,10 +34,41 @@ final class VendorProperties {
     private static final Set<String> HANDLED = Set.of(
             "_AMQ_DUPL_ID",
             "_AMQ_SCHED_DELIVERY",
-            "AMQ_SCHEDULED_DELAY",
+            SCHEDULED_DELAY,
             "AMQ_SCHEDULED_CRON",
             "AMQ_SCHEDULED_REPEAT",
             "AMQ_SCHEDULED_PERIOD");
+
+    /** Classic also treats these header fields as properties. */
+    private static final Pattern HEADERS = Pattern.compile(
+            "JMS(?:CorrelationID|DeliveryMode|Destination|Expiration|MessageID|Priority|Redelivered|ReplyTo|Timestamp|Type)");
+
+    private static final String USE_HEADER = "use the header field's own getter or setter";
+
+    /** What to do instead, by the name of a property that only the other broker sets. */
+    private static final Map<String, String> NEVER_SET = new HashMap<>();
+
+    static {
+        instead(
+                "use JMS_CORDUROY_OriginalDestination",
+                "_AMQ_ORIG_ADDRESS",
+                "_AMQ_ORIG_QUEUE",
+                "_AMQ_ORIG_ROUTING_TYPE",
+                "AMQAddress");
+        instead("use JMS_CORDUROY_MoveReason", "dlqDeliveryFailureCause", "originalExpiration", "_AMQ_ACTUAL_EXPIRY");
+        instead("use JMSMessageID", "_AMQ_ORIG_MESSAGE_ID", "scheduledJobId", "AMQUserID");
+        instead("use JMSDeliveryMode", "originalDeliveryMode", "AMQDurable");
+        instead("use JMSTimestamp", "JMSActiveMQBrokerInTime", "JMSActiveMQBrokerOutTime", "AMQTimestamp");
+        instead("use JMSPriority", "AMQPriority");
+        instead("use JMSExpiration", "AMQExpiration");
+        instead("use JMSXGroupID", "_AMQ_GROUP_ID", "AMQGroupID");
+        instead("use JMSXUserID", "_AMQ_VALIDATED_USER");
+        instead("let the sender set a property", "_AMQ_LARGE_SIZE", "AMQSize", "JMSActiveMQBrokerPath");
+        instead("let the consumer remember which groups it has seen", "JMSXGroupFirstForConsumer");
+    }
+
+    /** A string literal or an identifier of a selector. */
+    private static final Pattern WORD = Pattern.compile("'[^']*+'|\\p{javaJavaIdentifierPart}++");
 
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private final Consumer<String> warning;
@@ -37,14 +77,52 @@ final class VendorProperties {
         this.warning = warning;
     }
 
-    void onSet(String name) {
-        for (String prefix : PREFIXES) {
-            if (name.startsWith(prefix)
-                    && !HANDLED.contains(name)
-                    && reported.size() < MAX_WARNINGS
-                    && reported.add(name)) {
-                warning.accept(name);
+    private static void instead(String advice, String... names) {
+        for (String name : names) {
+            NEVER_SET.put(name, advice);
+        }
+    }
+
+    /** Warns about each identifier of a selector that has a value only on the other brokers. */
+    public static void checkSelector(String selector) {
+        for (Matcher word = WORD.matcher(selector); word.find(); ) {
+            String name = word.group();
+            String advice =
+                    name.equals(PropertyNames.DELIVERY_COUNT) ? "check it in the application" : NEVER_SET.get(name);
+            if (advice != null) {
+                PROCESS.warn("Corduroy gives " + name + " no value in a selector; " + advice);
             }
+        }
+    }
+
+    void onSet(String name) {
+        if (isHeader(name)) {
+            warn("property " + name + " does not set the header field; " + USE_HEADER);
+        }
+        for (String prefix : PREFIXES) {
+            if (name.startsWith(prefix) && !HANDLED.contains(name)) {
+                warn("property " + name + " has no effect in Corduroy and is sent as a plain property");
+            }
+        }
+    }
+
+    /** The application asked a received message for a property that it does not have. */
+    void onMissing(String name) {
+        String advice = isHeader(name) ? USE_HEADER : NEVER_SET.get(name);
+        if (advice != null) {
+            warn("Corduroy does not set the property " + name + "; " + advice);
+        }
+    }
+
+    private static boolean isHeader(String name) {
+        return name.startsWith("JMS")
+                && !name.startsWith("JMSX")
+                && HEADERS.matcher(name).matches();
+    }
+
+    private void warn(String text) {
+        if (reported.size() < MAX_WARNINGS && reported.add(text)) {
+            warning.accept(text);
         }
     }
 }

@@ -7,9 +7,11 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.admin.AdminClient;
 import io.corduroy.client.error.JmsExceptions;
 import io.corduroy.client.link.ConnectionCore;
+import io.corduroy.client.message.VendorProperties;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.SubscriptionSpec;
@@ -43,6 +45,7 @@ public final class NameResolver {
     private final BrokerCatalog catalog;
     private final QualifiedNames qualified;
     private final VirtualBindings bindings;
+    private final ServiceNames services;
     private final Map<DestinationName, List<CorduroyDestination>> producerTargets = new ConcurrentHashMap<>();
 
     /** Opens a consumer. */
@@ -56,6 +59,7 @@ public final class NameResolver {
         this.catalog = new BrokerCatalog(core);
         this.qualified = new QualifiedNames(catalog);
         this.bindings = new VirtualBindings(core, catalog, sessionIds, consumerIds);
+        this.services = new ServiceNames(catalog, options);
     }
 
     /** Whether a name is to be interpreted; warns if only the option is missing. */
@@ -74,6 +78,7 @@ public final class NameResolver {
     /** The destinations that a send goes to. */
     public List<CorduroyDestination> targetsOf(CorduroyDestination destination) throws JMSException {
         DestinationName name = destination.destinationName();
+        services.check(name);
         if (!StreamOptions.areIn(name) && !interprets(name)) {
             return List.of(destination);
         }
@@ -142,7 +147,15 @@ public final class NameResolver {
             CorduroyDestination destination, SubscriptionSpec subscription, @Nullable String selector, Opener<T> opener)
             throws JMSException {
         ConsumerTarget asked = literal(destination, subscription, selector);
+        services.checkSource(asked.name());
         ConsumerTarget target = resolveConsumer(asked);
+        VendorProperties.checkSelector(target.selector());
+        if (Boolean.parseBoolean(options.redelivery().get(DestinationSetting.REDELIVERY_BLOCKING.key()))
+                && catalog.protocolVersion() < ProtocolVersion.V3) {
+            NameProblems.warn(
+                    asked.name(),
+                    "delivers later messages during a redelivery delay; upgrade the server to keep the order");
+        }
         if (options.routing() == RoutingMode.ON) {
             bindings.ensure(target.name());
         }
@@ -166,6 +179,8 @@ public final class NameResolver {
     /** Resolves a browser's destination and selector. */
     public ConsumerTarget forBrowser(CorduroyDestination destination, @Nullable String selector) throws JMSException {
         ConsumerTarget asked = literal(destination, SubscriptionSpec.OF_QUEUE, selector);
+        services.checkSource(asked.name());
+        VendorProperties.checkSelector(asked.selector());
         if (!interprets(asked.name()) || isStoredLiterally(asked.name())) {
             return asked;
         }

@@ -1,18 +1,19 @@
 package io.corduroy.client.send;
 
 import io.corduroy.client.message.CorduroyMessage;
+import io.corduroy.client.message.VendorProperties;
 import io.corduroy.protocol.Times;
 import jakarta.jms.JMSException;
 import java.util.List;
 
 /**
  * Properties by which applications of ActiveMQ Classic ({@code AMQ_SCHEDULED_DELAY}) and Artemis ({@code _AMQ_SCHED_DELIVERY})
- * ask for a later delivery, from the time when the interface had no delivery delay. They travel on as properties; a message that was received with them and is sent on is
- * not held back again.
+ * ask for a later delivery, from the time when the interface had no delivery delay. The first is not sent, and
+ * the second is a time, so neither holds back a message that an application forwards or copies.
  */
 public final class ScheduleProperties {
 
-    private static final String DELAY_MS = "AMQ_SCHEDULED_DELAY";
+    private static final String DELAY_MS = VendorProperties.SCHEDULED_DELAY;
     private static final String DELIVERY_TIME_MS = "_AMQ_SCHED_DELIVERY";
     /** A schedule that repeats: nothing here does that. */
     private static final List<String> REPEATING =
