@@ -10,9 +10,14 @@ import io.corduroy.broker.record.MoveReason;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds messages that expired, by the leader's clock (Jakarta Messaging 3.1, 3.4.9): dispatch comes upon them, or a
@@ -20,6 +25,8 @@ import java.util.Map;
  * in flight is left to its consumer.
  */
 public final class Expiry {
+    private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
+    private static final int MAX_WARNINGS = 1_000;
     private static final int INTERVAL_MS = 1_000;
     private static final int DESTINATIONS_PER_STEP = 512;
 
@@ -30,6 +37,8 @@ public final class Expiry {
     private final SelectorSweep selectors;
     /** Expired and taken, not yet removed; in order. */
     private Map<Subscription, RangeBuilder> found = new LinkedHashMap<>();
+
+    private final Set<DestinationName> warned = new HashSet<>();
 
     private int foundCount;
     private long nextSweepMs;
@@ -120,6 +129,7 @@ public final class Expiry {
             Subscription subscription = found.keySet().iterator().next();
             RangeBuilder ranges = found.get(subscription);
             if (ranges != null && !subscription.isDeleted()) {
+                warnOfFirstDiscard(subscription.destination());
                 removals.remove(
                         MoveReason.EXPIRED,
                         subscription.destination().settings().expiryQueue(),
@@ -129,5 +139,18 @@ public final class Expiry {
             found.remove(subscription);
         }
         foundCount = 0;
+    }
+
+    /** ActiveMQ Classic and Artemis keep expired messages by default, so an operator may not expect this. */
+    private void warnOfFirstDiscard(Destination destination) {
+        DestinationName name = destination.name().withShare(0);
+        if (destination.settings().expiryQueue().isEmpty()
+                && !name.kind().isTemporary()
+                && warned.size() < MAX_WARNINGS
+                && warned.add(name)) {
+            LOG.warn(
+                    "an expired message was discarded, and further ones are not logged; set expiry-queue to keep them: destination={}",
+                    name);
+        }
     }
 }
