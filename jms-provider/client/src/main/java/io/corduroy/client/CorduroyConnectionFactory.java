@@ -43,6 +43,12 @@ public class CorduroyConnectionFactory
     /** The URL of a factory that is given none. */
     public static final String DEFAULT_URL = "corduroy://localhost:" + BrokerUrl.DEFAULT_PORT;
 
+    /**
+     * A session mode in which {@code Message.acknowledge} acknowledges only that message, from any thread. It is the value of
+     * ActiveMQ Classic's constant; Artemis's 101 is accepted too.
+     */
+    public static final int INDIVIDUAL_ACKNOWLEDGE = 4;
+
     private String url;
     private final TreeMap<String, String> options = new TreeMap<>();
 

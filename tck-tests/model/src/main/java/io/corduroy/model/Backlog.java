@@ -65,8 +65,11 @@ final class Backlog {
         int held;
         boolean pinned;
 
-        /** Messages with JMSXGroupSeq=-1 that were seen and are not acknowledged. */
+        /** Messages with JMSXGroupSeq=-1 that were seen and have not ended the group yet. */
         int ends;
+
+        /** Those of them that were acknowledged ahead of other messages of the group. */
+        int acknowledgedEnds;
 
         boolean endedLast;
 
@@ -324,11 +327,26 @@ final class Backlog {
     }
 
     void acknowledge(Session session) {
-        for (Copy copy : settle(session)) {
-            copies.remove(copy.sent.id());
-            Group group = copy.group;
-            if (group != null && copy.sent.closesGroup()) {
-                group.ends--;
+        settle(session).forEach(this::remove);
+    }
+
+    void acknowledge(Session session, int id) {
+        Copy copy = copies.get(id);
+        if (copy != null && held.containsKey(session) && held.get(session).remove(copy)) {
+            onSettled(copy);
+            remove(copy);
+        }
+    }
+
+    /** A group ends only when none of its messages is held any more. */
+    private void remove(Copy copy) {
+        copies.remove(copy.sent.id());
+        Group group = copy.group;
+        if (group != null) {
+            group.acknowledgedEnds += copy.sent.closesGroup() ? 1 : 0;
+            if (group.acknowledgedEnds > 0 && group.held == 0) {
+                group.ends -= group.acknowledgedEnds;
+                group.acknowledgedEnds = 0;
                 group.owner = group.endedLast ? null : group.owner;
             }
         }
@@ -362,16 +380,18 @@ final class Backlog {
     private List<Copy> settle(Session session) {
         List<Copy> settled = held.getOrDefault(session, List.of());
         held.remove(session);
-        for (Copy copy : settled) {
-            Group group = copy.group;
-            if (group != null) {
-                group.held--;
-                if (copy.sent.closesGroup() && consumers.size() > 1) {
-                    group.movedAt = Math.max(group.movedAt, model.tick());
-                }
+        settled.forEach(this::onSettled);
+        return settled;
+    }
+
+    private void onSettled(Copy copy) {
+        Group group = copy.group;
+        if (group != null) {
+            group.held--;
+            if ((copy.sent.closesGroup() || group.acknowledgedEnds > 0) && consumers.size() > 1) {
+                group.movedAt = Math.max(group.movedAt, model.tick());
             }
         }
-        return settled;
     }
 
     /** A waiting message is due if a running consumer selects it, and no stopped consumer or group can hold it. */

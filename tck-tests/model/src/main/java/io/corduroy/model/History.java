@@ -58,6 +58,8 @@ record History(
         AUTO,
         DUPS_OK,
         CLIENT,
+        /** Not in the specification: each message is acknowledged alone, and an exception in a listener recovers. */
+        INDIVIDUAL,
         TRANSACTED,
         XA;
 
@@ -140,7 +142,7 @@ record History(
         STOP,
         START,
         RECEIVE,
-        /** Commits or acknowledges. */
+        /** Commits or acknowledges; in individual mode only some messages, in any order. */
         COMMIT,
         /** Rolls back or recovers. */
         ROLL_BACK,

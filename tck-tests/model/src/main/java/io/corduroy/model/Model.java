@@ -79,7 +79,9 @@ final class Model {
         this.deviations = deviations;
         partitioned = history.partitioned() && partitions > 1;
         overcounts = deviations.contains(Deviation.RECOVER_COUNTS_PREFETCH)
-                && history.clients().stream().anyMatch(client -> client.mode() == History.Mode.CLIENT);
+                && history.clients().stream()
+                        .anyMatch(client ->
+                                client.mode() == History.Mode.CLIENT || client.mode() == History.Mode.INDIVIDUAL);
         history.sources().stream().filter(s -> s.kind() == Kind.QUEUE).forEach(this::backlog);
     }
 
@@ -178,6 +180,11 @@ final class Model {
     /** Before a commit or an acknowledgment, also an automatic one. */
     synchronized void acknowledge(Session session) {
         backlogs.values().forEach(backlog -> backlog.acknowledge(session));
+    }
+
+    /** Before the individual acknowledgment of a message. */
+    synchronized void acknowledge(Consumer consumer, int id) {
+        consumer.backlog.acknowledge(consumer.session, id);
     }
 
     /** Before a rollback, a recovery, or an exception in a listener that acknowledges automatically. */

@@ -21,6 +21,9 @@ interface Provider extends AutoCloseable {
         return ">";
     }
 
+    /** The session mode for individual acknowledgment. */
+    int individualMode(History history);
+
     default boolean sendsAsynchronously() {
         return true;
     }

@@ -10,8 +10,12 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
+import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.transaction.xa.XAException;
@@ -25,6 +29,9 @@ final class Receiver {
         }
     }
 
+    /** A message that individual acknowledgment has not settled. */
+    private record Held(Model.Consumer consumer, int id, Message message) {}
+
     final Model.Session session;
     private final Driver driver;
     private final Model model;
@@ -33,6 +40,7 @@ final class Receiver {
     private final SplittableRandom script;
     private final List<MessageConsumer> consumers = new ArrayList<>();
     private final List<Model.Consumer> modelled = new ArrayList<>();
+    private final Queue<Held> held = new ConcurrentLinkedQueue<>();
     private boolean started;
     private int heard;
     private int turn;
@@ -50,7 +58,8 @@ final class Receiver {
         session = model.connect(name);
         boolean named = client.sources().stream().anyMatch(source -> source.kind() == Kind.DURABLE);
         String clientId = named ? driver.names.prefix() + "-" + name : null;
-        work = new Work(driver.connect(client.mode(), clientId), client.mode());
+        work = new Work(
+                driver.connect(client.mode(), clientId), client.mode(), driver.provider.individualMode(driver.history));
     }
 
     void open() throws JMSException, InterruptedException {
@@ -167,13 +176,32 @@ final class Receiver {
     }
 
     private void settle(boolean commit) throws JMSException, XAException {
-        if (commit) {
+        if (commit && client.mode() == Mode.INDIVIDUAL) {
+            acknowledgeSome();
+        } else if (commit) {
             model.acknowledge(session);
             work.commit();
         } else {
-            model.rollBack(session, System.currentTimeMillis());
+            announceRollback();
             work.rollBack();
         }
+    }
+
+    private void acknowledgeSome() throws JMSException {
+        List<Held> shuffled = new ArrayList<>(held);
+        Collections.shuffle(shuffled, new Random(script.nextLong()));
+        int kept = Math.min(script.nextInt(4), shuffled.size());
+        held.clear();
+        held.addAll(shuffled.subList(0, kept));
+        for (Held each : shuffled.subList(kept, shuffled.size())) {
+            model.acknowledge(each.consumer(), each.id());
+            each.message().acknowledge();
+        }
+    }
+
+    private void announceRollback() {
+        held.clear();
+        model.rollBack(session, System.currentTimeMillis());
     }
 
     private void onMessage(Model.Consumer consumer, Message message) {
@@ -184,12 +212,13 @@ final class Receiver {
         failing.release(thrown ? 1 : 0);
         boolean fails = script.nextInt(heard++ < 20 ? 5 : 100) == 0 && mayFail();
         boolean throwing = fails && script.nextBoolean();
+        boolean recoversOnReturn = fails && (automatic || (throwing && client.mode() == Mode.INDIVIDUAL)); // 8.7
         try {
             judge(consumer, message);
-            if (throwing) { // 8.7: only the automatic modes redeliver
+            if (throwing) {
                 driver.trace.add(session.name + " throws");
-                if (automatic) {
-                    model.rollBack(session, System.currentTimeMillis());
+                if (recoversOnReturn) {
+                    announceRollback();
                 }
             } else if (automatic && !fails) {
                 model.acknowledge(session);
@@ -200,8 +229,8 @@ final class Receiver {
         } catch (JMSException | XAException | RuntimeException | Violation e) {
             driver.fail(e);
         }
-        thrown = fails && automatic;
-        failing.release(fails && !automatic ? 1 : 0);
+        thrown = recoversOnReturn;
+        failing.release(fails && !recoversOnReturn ? 1 : 0);
         if (throwing) {
             throw new ListenerFailure();
         }
@@ -213,6 +242,9 @@ final class Receiver {
         driver.trace.delivered(consumer, id, count);
         Sent sent = model.deliver(consumer, id, message.getJMSRedelivered(), count, System.currentTimeMillis());
         work.received(message);
+        if (client.mode() == Mode.INDIVIDUAL) {
+            held.add(new Held(consumer, id, message));
+        }
         BytesMessage bytes = (BytesMessage) message;
         bytes.reset();
         byte[] body = new byte[(int) bytes.getBodyLength()];

@@ -27,7 +27,7 @@ final class Sender implements CompletionListener {
     Sender(Driver driver, Mode mode) throws JMSException, InterruptedException {
         this.driver = driver;
         transacted = mode != Mode.AUTO;
-        work = new Work(driver.connect(mode, null), mode);
+        work = new Work(driver.connect(mode, null), mode, driver.provider.individualMode(driver.history));
         producer = work.session.createProducer(null);
     }
 

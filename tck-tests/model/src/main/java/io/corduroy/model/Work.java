@@ -40,13 +40,14 @@ final class Work {
     private boolean prepared;
     private volatile @Nullable Message lastReceived;
 
-    Work(Connection connection, Mode mode) throws JMSException {
+    Work(Connection connection, Mode mode, int individualMode) throws JMSException {
         this.connection = connection;
         this.mode = mode;
         session = switch (mode) {
             case AUTO -> connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
             case DUPS_OK -> connection.createSession(false, Session.DUPS_OK_ACKNOWLEDGE);
             case CLIENT -> connection.createSession(false, Session.CLIENT_ACKNOWLEDGE);
+            case INDIVIDUAL -> connection.createSession(false, individualMode);
             case TRANSACTED -> connection.createSession(true, Session.SESSION_TRANSACTED);
             case XA -> ((XAConnection) connection).createXASession();
         };

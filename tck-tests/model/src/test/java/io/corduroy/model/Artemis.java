@@ -8,6 +8,7 @@ import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.nio.file.Path;
 import java.util.Set;
+import org.apache.activemq.artemis.api.jms.ActiveMQJMSConstants;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
@@ -54,6 +55,11 @@ final class Artemis implements Provider {
     @Override
     public String anyWords() {
         return "#";
+    }
+
+    @Override
+    public int individualMode(History history) {
+        return ActiveMQJMSConstants.INDIVIDUAL_ACKNOWLEDGE;
     }
 
     @Override

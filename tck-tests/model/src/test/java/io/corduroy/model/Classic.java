@@ -8,6 +8,7 @@ import jakarta.jms.JMSException;
 import java.nio.file.Path;
 import java.util.Set;
 import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.ActiveMQSession;
 import org.apache.activemq.ActiveMQXAConnectionFactory;
 import org.apache.activemq.broker.BrokerService;
 import org.apache.activemq.broker.region.policy.PolicyEntry;
@@ -61,6 +62,11 @@ final class Classic implements Provider {
     @Override
     public boolean sendsAsynchronously() {
         return false;
+    }
+
+    @Override
+    public int individualMode(History history) {
+        return ActiveMQSession.INDIVIDUAL_ACKNOWLEDGE;
     }
 
     @Override

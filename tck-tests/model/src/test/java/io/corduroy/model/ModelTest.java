@@ -61,6 +61,20 @@ class ModelTest {
     }
 
     @Test
+    void anIndividualAcknowledgmentSettlesOnlyItsMessage() {
+        Consumer only = open();
+        send(0, 1);
+        deliver(only, 0, 1);
+        deliver(only, 1, 1);
+        model.acknowledge(only, 1);
+        model.rollBack(only.session, 0);
+
+        assertRejected("unexpected", only, 1, 2);
+        assertThat(model.due(null)).isPresent();
+        deliver(only, 0, 2);
+    }
+
+    @Test
     void aMessageArrivesLateOnlyAfterACompetitorHasClosed() {
         Consumer first = open();
         Consumer second = open();

@@ -4,6 +4,7 @@ import io.corduroy.client.error.RuntimeExceptions;
 import io.corduroy.client.session.CorduroyConnection;
 import io.corduroy.client.session.CorduroyProducer;
 import io.corduroy.client.session.CorduroySession;
+import io.corduroy.client.session.SessionModes;
 import jakarta.jms.BytesMessage;
 import jakarta.jms.ConnectionMetaData;
 import jakarta.jms.Destination;
@@ -65,10 +66,9 @@ public class CorduroyContext implements JMSContext {
     }
 
     public static void requireMode(int mode) {
-        if (mode < JMSContext.SESSION_TRANSACTED || mode > JMSContext.DUPS_OK_ACKNOWLEDGE) {
-            throw new JMSRuntimeException("session mode " + mode + " is unknown, expected SESSION_TRANSACTED (0),"
-                    + " AUTO_ACKNOWLEDGE (1), CLIENT_ACKNOWLEDGE (2) or DUPS_OK_ACKNOWLEDGE (3)");
-        }
+        SessionModes.problemOf(mode).ifPresent(problem -> {
+            throw new JMSRuntimeException(problem);
+        });
     }
 
     private void requireOpen() {

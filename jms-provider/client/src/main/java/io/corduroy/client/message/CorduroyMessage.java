@@ -88,6 +88,11 @@ public class CorduroyMessage implements Message {
         setProviderHeaders(headers);
     }
 
+    /** Replaces what {@link #acknowledge} does. */
+    public final void setAcknowledger(Acknowledger newAcknowledger) {
+        acknowledger = newAcknowledger;
+    }
+
     /**
      * Sets all header fields that are the provider's.
      *

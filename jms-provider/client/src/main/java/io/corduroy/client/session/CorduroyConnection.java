@@ -201,9 +201,9 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
 
     CorduroySession createSession(MessagingDomain sessionDomain, int mode) throws JMSException {
         use();
-        if (mode < Session.SESSION_TRANSACTED || mode > Session.DUPS_OK_ACKNOWLEDGE) {
-            throw new JMSException("acknowledge mode " + mode + " is unknown, expected AUTO_ACKNOWLEDGE (1),"
-                    + " CLIENT_ACKNOWLEDGE (2), DUPS_OK_ACKNOWLEDGE (3) or SESSION_TRANSACTED (0)");
+        Optional<String> problem = SessionModes.problemOf(mode);
+        if (problem.isPresent()) {
+            throw new JMSException(problem.get());
         }
         return add(new CorduroySession(this, core, options, allowList, sessionDomain, nextSessionId(), mode));
     }

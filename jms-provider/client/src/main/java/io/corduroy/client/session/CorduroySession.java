@@ -99,7 +99,9 @@ public class CorduroySession extends SessionOverloads {
         this.consumers = new SessionConsumers(this, connection, core, deliveries, options, id);
         this.messages = new DeliveryDecoder(
                 new MessageDecoder(
-                        allowList, this::acknowledge, () -> core.limits().maxMessageBytes()),
+                        allowList,
+                        SessionModes.isIndividual(mode) ? this::requireOpen : this::acknowledge,
+                        () -> core.limits().maxMessageBytes()),
                 new LargeBodyFetcher(core),
                 options.largeMessageBytes(),
                 options.strictPropertyNames());
@@ -195,6 +197,9 @@ public class CorduroySession extends SessionOverloads {
     CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination, @Nullable BodyDownload body)
             throws JMSException {
         CorduroyMessage message = messages.messageOf(delivery, destination, body);
+        if (SessionModes.isIndividual(mode)) {
+            message.setAcknowledger(new IndividualAcknowledger(this, deliveries.seen, delivery));
+        }
         if (!options.jmsxProperties().names().isEmpty()) { // saves reading the clock
             message.setDeliveryValues(
                     options.jmsxProperties().ofDelivery(core.wallClockMs(), transactionName.current()));
@@ -345,10 +350,10 @@ public class CorduroySession extends SessionOverloads {
 
     // Acknowledging and transactions
 
-    /** Acknowledges what {@link Message#acknowledge} of a message of this session does. */
+    /** Acknowledges all that the session has consumed, if its mode leaves that to the application. */
     public void acknowledge() throws JMSException {
         requireOpen();
-        if (mode == Session.CLIENT_ACKNOWLEDGE) {
+        if (SessionModes.acknowledgesAsAWhole(mode)) {
             deliveries.seen.acknowledgeAll();
         }
     }

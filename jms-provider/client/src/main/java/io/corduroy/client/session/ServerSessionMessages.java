@@ -185,6 +185,8 @@ public final class ServerSessionMessages {
         deliveries.listening.leaveOnMessage();
         if (automatic) {
             finishAutomatic(loaded, returned);
+        } else if (!returned && deliveries.seen.recoversAfterFailure()) {
+            deliveries.seen.giveBackAfterFailure();
         } else if (deliveries.seen.mode() != Session.SESSION_TRANSACTED) {
             loaded.from().onShown(loaded.delivery().range());
         }
@@ -198,7 +200,7 @@ public final class ServerSessionMessages {
             LOG.warn(
                     "the listener of an application server's session has thrown; the message of {} {}",
                     loaded.from().destination(),
-                    deliveries.seen.isAutomatic() ? "will be redelivered" : "stays unacknowledged",
+                    deliveries.seen.recoversAfterFailure() ? "will be redelivered" : "stays unacknowledged",
                     e);
             return false;
         }

@@ -416,12 +416,14 @@ final class SessionDeliveries implements ListenerExecutor.Source {
             LOG.warn(
                     "a listener on {} has thrown; the message {}",
                     consumer.destination(),
-                    automatic ? "will be redelivered" : "stays unacknowledged",
+                    seen.recoversAfterFailure() ? "will be redelivered" : "stays unacknowledged",
                     e);
         }
         listening.leaveOnMessage();
         if (automatic) {
             seen.onListened(consumer, delivery, returned);
+        } else if (!returned && seen.recoversAfterFailure()) {
+            seen.giveBackAfterFailure();
         }
         return true;
     }

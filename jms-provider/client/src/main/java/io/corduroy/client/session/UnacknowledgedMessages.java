@@ -73,6 +73,11 @@ final class UnacknowledgedMessages {
         return now == Session.AUTO_ACKNOWLEDGE || now == Session.DUPS_OK_ACKNOWLEDGE;
     }
 
+    /** Whether an exception in a listener recovers the session. In individual mode it does, as in Classic and Artemis. */
+    boolean recoversAfterFailure() {
+        return isAutomatic() || SessionModes.isIndividual(mode());
+    }
+
     // Remembering
 
     void remember(int consumerId, Delivery delivery) {
@@ -273,7 +278,19 @@ final class UnacknowledgedMessages {
 
     /** CLIENT_ACKNOWLEDGE: all that the session has consumed, durable on return. */
     void acknowledgeAll() throws JMSException {
-        Map<Integer, List<LaneRange>> taken = takeAll();
+        acknowledgeDurably(takeAll());
+    }
+
+    /** Individual mode, durable on return. Returns false if the message is acknowledged or given back already. */
+    boolean acknowledgeOne(Delivery delivery) throws JMSException {
+        boolean held = forget(delivery.consumerId(), delivery);
+        if (held) {
+            acknowledgeDurably(Map.of(delivery.consumerId(), List.of(delivery.range())));
+        }
+        return held;
+    }
+
+    private void acknowledgeDurably(Map<Integer, List<LaneRange>> taken) throws JMSException {
         try {
             awaitAll(postAll(
                     taken,
