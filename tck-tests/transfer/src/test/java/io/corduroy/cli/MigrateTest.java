@@ -4,14 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.JMSException;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.QueueBrowser;
+import jakarta.jms.Session;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.activemq.artemis.api.core.QueueConfiguration;
+import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.security.CheckType;
 import org.apache.activemq.artemis.core.security.Role;
@@ -35,6 +44,7 @@ class MigrateTest extends TransferFixture {
     private static final int CLASSIC_COUNT = Integer.getInteger("migrate.classic.messages", 3000);
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 
+    private final EmbeddedActiveMQ artemis = new EmbeddedActiveMQ();
     private AutoCloseable broker = () -> {};
 
     @AfterEach
@@ -55,14 +65,7 @@ class MigrateTest extends TransferFixture {
 
     @Test
     void survivesAKillWithClassic() throws Exception {
-        BrokerService classic = new BrokerService();
-        classic.setPersistent(false);
-        classic.setUseJmx(false);
-        classic.setDataDirectoryFile(directory.toFile());
-        String from = freeAddress();
-        classic.addConnector(from);
-        broker = classic::stop;
-        classic.start();
+        String from = startClassic();
         try (Connection source = new org.apache.activemq.ActiveMQConnectionFactory(from + "?jms.useCompression=true")
                 .createConnection()) {
             Samples.send(source, "classic", CLASSIC_COUNT);
@@ -125,6 +128,77 @@ class MigrateTest extends TransferFixture {
         assertHasSamples("secured", 3);
     }
 
+    @Test
+    void aDeadLetterOfClassicCanBeRetried() throws Exception {
+        String from = startClassic();
+        deadLetter(
+                new org.apache.activemq.ActiveMQConnectionFactory(from + "?jms.redeliveryPolicy.maximumRedeliveries=0"),
+                "payments",
+                "ActiveMQ.DLQ");
+
+        migrateAndRetry(command("ActiveMQ.DLQ", "classic", from), "payments");
+    }
+
+    @Test
+    void aDeadLetterOfArtemisCanBeRetried() throws Exception {
+        String from = startArtemis(
+                new AddressSettings().setMaxDeliveryAttempts(3).setDeadLetterAddress(SimpleString.of("DLQ")));
+        try (var factory = new ActiveMQConnectionFactory(from)) {
+            deadLetter(factory, "invoices", "DLQ");
+        }
+
+        migrateAndRetry(command("DLQ", "artemis", from), "invoices");
+    }
+
+    /** Rolls one message back until a browser finds it in the dead-letter queue. */
+    @SuppressWarnings("JdkObsolete") // the interface returns an Enumeration
+    private static void deadLetter(ConnectionFactory factory, String queue, String deadLetters) throws JMSException {
+        try (Connection connection = factory.createConnection()) {
+            connection.start();
+            Session session = connection.createSession(true, Session.SESSION_TRANSACTED);
+            session.createProducer(session.createQueue(deadLetters)).send(session.createTextMessage("sent directly"));
+            session.createProducer(session.createQueue(queue)).send(session.createTextMessage("failed"));
+            session.commit();
+            MessageConsumer consumer = session.createConsumer(session.createQueue(queue));
+            for (int found = 0; found < 2; ) {
+                consumer.receive(100);
+                session.rollback();
+                try (QueueBrowser browser = session.createBrowser(session.createQueue(deadLetters))) {
+                    found = Collections.list((Enumeration<?>) browser.getEnumeration())
+                            .size();
+                }
+            }
+        }
+    }
+
+    private static void migrateAndRetry(List<String> command, String origin) throws JMSException {
+        String deadLetters = origin + ".dead";
+        command.addAll(List.of("--to", deadLetters, "--wait", "500ms"));
+        run(0, command.toArray());
+        run(0, "queue", "create", origin);
+
+        assertThat(run(0, "message", "retry", deadLetters)).contains(origin, "sent directly");
+
+        assertThat(depth(origin)).isOne();
+        assertThat(depth(deadLetters)).isOne();
+    }
+
+    @Test
+    void aNonDestructiveQueueIsRefusedUntilItIsAnOrdinaryOne() throws Exception {
+        String from = startArtemis(new AddressSettings().setDefaultNonDestructive(true));
+        try (var factory = new ActiveMQConnectionFactory(from);
+                Connection source = factory.createConnection()) {
+            Samples.send(source, "prices", 3);
+        }
+
+        assertThat(run(2, command("prices", "artemis", from).toArray())).contains("non-destructive");
+        run(3, "queue", "stat", "prices");
+
+        artemis.getActiveMQServer().updateQueue(QueueConfiguration.of("prices").setNonDestructive(false));
+        run(0, command("prices", "artemis", from).toArray());
+        assertHasSamples("prices", 3);
+    }
+
     private static Object[] stating(int attempts, List<String> command) {
         return Stream.concat(command.stream(), Stream.of("--from-max-delivery-attempts", attempts))
                 .toArray();
@@ -142,6 +216,18 @@ class MigrateTest extends TransferFixture {
         }
     }
 
+    private String startClassic() throws Exception {
+        BrokerService classic = new BrokerService();
+        classic.setPersistent(false);
+        classic.setUseJmx(false);
+        classic.setDataDirectoryFile(directory.toFile());
+        String address = freeAddress();
+        classic.addConnector(address);
+        broker = classic::stop;
+        classic.start();
+        return address;
+    }
+
     private String startArtemis(AddressSettings settings) throws Exception {
         return startArtemis(settings, false);
     }
@@ -156,8 +242,7 @@ class MigrateTest extends TransferFixture {
                 .setMaxDiskUsage(-1)
                 .addAcceptorConfiguration("tcp", address)
                 .addAddressSetting("#", settings);
-        EmbeddedActiveMQ artemis =
-                new EmbeddedActiveMQ().setConfiguration(configuration).setSecurityManager(new DenyManagement());
+        artemis.setConfiguration(configuration).setSecurityManager(new DenyManagement());
         broker = artemis::stop;
         artemis.start();
         return address;

@@ -8,12 +8,14 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import io.corduroy.selector.Selector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWaiter {
     /** Messages looked at, and with them entries of one record, in a step. */
     private static final int PER_STEP = 256;
+
+    private static final Pattern STATED_ORIGIN =
+            Pattern.compile("(?:queue|topic)://.{1," + DestinationName.MAX_NAME_LENGTH + "}");
 
     private final Subscription subscription;
     private final @Nullable Selector selector;
@@ -169,7 +174,17 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
         Origin origin = port.origin(subscription.destination(), progress.lane(), sequence, message);
         return (selector == null
                         || selector.matches(view.of(message, port.logId()).movedFrom(origin)))
-                && (origins == null || origins.test(origin));
+                && (origins == null || origins.test(origin.isElsewhere() ? origin : statedOrigin()));
+    }
+
+    /** A dead letter that was migrated or imported has not moved here, and names its origin in a property. */
+    private Origin statedOrigin() {
+        return view.of(message, port.logId()).value(Origin.DESTINATION_PROPERTY) instanceof String stated
+                        && STATED_ORIGIN.matcher(stated).matches()
+                        && !stated.equals(
+                                Origin.textOf(subscription.destination().name()))
+                ? new Origin(stated, "")
+                : Origin.HERE;
     }
 
     /** Takes out what is taken. */

@@ -25,6 +25,8 @@ final class ArtemisQueue implements SourceQueue {
     /** Unlike a rollback, closing a session in this mode does not use up delivery attempts. */
     private static final int INDIVIDUAL_ACKNOWLEDGE = 101;
 
+    private static final byte MULTICAST = 0;
+
     private final Session session;
     private final Object coreSession;
     private final Queue queue;
@@ -38,6 +40,12 @@ final class ArtemisQueue implements SourceQueue {
         if (!(boolean) query("isExists")) {
             throw new JMSException("the source has no queue " + name, ErrorCode.DESTINATION_UNKNOWN.name());
         }
+        if (Boolean.TRUE.equals(call(describe(), "isNonDestructive"))) {
+            throw new JMSException(
+                    "source queue " + name + " is non-destructive, so each run would copy its messages again; set"
+                            + " non-destructive to false on the source first",
+                    ErrorCode.INVALID_ARGUMENT.name());
+        }
         if ((int) query("getConsumerCount") > 0) {
             throw new JMSException(
                     "source queue " + name + " has consumers; stop them, or wait until their connections time out",
@@ -48,7 +56,11 @@ final class ArtemisQueue implements SourceQueue {
     }
 
     private Object query(String getter) throws JMSException {
-        return get(get(coreSession, "queueQuery", get(queue, "getSimpleAddress")), getter);
+        return get(describe(), getter);
+    }
+
+    private Object describe() throws JMSException {
+        return get(coreSession, "queueQuery", get(queue, "getSimpleAddress"));
     }
 
     /** Messages that wait for a redelivery delay are counted but cannot be browsed. */
@@ -82,6 +94,7 @@ final class ArtemisQueue implements SourceQueue {
         if (call(core, "getObjectProperty", "JMSCorrelationID") instanceof byte[] id) {
             copy.correlationId = id;
         }
+        keepOrigin(copy);
         if (copy.bodyType == BodyType.OBJECT && (int) get(core, "getBodySize") > 0) {
             copy.bytes.write(serializedObject(message));
         } else if (copy.bodyType == BodyType.BYTES
@@ -92,6 +105,14 @@ final class ArtemisQueue implements SourceQueue {
         unacknowledged.add(core);
         // JMSMessageID alone is optional, and copies of a message share it.
         return Optional.of(new Received(get(core, "getMessageID") + "/" + copy.timestampMs, copy));
+    }
+
+    /** The original queue of a multicast address is a subscription, so such a message names its topic. */
+    private static void keepOrigin(PortableMessage copy) {
+        boolean multicast = copy.properties.get("_AMQ_ORIG_ROUTING_TYPE") instanceof Byte type && type == MULTICAST;
+        if (copy.properties.get(multicast ? "_AMQ_ORIG_ADDRESS" : "_AMQ_ORIG_QUEUE") instanceof String name) {
+            copy.setOriginalDestination(!multicast, name);
+        }
     }
 
     /** The client reads the body into a field when it receives the message, and has no accessor for it. */

@@ -71,6 +71,12 @@ final class ClassicQueue implements SourceQueue {
         if (get(message, "getGroupSequence") instanceof Integer sequence && sequence != 0) {
             copy.properties.put("JMSXGroupSeq", sequence);
         }
+        Object original = call(message, "getOriginalDestination");
+        if (original != null && !(boolean) get(original, "isComposite")) {
+            copy.setOriginalDestination(
+                    (boolean) get(original, "isQueue"),
+                    get(original, "getPhysicalName").toString());
+        }
         if (message instanceof BytesMessage bytes) {
             for (int length = bytes.readBytes(buffer); length > 0; length = bytes.readBytes(buffer)) {
                 copy.bytes.write(buffer, 0, length);

@@ -1,6 +1,7 @@
 package io.corduroy.cli.transfer;
 
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.BodyType;
 import jakarta.jms.Message;
 import java.io.Closeable;
@@ -45,6 +46,12 @@ public final class PortableMessage implements Closeable {
     final List<@Nullable Object> stream = new ArrayList<>();
 
     PortableMessage() {}
+
+    /** Records where a dead letter came from, so that {@code message retry} can return it. */
+    void setOriginalDestination(boolean queue, String name) {
+        DestinationName.Kind kind = queue ? DestinationName.Kind.QUEUE : DestinationName.Kind.TOPIC;
+        properties.put(Origin.DESTINATION_PROPERTY, Origin.textOf(new DestinationName(kind, name)));
+    }
 
     @Override
     public void close() throws IOException {
