@@ -1,0 +1,13 @@
+package io.corduroy.features;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+
+/** Shows that the cases describe Artemis. */
+@Tag("full")
+class ArtemisPeerTest extends ArtemisFeatures {
+    @Override
+    Broker start(Path directory) throws Exception {
+        return Brokers.artemis(directory);
+    }
+}

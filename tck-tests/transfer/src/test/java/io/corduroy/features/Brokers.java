@@ -1,0 +1,108 @@
+package io.corduroy.features;
+
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.server.Node;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.transport.LocalPorts;
+import jakarta.jms.ConnectionFactory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.apache.activemq.artemis.api.core.SimpleString;
+import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
+import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
+import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
+import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
+import org.apache.activemq.broker.BrokerService;
+import org.apache.activemq.broker.region.policy.PolicyEntry;
+import org.apache.activemq.broker.region.policy.PolicyMap;
+import org.apache.activemq.broker.region.policy.SharedDeadLetterStrategy;
+import org.apache.activemq.command.ActiveMQQueue;
+
+/** Starts each broker in memory, configured as {@link Broker} says and as docs/migration.md translates it. */
+final class Brokers {
+    private record Running(int port, Function<String, ConnectionFactory> factories, AutoCloseable stop)
+            implements Broker {
+        @Override
+        public ConnectionFactory factory(String url) {
+            return factories.apply(url);
+        }
+
+        @Override
+        public void close() throws IOException {
+            try {
+                stop.close();
+            } catch (Exception e) {
+                throw new IOException("the broker does not stop", e);
+            }
+        }
+    }
+
+    private Brokers() {}
+
+    static Broker corduroy() throws Exception {
+        int port = LocalPorts.reserve();
+        Node node = Node.start(NodeConfig.parse("rules", """
+                destinations:
+                  rules:
+                    - match: "queue:limited.*"
+                      max-deliveries: 2
+                      redelivery-delay: 100ms
+                      dead-letter-queue: dead
+                      expiry-queue: expired
+                """)
+                .withAssignment("listen.address=127.0.0.1:" + port)
+                .withAssignment("log.segment-size=8MiB")
+                .withAssignment("node.partitions=2"));
+        node.listen();
+        return new Running(port, CorduroyConnectionFactory::new, node);
+    }
+
+    static Broker classic(Path directory) throws Exception {
+        SharedDeadLetterStrategy dead = new SharedDeadLetterStrategy();
+        dead.setDeadLetterQueue(new ActiveMQQueue("dead"));
+        PolicyEntry limited = new PolicyEntry();
+        limited.setQueue("limited.*");
+        limited.setDeadLetterStrategy(dead);
+        PolicyEntry others = new PolicyEntry();
+        others.setPrioritizedMessages(true);
+        PolicyMap policies = new PolicyMap();
+        policies.setPolicyEntries(List.of(limited));
+        policies.setDefaultEntry(others);
+
+        int port = LocalPorts.reserve();
+        BrokerService classic = new BrokerService();
+        classic.setBrokerName("features");
+        classic.setPersistent(false);
+        classic.setUseJmx(false);
+        classic.setSchedulerSupport(true);
+        classic.setDestinationPolicy(policies);
+        classic.setDataDirectoryFile(directory.toFile());
+        classic.addConnector("tcp://127.0.0.1:" + port);
+        classic.start();
+        return new Running(port, org.apache.activemq.ActiveMQConnectionFactory::new, classic::stop);
+    }
+
+    static Broker artemis(Path directory) throws Exception {
+        int port = LocalPorts.reserve();
+        ConfigurationImpl configuration = new ConfigurationImpl();
+        configuration.setBrokerInstance(directory.toFile());
+        configuration
+                .setSecurityEnabled(false)
+                .setPersistenceEnabled(false)
+                .setJMXManagementEnabled(false)
+                .setMessageExpiryScanPeriod(100)
+                .addAcceptorConfiguration("tcp", "tcp://127.0.0.1:" + port)
+                .addAddressSetting(
+                        "limited.*",
+                        new AddressSettings()
+                                .setMaxDeliveryAttempts(2)
+                                .setRedeliveryDelay(Broker.DELAY_MS)
+                                .setDeadLetterAddress(SimpleString.of("dead"))
+                                .setExpiryAddress(SimpleString.of("expired")));
+        EmbeddedActiveMQ artemis =
+                new EmbeddedActiveMQ().setConfiguration(configuration).start();
+        return new Running(port, ActiveMQConnectionFactory::new, artemis::stop);
+    }
+}

@@ -1,0 +1,13 @@
+package io.corduroy.features;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+
+/** Shows that the cases describe Classic. */
+@Tag("full")
+class ClassicPeerTest extends ClassicFeatures {
+    @Override
+    Broker start(Path directory) throws Exception {
+        return Brokers.classic(directory);
+    }
+}

@@ -1,0 +1,5 @@
+/** The features that docs/migration.md lists. Those that work are tested on Corduroy and on the broker that defines them. */
+@NullMarked
+package io.corduroy.features;
+
+import org.jspecify.annotations.NullMarked;
