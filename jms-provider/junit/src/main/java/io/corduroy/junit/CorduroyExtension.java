@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -23,7 +25,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * Runs an embedded broker on a temporary directory: one per test if registered in an instance field, one per class if in a static
- * field or with {@code ExtendWith}. Test methods may take a connection factory or this extension as a parameter.
+ * field or with {@code ExtendWith}. Classes that inherit a static field and run in parallel share one broker, which stops when the
+ * last of them ends. Test methods may take a connection factory or this extension as a parameter.
  *
  * <pre>
  * &#64;RegisterExtension
@@ -37,17 +40,20 @@ public final class CorduroyExtension implements BeforeAllCallback, BeforeEachCal
 
     private volatile @Nullable Running running;
 
+    /** The classes and tests that use the broker; guarded by this. */
+    private final Set<Lease> leases = new HashSet<>();
+
     private record Running(ControlledBroker broker, Path directory) {}
 
     /**
-     * JUnit closes stored resources after the callbacks of all extensions, so Spring can close its connections while the broker
-     * still runs.
+     * Keeps the broker running for one class or test. JUnit closes stored resources after the callbacks of all extensions, so
+     * Spring can close its connections while the broker still runs.
      */
     @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource
-    private final class Shutdown implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+    private final class Lease implements AutoCloseable, ExtensionContext.Store.CloseableResource {
         @Override
         public void close() throws IOException {
-            stop();
+            release(this);
         }
     }
 
@@ -118,12 +124,12 @@ public final class CorduroyExtension implements BeforeAllCallback, BeforeEachCal
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
-        startUnlessRunning(context);
+        acquire(context);
     }
 
     @Override
     public void beforeEach(ExtensionContext context) throws IOException {
-        startUnlessRunning(context);
+        acquire(context);
     }
 
     @Override
@@ -142,23 +148,29 @@ public final class CorduroyExtension implements BeforeAllCallback, BeforeEachCal
         return parameter.getParameter().getType() == CorduroyExtension.class ? this : connectionFactory();
     }
 
-    private synchronized void startUnlessRunning(ExtensionContext context) throws IOException {
-        if (running != null) {
-            return;
+    private synchronized void acquire(ExtensionContext context) throws IOException {
+        if (running == null) {
+            running = start();
         }
+        Lease lease = new Lease();
+        leases.add(lease);
+        context.getStore(ExtensionContext.Namespace.create(this)).put(lease, lease);
+    }
+
+    private Running start() throws IOException {
         Path directory = Files.createTempDirectory("corduroy-junit-");
         try {
-            running = new Running(ControlledBroker.start(directory, settings), directory);
-            context.getStore(ExtensionContext.Namespace.create(this)).put(Shutdown.class, new Shutdown());
+            return new Running(ControlledBroker.start(directory, settings), directory);
         } catch (IOException | RuntimeException e) {
             delete(directory);
             throw e;
         }
     }
 
-    private synchronized void stop() throws IOException {
+    private synchronized void release(Lease lease) throws IOException {
+        leases.remove(lease);
         Running present = running;
-        if (present != null) {
+        if (present != null && leases.isEmpty()) {
             running = null;
             present.broker().close();
             delete(present.directory());
