@@ -74,6 +74,11 @@ class WalkthroughTest {
     }
 
     @Test
+    void theRequestReplyExampleRunsAsWritten() throws Exception {
+        run(saveSnippet("docs/request-reply.md", "Quotes.java"), Map.of());
+    }
+
+    @Test
     void theSecurityStepsRunAsWritten() throws Exception {
         assertThat(follow("docs/security.md")).startsWith("corduroy+ssl:");
     }
@@ -141,9 +146,14 @@ class WalkthroughTest {
     }
 
     private Step saveSnippet() throws IOException {
-        Page readme = Page.named("README.md");
-        Files.writeString(folder.resolve("Hello.java"), readme.blocks("java").get(0));
-        return steps(readme).get(0);
+        return saveSnippet("README.md", "Hello.java");
+    }
+
+    /** Saves a page's first program and returns the command that runs it. */
+    private Step saveSnippet(String name, String file) throws IOException {
+        Page page = Page.named(name);
+        Files.writeString(folder.resolve(file), page.blocks("java").get(0));
+        return steps(page).get(0);
     }
 
     private static List<Step> steps(Page page) {
