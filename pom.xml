@@ -59,6 +59,7 @@
         <async-profiler.version>4.6</async-profiler.version>
 
         <!-- What we test with. -->
+        <spring-boot2.version>2.7.18</spring-boot2.version>
         <junit.version>5.14.1</junit.version>
         <assertj.version>3.27.7</assertj.version>
         <mockito.version>5.21.0</mockito.version>

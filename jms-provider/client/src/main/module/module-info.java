@@ -12,8 +12,12 @@ module io.corduroy.client {
 
     exports io.corduroy.client;
     exports io.corduroy.client.compression;
+    exports io.corduroy.client.config to
+            io.corduroy.spring;
     exports io.corduroy.client.jndi;
     exports io.corduroy.client.message;
+    exports io.corduroy.client.url to
+            io.corduroy.spring;
 
     uses io.corduroy.protocol.EmbeddedNodes;
 }

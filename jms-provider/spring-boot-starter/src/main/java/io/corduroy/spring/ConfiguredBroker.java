@@ -1,15 +1,20 @@
 package io.corduroy.spring;
 
+import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.EmbeddedNodes;
 import io.corduroy.server.EmbeddedBroker;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import jakarta.jms.Connection;
+import jakarta.jms.InvalidDestinationException;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,12 +31,12 @@ final class ConfiguredBroker implements AutoCloseable, MeterBinder {
     /** Present if the configured URL names an embedded broker. */
     private final Optional<EmbeddedNodes.Share> shared;
 
-    ConfiguredBroker(CorduroyProperties properties) throws IOException, JMSException {
+    private ConfiguredBroker(CorduroyProperties properties) throws IOException, JMSException {
         this.properties = properties;
         CorduroyProperties.Embedded embedded = properties.embedded();
         String configured = properties.url();
         if (configured == null) {
-            own = Optional.of(start(embedded));
+            own = Optional.of(startEmbedded(embedded));
             shared = Optional.empty();
             url = own.get().url();
         } else {
@@ -44,31 +49,65 @@ final class ConfiguredBroker implements AutoCloseable, MeterBinder {
         }
     }
 
-    private static EmbeddedBroker start(CorduroyProperties.Embedded embedded) throws IOException {
+    /** Starts the embedded broker, if any, and creates the declared destinations. */
+    static ConfiguredBroker start(BootKeys configuration) throws IOException, JMSException {
+        ConfiguredBroker broker = new ConfiguredBroker(configuration.properties());
+        try {
+            broker.configure(new CorduroyConnectionFactory()); // rejects an invalid option
+            broker.create(configuration.queues(), AdminVerb.QUEUE_CREATE, AdminVerb.QUEUE_STAT);
+            broker.create(configuration.topics(), AdminVerb.TOPIC_CREATE, AdminVerb.TOPIC_STAT);
+            return broker;
+        } catch (JMSException | RuntimeException e) {
+            broker.close();
+            throw e;
+        }
+    }
+
+    private void create(List<String> names, AdminVerb create, AdminVerb stat) throws JMSException {
+        if (names.isEmpty()) {
+            return;
+        }
+        try (AdminConnection admin = (AdminConnection) connectSeparately()) {
+            for (String name : names) {
+                try {
+                    admin.administer(stat, Map.of("name", name));
+                } catch (InvalidDestinationException missing) {
+                    admin.administer(create, Map.of("name", name));
+                }
+            }
+        }
+    }
+
+    private static EmbeddedBroker startEmbedded(CorduroyProperties.Embedded embedded) throws IOException {
         if (!embedded.enabled()) {
             throw new IllegalArgumentException("corduroy.url is required because corduroy.embedded.enabled is false");
         }
+        Map<String, String> settings = RelaxedNames.settings(embedded.settings());
         String directory = embedded.dataDirectory();
         if (directory != null) {
             return EmbeddedBroker.onDirectory(
-                    Path.of(nonBlank("corduroy.embedded.data-directory", directory)), embedded.settings());
+                    Path.of(nonBlank("corduroy.embedded.data-directory", directory)), settings);
         }
         LOG.warn("starting an in-memory broker whose messages are lost at shutdown; to keep them, set corduroy.url"
                 + " or corduroy.embedded.data-directory");
-        return EmbeddedBroker.inMemory(embedded.settings());
+        return EmbeddedBroker.inMemory(settings);
     }
 
-    private static String nonBlank(String property, String value) {
+    static String nonBlank(String property, String value) {
         if (value.isBlank()) {
             throw new IllegalArgumentException(property + " is empty; give it a value or remove it");
         }
         return value.strip();
     }
 
+    CorduroyProperties.Pool pool() {
+        return properties.pool();
+    }
+
     /** Applies the URL, the options and the credentials. */
     <F extends CorduroyConnectionFactory> F configure(F factory) {
         factory.setUrl(url);
-        properties.options().forEach(factory::setOption);
+        RelaxedNames.options(properties.options()).forEach(factory::setOption);
         if (!factory.hasOption("routing")) {
             factory.setOption("routing", "true");
         }
@@ -79,14 +118,18 @@ final class ConfiguredBroker implements AutoCloseable, MeterBinder {
 
     /** Connects and authenticates on a new link: a cached connection looks healthy while it is reconnecting. */
     void probe() throws JMSException {
+        try (Connection connection = connectSeparately()) {
+            connection.start();
+        }
+    }
+
+    private Connection connectSeparately() throws JMSException {
         CorduroyConnectionFactory factory = configure(new CorduroyConnectionFactory());
         factory.setClientID("");
         factory.setSharedLink(false);
         factory.setReconnectTimeoutMs(0);
         factory.setOption("connectAttempts", "1");
-        try (Connection connection = factory.createConnection()) {
-            connection.start();
-        }
+        return factory.createConnection();
     }
 
     @Override

@@ -3,15 +3,14 @@ package io.corduroy.spring;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import java.io.IOException;
-import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
-import org.springframework.core.env.Environment;
-import org.springframework.core.io.ResourceLoader;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -46,20 +45,17 @@ public class CorduroyAutoConfiguration {
     static final String BOOT3_JMS = "org.springframework.boot.autoconfigure.jms.JmsAutoConfiguration";
     static final String BOOT4_JMS = "org.springframework.boot.jms.autoconfigure.JmsAutoConfiguration";
 
+    /** Never lazy, so that a refused configuration fails the start and not the first send. */
     @Bean
-    ConfiguredBroker corduroyBroker(CorduroyProperties properties, Environment environment, ResourceLoader resources)
+    @Lazy(false)
+    ConfiguredBroker corduroyBroker(CorduroyProperties properties, ApplicationContext context)
             throws IOException, JMSException {
-        if (Stream.of(BOOT3_JMS, BOOT4_JMS).noneMatch(name -> ClassUtils.isPresent(name, resources.getClassLoader()))) {
+        if (Stream.of(BOOT3_JMS, BOOT4_JMS).noneMatch(name -> ClassUtils.isPresent(name, context.getClassLoader()))) {
             throw new IllegalStateException(
                     "Spring Boot's JMS support is missing, so @JmsListener methods would never be called;"
                             + " on Boot 4, add the dependency org.springframework.boot:spring-boot-starter-jms");
         }
-        for (String leftover : List.of("spring.artemis.broker-url", "spring.activemq.broker-url")) {
-            if (properties.url() == null && environment.containsProperty(leftover)) {
-                throw new IllegalArgumentException(leftover + " does not configure Corduroy; rename it to corduroy.url,"
-                        + " or remove it to use an embedded broker");
-            }
-        }
-        return new ConfiguredBroker(properties);
+        BootBeans.requireNone(context);
+        return ConfiguredBroker.start(BootKeys.apply(properties, context.getEnvironment()));
     }
 }

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param url Broker URL, such as corduroy://host:9750. Without it, an embedded broker runs as long as the application context.
  * @param user User name.
  * @param password Password.
- * @param options Client options by their names in the URL, such as prefetch. They override the URL's.
+ * @param options Client options by their names in the URL, such as prefetch, in any case and with or without hyphens. They override the URL's.
  * @param embedded The broker that runs if no URL is set.
  * @param pool Connection pooling.
  */

@@ -22,10 +22,9 @@ class XaConfiguration {
 
     @Primary
     @Bean({"jmsConnectionFactory", "xaJmsConnectionFactory"})
-    ConnectionFactory jmsConnectionFactory(
-            ConfiguredBroker broker, CorduroyProperties properties, XAConnectionFactoryWrapper wrapper)
+    ConnectionFactory jmsConnectionFactory(ConfiguredBroker broker, XAConnectionFactoryWrapper wrapper)
             throws Exception {
-        if (properties.pool().enabled()) {
+        if (broker.pool().enabled()) {
             LOG.warn("corduroy.pool.* is ignored with JTA; configure the pool of the transaction manager's starter");
         }
         return wrapper.wrapConnectionFactory(broker.configure(new CorduroyXAConnectionFactory()));

@@ -81,6 +81,17 @@ class ExamplesTest {
         assertRunsOnBoot(example, List.of(REDELIVERED, "health: UP"), EMBEDDED, "broker metrics: true");
         assertThat(example.run("-jar", JAR, "--corduroy.pool.enabled=true", "--corduroy.embedded.data-directory=data"))
                 .contains(REDELIVERED);
+        assertThat(example.run(
+                        "-jar",
+                        JAR,
+                        "--spring.artemis.mode=embedded",
+                        "--spring.artemis.pool.enabled=true",
+                        "--spring.artemis.embedded.queues=orders",
+                        "--spring.artemis.embedded.persistent=true",
+                        "--spring.artemis.embedded.data-directory=moved",
+                        "--spring.activemq.send-timeout=1m"))
+                .contains(REDELIVERED, "directory=" + example.directory().resolve("moved"))
+                .contains("spring.activemq.send-timeout sets corduroy.options.sendTimeoutMs");
     }
 
     @Test
@@ -106,6 +117,19 @@ class ExamplesTest {
                 Example.build("camel", repository),
                 List.of("temporary: confirmed order 1", "shared: confirmed order 2"),
                 EMBEDDED);
+    }
+
+    @Test
+    @Tag("full")
+    void quarkus() throws Exception {
+        Example example = Example.build("quarkus", repository);
+        String jar = "target/quarkus-app/quarkus-run.jar";
+
+        assertThat(example.run("-jar", jar)).contains(REDELIVERED, EMBEDDED).doesNotContain(LINKAGE_PROBLEMS);
+        assertThat(example.run("-Dcorduroy.url=" + url, "-jar", jar))
+                .contains(REDELIVERED)
+                .doesNotContain(EMBEDDED)
+                .doesNotContain(LINKAGE_PROBLEMS);
     }
 
     @Test

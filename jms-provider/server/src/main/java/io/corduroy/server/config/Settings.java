@@ -511,7 +511,7 @@ public final class Settings {
             METRICS_MAX_DESTINATIONS);
 
     /** All of them, in order. */
-    static final List<Setting<?>> ALL = Stream.of(
+    public static final List<Setting<?>> ALL = Stream.of(
                     BEFORE_CLUSTER_TLS, CLUSTER_TLS.all(), BEFORE_DESTINATIONS, OF_DESTINATIONS, AFTER_DESTINATIONS)
             .<Setting<?>>flatMap(List::stream)
             .toList();
