@@ -4,7 +4,6 @@ import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
-import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
@@ -38,15 +37,12 @@ public final class Transactions {
     private final Journal journal;
     private final InDoubtTransactions inDoubt;
     private final TransactionCoordinator decider;
-    private final Redelivery redelivery;
-    private long firstIdOfEpoch;
+    final TransactionReturns returns;
     private long nextId;
     /** Those that an earlier epoch left open, until they are decided. */
     private final NumberMap<TransactionDraft> earlier = new NumberMap<>();
     /** Whose commit is decided and not yet applied. */
     private final NumberMap<TransactionDraft> committing = new NumberMap<>();
-    /** Of an earlier epoch, whose rollback is not yet applied and returns their messages to the client. */
-    private final NumberMap<TransactionDraft> rollingBack = new NumberMap<>();
 
     public Transactions(
             int partition,
@@ -60,12 +56,12 @@ public final class Transactions {
         this.journal = journal;
         this.inDoubt = inDoubt;
         this.decider = decider;
-        this.redelivery = redelivery;
+        this.returns = new TransactionReturns(state, journal, redelivery);
     }
 
     public void onEpochStarted() {
         nextId = state.nextTransaction();
-        firstIdOfEpoch = nextId;
+        returns.onEpochStarted(nextId);
         state.transactions().forEach(open -> {
             TransactionDraft draft = TransactionDraft.of(open);
             if (draft.branch != null) {
@@ -210,15 +206,7 @@ public final class Transactions {
      * transaction was rolled back before the client claimed it.
      */
     public boolean isReturningUnclaimed(AttachedClient client, Subscription subscription, int lane, long sequence) {
-        boolean[] found = new boolean[1];
-        rollingBack.forEach(draft -> {
-            Transaction open = state.transactions().get(draft.id);
-            found[0] |= open != null
-                    && open.client() == client.client
-                    && open.acknowledges(subscription, lane, sequence)
-                    && !draft.hasAcknowledged(subscription, lane, sequence);
-        });
-        return found[0];
+        return returns.isReturningUnclaimed(client, subscription, lane, sequence);
     }
 
     /** A client is forgotten, and with it what it had under way: should it come back after all, that is not found any more. */
@@ -372,7 +360,7 @@ public final class Transactions {
         if (draft == null) {
             answerOutcome(client, command.sessionId(), command.transaction(), command.requestId());
         } else if (draft.prepared) {
-            settleFormer(client, draft);
+            returns.settleFormer(client, draft);
             journal.doneWhenApplied(client.link, command.requestId());
         } else if (!isWhole(draft, command.sends(), command.acknowledgments())) {
             refuseIncomplete(client, session, draft, command.sends(), command.acknowledgments(), command.requestId());
@@ -451,7 +439,7 @@ public final class Transactions {
             inDoubt.giveUp(draft);
             decided(session, draft);
             if (!draft.waits()) {
-                leaveFormer(client, draft);
+                returns.leaveFormer(client, draft);
             }
             return;
         }
@@ -459,59 +447,7 @@ public final class Transactions {
         earlier.remove(draft.id);
         draft.holder.giveUp();
         decided(session, draft);
-        holdAgain(client, draft);
-    }
-
-    /** The session will release what it had acknowledged, though this partition returns it by itself, maybe before that. */
-    private static void leaveFormer(AttachedClient client, TransactionDraft draft) {
-        for (TransactionDraft.HeldBefore each : draft.acknowledged) {
-            Consumer consumer = client.consumers.get(each.consumerId());
-            SubscriptionDelivery delivery = consumer == null ? null : consumer.delivery();
-            if (consumer != null && delivery != null && delivery.subscription() == each.subscription()) {
-                LaneRange range = each.range();
-                for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
-                    consumer.addFormer(range.lane(), s);
-                }
-                delivery.recallBehind(consumer, List.of(range));
-            }
-        }
-    }
-
-    /** A session that asks again hears that this is prepared. Of work in a branch it has nothing then, though it has just claimed it. */
-    void settleFormer(AttachedClient client, TransactionDraft draft) {
-        draft.acknowledged.forEach(each -> settleFormer(client, each.subscription(), each.range()));
-        Transaction open = state.transactions().get(draft.id);
-        if (open != null) { // what an earlier epoch left is known from there only
-            open.forEachAcknowledged((number, range) -> settleFormer(client, state.subscription(number), range));
-        }
-    }
-
-    private static void settleFormer(AttachedClient client, @Nullable Subscription subscription, LaneRange range) {
-        client.consumers.forEach(consumer -> {
-            SubscriptionDelivery delivery = consumer.delivery();
-            if (delivery != null && delivery.subscription() == subscription) {
-                consumer.settleFormer(List.of(range));
-            }
-        });
-    }
-
-    private void holdAgain(AttachedClient client, TransactionDraft draft) {
-        if (draft.id < firstIdOfEpoch) {
-            rollingBack.put(draft.id, draft);
-            journal.whenApplied(() -> rollingBack.remove(draft.id));
-        }
-        for (TransactionDraft.HeldBefore each : draft.acknowledged) {
-            Consumer open = client.consumers.get(each.consumerId());
-            Consumer holder = open == null ? client.stale.get(each.consumerId()) : open;
-            SubscriptionDelivery delivery = holder == null ? null : holder.delivery();
-            if (holder == null || delivery == null || delivery.subscription() != each.subscription()) {
-                returnAcknowledged(draft, each); // its consumer is gone, and nobody will release it
-                continue;
-            }
-            for (long s = each.range().firstSequence(); s <= each.range().lastSequence(); s++) {
-                delivery.hold(holder, each.range().lane(), s);
-            }
-        }
+        returns.holdAgain(client, draft);
     }
 
     // What other partitions say
@@ -563,9 +499,9 @@ public final class Transactions {
         onRollingBack(part.draft);
         decided(client, part.draft);
         if (client != null && !part.givenUp) {
-            holdAgain(client, part.draft);
+            returns.holdAgain(client, part.draft);
         } else {
-            returnOnceDecided(part.draft);
+            returns.returnOnceDecided(part.draft);
         }
         inDoubt.onDecided(part);
     }
@@ -574,33 +510,6 @@ public final class Transactions {
         earlier.remove(draft.id);
         draft.holder.giveUp();
         inDoubt.onEnding(draft);
-    }
-
-    /**
-     * Returns what a prepared transaction had acknowledged. A NON_PERSISTENT message has no record, so it waits until the rollback is
-     * applied: the rollback may be lost with this leader, and the redelivery must not overtake the response to the prepare, on
-     * which the client forgets the message.
-     */
-    void returnOnceDecided(TransactionDraft draft) {
-        for (TransactionDraft.HeldBefore each : draft.acknowledged) {
-            if (each.isVolatile()) {
-                journal.whenApplied(() -> returnAcknowledged(draft, each));
-            } else {
-                returnAcknowledged(draft, each);
-            }
-        }
-    }
-
-    /** What an application saw comes back counted; nobody gets it before the record that counts is applied. */
-    private void returnAcknowledged(TransactionDraft draft, TransactionDraft.HeldBefore held) {
-        if (!held.subscription().isDeleted()) {
-            redelivery.release(
-                    held.subscription(),
-                    held.redelivery(),
-                    List.of(held.range()),
-                    each -> each.sessionName().client().equals(draft.name.instance())
-                            && (each.id() == held.consumerId() || each.session() == draft.name.session()));
-        }
     }
 
     /** The durable part is visible: now the rest. */

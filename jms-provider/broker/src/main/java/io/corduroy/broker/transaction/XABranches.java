@@ -158,7 +158,7 @@ public final class XABranches {
 
     private void answerAgain(AttachedClient client, PrepareBranch command, TransactionDraft draft) {
         if (command.branch().equals(draft.branch)) {
-            transactions.settleFormer(client, draft);
+            transactions.returns.settleFormer(client, draft);
             journal.doneWhenApplied(client.link, command.requestId());
         } else {
             String text = "transaction " + draft.number + " is prepared already, and not under " + command.branch();
@@ -240,7 +240,7 @@ public final class XABranches {
             transactions.onCommitting(part.draft);
         } else {
             transactions.onRollingBack(part.draft);
-            transactions.returnOnceDecided(part.draft);
+            transactions.returns.returnOnceDecided(part.draft);
             journal.whenApplied(() -> part.draft.others.forEach(other -> decider.tell(other, part.draft.name, false)));
         }
         Transactions.decided(clients.find(part.draft.name.instance()), part.draft);

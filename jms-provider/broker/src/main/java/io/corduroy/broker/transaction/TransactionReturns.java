@@ -1,0 +1,127 @@
+package io.corduroy.broker.transaction;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.attachment.TransactionDraft;
+import io.corduroy.broker.delivery.Consumer;
+import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.broker.state.Transaction;
+import io.corduroy.broker.timer.Redelivery;
+import io.corduroy.protocol.LaneRange;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the messages that a transaction acknowledged back to their consumers or subscriptions when it does not commit. */
+final class TransactionReturns {
+    private final PartitionState state;
+    private final Journal journal;
+    private final Redelivery redelivery;
+    private long firstIdOfEpoch;
+
+    /** Of an earlier epoch, whose rollback is not yet applied and returns their messages to the client. */
+    private final NumberMap<TransactionDraft> rollingBack = new NumberMap<>();
+
+    TransactionReturns(PartitionState state, Journal journal, Redelivery redelivery) {
+        this.state = state;
+        this.journal = journal;
+        this.redelivery = redelivery;
+    }
+
+    void onEpochStarted(long firstId) {
+        firstIdOfEpoch = firstId;
+    }
+
+    boolean isReturningUnclaimed(AttachedClient client, Subscription subscription, int lane, long sequence) {
+        boolean[] found = new boolean[1];
+        rollingBack.forEach(draft -> {
+            Transaction open = state.transactions().get(draft.id);
+            found[0] |= open != null
+                    && open.client() == client.client
+                    && open.acknowledges(subscription, lane, sequence)
+                    && !draft.hasAcknowledged(subscription, lane, sequence);
+        });
+        return found[0];
+    }
+
+    /** The session will release what it had acknowledged, though this partition returns it by itself, maybe before that. */
+    void leaveFormer(AttachedClient client, TransactionDraft draft) {
+        for (TransactionDraft.HeldBefore each : draft.acknowledged) {
+            Consumer consumer = client.consumers.get(each.consumerId());
+            SubscriptionDelivery delivery = consumer == null ? null : consumer.delivery();
+            if (consumer != null && delivery != null && delivery.subscription() == each.subscription()) {
+                LaneRange range = each.range();
+                for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
+                    consumer.addFormer(range.lane(), s);
+                }
+                delivery.recallBehind(consumer, List.of(range));
+            }
+        }
+    }
+
+    /** A session that asks again hears that this is prepared. Of work in a branch it has nothing then, though it has just claimed it. */
+    void settleFormer(AttachedClient client, TransactionDraft draft) {
+        draft.acknowledged.forEach(each -> settleFormer(client, each.subscription(), each.range()));
+        Transaction open = state.transactions().get(draft.id);
+        if (open != null) { // what an earlier epoch left is known from there only
+            open.forEachAcknowledged((number, range) -> settleFormer(client, state.subscription(number), range));
+        }
+    }
+
+    private static void settleFormer(AttachedClient client, @Nullable Subscription subscription, LaneRange range) {
+        client.consumers.forEach(consumer -> {
+            SubscriptionDelivery delivery = consumer.delivery();
+            if (delivery != null && delivery.subscription() == subscription) {
+                consumer.settleFormer(List.of(range));
+            }
+        });
+    }
+
+    void holdAgain(AttachedClient client, TransactionDraft draft) {
+        if (draft.id < firstIdOfEpoch) {
+            rollingBack.put(draft.id, draft);
+            journal.whenApplied(() -> rollingBack.remove(draft.id));
+        }
+        for (TransactionDraft.HeldBefore each : draft.acknowledged) {
+            Consumer open = client.consumers.get(each.consumerId());
+            Consumer holder = open == null ? client.stale.get(each.consumerId()) : open;
+            SubscriptionDelivery delivery = holder == null ? null : holder.delivery();
+            if (holder == null || delivery == null || delivery.subscription() != each.subscription()) {
+                returnAcknowledged(draft, each); // its consumer is gone, and nobody will release it
+                continue;
+            }
+            for (long s = each.range().firstSequence(); s <= each.range().lastSequence(); s++) {
+                delivery.hold(holder, each.range().lane(), s);
+            }
+        }
+    }
+
+    /**
+     * Returns what a prepared transaction had acknowledged. A NON_PERSISTENT message has no record, so it waits until the rollback is
+     * applied: the rollback may be lost with this leader, and the redelivery must not overtake the response to the prepare, on
+     * which the client forgets the message.
+     */
+    void returnOnceDecided(TransactionDraft draft) {
+        for (TransactionDraft.HeldBefore each : draft.acknowledged) {
+            if (each.isVolatile()) {
+                journal.whenApplied(() -> returnAcknowledged(draft, each));
+            } else {
+                returnAcknowledged(draft, each);
+            }
+        }
+    }
+
+    /** What an application saw comes back counted; nobody gets it before the record that counts is applied. */
+    private void returnAcknowledged(TransactionDraft draft, TransactionDraft.HeldBefore held) {
+        if (!held.subscription().isDeleted()) {
+            redelivery.release(
+                    held.subscription(),
+                    held.redelivery(),
+                    List.of(held.range()),
+                    each -> each.sessionName().client().equals(draft.name.instance())
+                            && (each.id() == held.consumerId() || each.session() == draft.name.session()));
+        }
+    }
+}
