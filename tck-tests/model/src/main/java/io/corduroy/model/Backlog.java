@@ -16,6 +16,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,9 @@ final class Backlog {
 
         @Nullable
         Session holder;
+
+        @Nullable
+        Consumer receiver;
 
         @Nullable
         Session returnedBy;
@@ -213,6 +217,7 @@ final class Backlog {
         waiting.remove(copy);
         held.computeIfAbsent(session, absent -> new ArrayList<>()).add(copy);
         copy.holder = session;
+        copy.receiver = consumer;
         copy.count = count;
         return copy.sent;
     }
@@ -327,7 +332,7 @@ final class Backlog {
     }
 
     void acknowledge(Session session) {
-        settle(session).forEach(this::remove);
+        settle(session, any -> true).forEach(this::remove);
     }
 
     void acknowledge(Session session, int id) {
@@ -354,9 +359,18 @@ final class Backlog {
 
     /** Returns what a session holds: by a rollback at the given time, or by its close. */
     void release(Session session, long nowMs) {
+        release(session, any -> true, nowMs);
+    }
+
+    void release(Consumer consumer, long nowMs) {
+        release(consumer.session, copy -> copy.receiver == consumer, nowMs);
+    }
+
+    private void release(Session session, Predicate<Copy> which, long nowMs) {
         Redelivery redelivery = source.kind() == Kind.READER ? Redelivery.IMMEDIATE : model.history.redelivery();
-        for (Copy copy : settle(session)) {
+        for (Copy copy : settle(session, which)) {
             copy.holder = null;
+            copy.uncounted |= session.uncounted;
             copy.returnedBy = session;
             copy.waitingSince = model.tick();
             copy.notBeforeMs = redelivery == Redelivery.IMMEDIATE ? 0 : nowMs + History.REDELIVERY_DELAY_MS;
@@ -377,9 +391,10 @@ final class Backlog {
         }
     }
 
-    private List<Copy> settle(Session session) {
-        List<Copy> settled = held.getOrDefault(session, List.of());
-        held.remove(session);
+    private List<Copy> settle(Session session, Predicate<Copy> which) {
+        List<Copy> all = held.getOrDefault(session, new ArrayList<>());
+        List<Copy> settled = all.stream().filter(which).toList();
+        all.removeIf(which);
         settled.forEach(this::onSettled);
         return settled;
     }

@@ -14,6 +14,8 @@ enum Deviation {
     PREFETCH_WHILE_STOPPED,
     /** A recovery counts the oldest prefetched message as delivered. With priorities, automatic listeners do not fail. */
     RECOVER_COUNTS_PREFETCH,
+    /** Messages that come back from individual acknowledgment are not counted as delivered. */
+    INDIVIDUAL_UNCOUNTED,
     /** A redelivery delay applies to prefetched messages too, so later ones pass them. */
     DELAY_HOLDS_PREFETCH,
     /** Among competing consumers, a group passes earlier messages outside it. */

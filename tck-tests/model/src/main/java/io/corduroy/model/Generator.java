@@ -22,12 +22,16 @@ final class Generator {
     private static final List<String> TOPICS = List.of("a.x", "a.y", "b.x", "b.y");
 
     private final SplittableRandom random;
+    /** Apart from the other draws, so that a seed has the same steps in either mode. */
+    private final SplittableRandom individual;
+
     private final List<Source> sources = new ArrayList<>();
     private final List<Client> clients = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
 
     private Generator(long seed) {
         random = new SplittableRandom(seed);
+        individual = new SplittableRandom(~seed);
     }
 
     static History history(long seed) {
@@ -102,7 +106,8 @@ final class Generator {
             if (i == 0 && !clients.isEmpty() && oneIn(4) && join(source)) {
                 continue;
             }
-            Mode mode = any(Mode.values());
+            Mode mode = any(Mode.AUTO, Mode.DUPS_OK, Mode.CLIENT, Mode.TRANSACTED, Mode.XA);
+            mode = mode == Mode.CLIENT && individual.nextBoolean() ? Mode.INDIVIDUAL : mode;
             // The specification has no XA listener outside a container, and a stream reader has no XA.
             mode = mode == Mode.XA && kind == Kind.READER ? Mode.TRANSACTED : mode;
             boolean listens = mode != Mode.XA && random.nextInt(5) < 2;

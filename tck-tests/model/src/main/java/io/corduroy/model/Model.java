@@ -23,6 +23,9 @@ final class Model {
     static final class Session {
         final String name;
         final long bit;
+        /** Set where {@link Deviation#INDIVIDUAL_UNCOUNTED} applies. */
+        boolean uncounted;
+
         boolean running;
         boolean closing;
         long stoppedAt;
@@ -190,6 +193,11 @@ final class Model {
     /** Before a rollback, a recovery, or an exception in a listener that acknowledges automatically. */
     synchronized void rollBack(Session session, long nowMs) {
         backlogs.values().forEach(backlog -> backlog.release(session, nowMs));
+    }
+
+    /** Before an exception in a listener that returns only the messages of its consumer. */
+    synchronized void rollBack(Consumer consumer, long nowMs) {
+        consumer.backlog.release(consumer, nowMs);
     }
 
     /** Before a broker is stopped or killed. */

@@ -32,6 +32,9 @@ final class Receiver {
     /** A message that individual acknowledgment has not settled. */
     private record Held(Model.Consumer consumer, int id, Message message) {}
 
+    /** In this mode, an exception in a listener returns only what its own consumer has received. */
+    private static final int CLASSIC_INDIVIDUAL = 4;
+
     final Model.Session session;
     private final Driver driver;
     private final Model model;
@@ -56,6 +59,7 @@ final class Receiver {
         model = driver.model;
         script = new SplittableRandom(seed);
         session = model.connect(name);
+        session.uncounted = client.mode() == Mode.INDIVIDUAL && driver.deviates(Deviation.INDIVIDUAL_UNCOUNTED);
         boolean named = client.sources().stream().anyMatch(source -> source.kind() == Kind.DURABLE);
         String clientId = named ? driver.names.prefix() + "-" + name : null;
         work = new Work(
@@ -109,6 +113,8 @@ final class Receiver {
         model.closing(session, modelled, withConnection);
         if (withConnection) {
             work.connection.close();
+        } else if (client.mode() == Mode.INDIVIDUAL) {
+            closeAndReturn();
         } else {
             for (MessageConsumer consumer : consumers) {
                 consumer.close();
@@ -118,6 +124,22 @@ final class Receiver {
         consumers.clear();
         modelled.clear();
         failing.release(excluded ? 1 : 0);
+    }
+
+    /** In individual mode, closing a consumer returns what it has received. Listeners pause, because they acknowledge. */
+    private void closeAndReturn() throws JMSException {
+        boolean pause = started && client.listens();
+        if (pause) {
+            work.connection.stop();
+        }
+        held.clear();
+        model.rollBack(session, 0);
+        for (MessageConsumer consumer : consumers) {
+            consumer.close();
+        }
+        if (pause) {
+            work.connection.start();
+        }
     }
 
     /** The rollback after an exception is invisible if its message goes to a competitor, hence the timeout. */
@@ -217,7 +239,11 @@ final class Receiver {
             judge(consumer, message);
             if (throwing) {
                 driver.trace.add(session.name + " throws");
-                if (recoversOnReturn) {
+                if (client.mode() == Mode.INDIVIDUAL
+                        && driver.provider.individualMode(driver.history) == CLASSIC_INDIVIDUAL) {
+                    held.removeIf(each -> each.consumer() == consumer);
+                    model.rollBack(consumer, System.currentTimeMillis());
+                } else if (recoversOnReturn) {
                     announceRollback();
                 }
             } else if (automatic && !fails) {

@@ -71,6 +71,7 @@ final class Artemis implements Provider {
                 Deviation.GROUP_BLOCKS_OTHERS,
                 Deviation.SHARED_ENDS_LATE,
                 Deviation.RECOVER_COUNTS_PREFETCH,
+                Deviation.INDIVIDUAL_UNCOUNTED,
                 Deviation.DELAY_HOLDS_PREFETCH,
                 Deviation.ROLLBACK_RACES_STOP,
                 Deviation.ROLLBACK_BLOCKS_SESSION);

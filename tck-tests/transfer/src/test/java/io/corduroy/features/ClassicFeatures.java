@@ -134,6 +134,17 @@ abstract class ClassicFeatures extends CommonFeatures {
     }
 
     @Test
+    void aMessageOfAClosedConsumerCannotBeAcknowledgedIndividually() throws Exception {
+        send(queue, "1");
+        MessageConsumer consumer = session("", dialect().individualMode()).createConsumer(queue);
+        Message returned = next(consumer);
+
+        consumer.close();
+
+        assertThatThrownBy(returned::acknowledge).isInstanceOf(jakarta.jms.IllegalStateException.class);
+    }
+
+    @Test
     void aVmUrlStartsABrokerThatLaterConnectionsJoin() throws Exception {
         Session first = connect("vm://embedded?broker.persistent=false&broker.useJmx=false")
                 .createSession(false, Session.AUTO_ACKNOWLEDGE);

@@ -44,6 +44,19 @@ abstract class CommonFeatures extends FeatureFixture {
     }
 
     @Test
+    void closingAConsumerInIndividualModeReturnsItsMessages() throws Exception {
+        send(queue, "1", "2");
+        MessageConsumer consumer = session("", dialect().individualMode()).createConsumer(queue);
+        next(consumer);
+        next(consumer).acknowledge();
+
+        consumer.close();
+
+        send(queue, "end");
+        expect(session.createConsumer(queue), "1", "end");
+    }
+
+    @Test
     void anotherThreadCanAcknowledgeAListenersMessage() throws Exception {
         Session individual = session("", dialect().individualMode());
         BlockingQueue<Message> heard = new LinkedBlockingQueue<>();

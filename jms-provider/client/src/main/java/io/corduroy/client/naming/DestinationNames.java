@@ -2,7 +2,9 @@ package io.corduroy.client.naming;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationName.Kind;
+import jakarta.jms.JMSException;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves a name that an application gives as text: {@code orders}, {@code queue://orders} or a temporary name. */
 public final class DestinationNames {
@@ -27,6 +29,15 @@ public final class DestinationNames {
     public static String text(DestinationName destination) {
         String prefix = destination.kind().isQueue() ? QUEUE_PREFIX : TOPIC_PREFIX;
         return destination.name().startsWith(prefix) ? prefix + destination.name() : destination.name();
+    }
+
+    /** Checks the length of the name of a queue, topic or subscription. */
+    public static void requireName(@Nullable String name, String what) throws JMSException {
+        if (name == null || name.isEmpty() || name.length() > DestinationName.MAX_NAME_LENGTH) {
+            throw new JMSException("the name of a " + what + " is "
+                    + (name == null ? "null" : name.length() + " characters long") + ", expected 1 to "
+                    + DestinationName.MAX_NAME_LENGTH);
+        }
     }
 
     private static DestinationName resolve(String text, String prefix, Kind permanent, Kind temporary) {

@@ -339,6 +339,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         deliveries.remove(this);
         try {
             core.askToClose(deadline, (engine, completion) -> engine.closeConsumer(id, unseen, completion));
+            deliveries.seen.onConsumerClosed(id, deadline);
         } finally {
             core.unregister(id);
         }

@@ -198,7 +198,7 @@ public class CorduroySession extends SessionOverloads {
             throws JMSException {
         CorduroyMessage message = messages.messageOf(delivery, destination, body);
         if (SessionModes.isIndividual(mode)) {
-            message.setAcknowledger(new IndividualAcknowledger(this, deliveries.seen, delivery));
+            message.setAcknowledger(new IndividualAcknowledger(this, deliveries, delivery));
         }
         if (!options.jmsxProperties().names().isEmpty()) { // saves reading the clock
             message.setDeliveryValues(
@@ -227,14 +227,6 @@ public class CorduroySession extends SessionOverloads {
     public void requireOpen() throws IllegalStateException {
         if (closed.get() && !deliveries.listening.isInListener()) {
             throw new IllegalStateException("the session is closed");
-        }
-    }
-
-    static void requireName(@Nullable String name, String what) throws JMSException {
-        if (name == null || name.isEmpty() || name.length() > DestinationName.MAX_NAME_LENGTH) {
-            throw new JMSException("the name of a " + what + " is "
-                    + (name == null ? "null" : name.length() + " characters long") + ", expected 1 to "
-                    + DestinationName.MAX_NAME_LENGTH);
         }
     }
 
@@ -373,20 +365,14 @@ public class CorduroySession extends SessionOverloads {
     @Override
     public void commit() throws JMSException {
         requireTransacted("commit");
-        finishCompletions();
+        transactions.finishCompletions();
         transactions.commit(deliveries.seen.takeAll());
-    }
-
-    /** What was sent with a completion listener is done, and the listeners have returned, before the transaction ends (7.3.4). */
-    private void finishCompletions() {
-        sends.awaitAttended();
-        deliveries.listening.finishCallbacks();
     }
 
     @Override
     public void rollback() throws JMSException {
         requireTransacted("roll back");
-        finishCompletions();
+        transactions.finishCompletions();
         transactions.rollback(deliveries.seen.takeAll());
     }
 
@@ -487,7 +473,7 @@ public class CorduroySession extends SessionOverloads {
     public Queue createQueue(String name) throws JMSException {
         requireOpen();
         domain.require(MessagingDomain.QUEUES, "create queues");
-        requireName(name, "queue");
+        DestinationNames.requireName(name, "queue");
         return (Queue) CorduroyDestination.of(DestinationNames.queue(name));
     }
 
@@ -495,7 +481,7 @@ public class CorduroySession extends SessionOverloads {
     public Topic createTopic(String name) throws JMSException {
         requireOpen();
         domain.require(MessagingDomain.TOPICS, "create topics");
-        requireName(name, "topic");
+        DestinationNames.requireName(name, "topic");
         return (Topic) CorduroyDestination.of(DestinationNames.topic(name));
     }
 

@@ -186,7 +186,7 @@ public final class ServerSessionMessages {
         if (automatic) {
             finishAutomatic(loaded, returned);
         } else if (!returned && deliveries.seen.recoversAfterFailure()) {
-            deliveries.seen.giveBackAfterFailure();
+            deliveries.seen.giveBackAfterFailureOf(loaded.from().id());
         } else if (deliveries.seen.mode() != Session.SESSION_TRANSACTED) {
             loaded.from().onShown(loaded.delivery().range());
         }

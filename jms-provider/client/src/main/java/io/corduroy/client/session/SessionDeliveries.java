@@ -423,7 +423,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         if (automatic) {
             seen.onListened(consumer, delivery, returned);
         } else if (!returned && seen.recoversAfterFailure()) {
-            seen.giveBackAfterFailure();
+            seen.giveBackAfterFailureOf(consumer.id());
         }
         return true;
     }

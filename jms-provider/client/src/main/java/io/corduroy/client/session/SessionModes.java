@@ -28,6 +28,11 @@ public final class SessionModes {
         return mode == CLASSIC_INDIVIDUAL || mode == ARTEMIS_INDIVIDUAL;
     }
 
+    /** Whether an exception in a listener returns only the messages of its consumer, as in Classic. */
+    static boolean recoversOneConsumer(int mode) {
+        return mode == CLASSIC_INDIVIDUAL;
+    }
+
     /** Whether {@code JMSContext.acknowledge} takes effect. In individual mode it does in Classic, but not in Artemis. */
     static boolean acknowledgesAsAWhole(int mode) {
         return mode == Session.CLIENT_ACKNOWLEDGE || mode == CLASSIC_INDIVIDUAL;

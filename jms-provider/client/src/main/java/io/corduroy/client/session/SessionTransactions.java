@@ -110,4 +110,10 @@ public final class SessionTransactions {
             deliveries.lock.notifyAll();
         }
     }
+
+    /** What was sent with a completion listener is done, and the listeners have returned, before the transaction ends (7.3.4). */
+    void finishCompletions() {
+        sends.awaitAttended();
+        deliveries.listening.finishCallbacks();
+    }
 }

@@ -1,6 +1,7 @@
 package io.corduroy.client.session;
 
 import io.corduroy.client.CorduroyDestination;
+import io.corduroy.client.naming.DestinationNames;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.SubscriptionSpec.Kind;
 import jakarta.jms.Destination;
@@ -40,7 +41,7 @@ final class SubscriptionSpecs {
             CorduroyConnection connection, Kind kind, @Nullable Topic topic, @Nullable String name, boolean noLocal)
             throws JMSException {
         CorduroyDestination ours = CorduroyDestination.ofOurs(topic);
-        CorduroySession.requireName(name, "subscription");
+        DestinationNames.requireName(name, "subscription");
         if (kind.isDurable() && ours.destinationName().kind().isTemporary()) {
             throw new InvalidDestinationException("a durable subscription on a temporary topic is not allowed (4.2)");
         }

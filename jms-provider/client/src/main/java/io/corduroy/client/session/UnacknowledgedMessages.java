@@ -4,6 +4,7 @@ import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.client.link.CloseDeadline;
 import io.corduroy.client.link.ConnectionCore;
 import io.corduroy.client.link.PendingResponse;
 import io.corduroy.client.receive.DeliveryGate;
@@ -73,7 +74,7 @@ final class UnacknowledgedMessages {
         return now == Session.AUTO_ACKNOWLEDGE || now == Session.DUPS_OK_ACKNOWLEDGE;
     }
 
-    /** Whether an exception in a listener recovers the session. In individual mode it does, as in Classic and Artemis. */
+    /** Whether an exception in a listener returns unacknowledged messages. In individual mode it does, as in Classic and Artemis. */
     boolean recoversAfterFailure() {
         return isAutomatic() || SessionModes.isIndividual(mode());
     }
@@ -190,6 +191,27 @@ final class UnacknowledgedMessages {
 
     void giveBackAfterFailure() {
         giveBackAfterFailure(takeAll());
+    }
+
+    /** A listener of a session in individual mode has thrown. */
+    void giveBackAfterFailureOf(int consumerId) {
+        giveBackAfterFailure(SessionModes.recoversOneConsumer(ownMode) ? takeOf(consumerId) : takeAll());
+    }
+
+    /** In individual mode a closed consumer's messages do not stay with the session, as in Classic and Artemis. */
+    void onConsumerClosed(int consumerId, CloseDeadline deadline) throws JMSException {
+        List<LaneRange> ranges =
+                SessionModes.isIndividual(ownMode) ? takeOf(consumerId).get(consumerId) : null;
+        if (ranges != null) {
+            core.askToClose(deadline, (engine, completion) -> engine.release(consumerId, true, ranges, completion));
+        }
+    }
+
+    private Map<Integer, List<LaneRange>> takeOf(int consumerId) {
+        synchronized (gate.lock) {
+            LaneRangeSet ranges = seen.remove(consumerId);
+            return ranges == null ? Map.of() : Map.of(consumerId, ranges.toList());
+        }
     }
 
     /** A message cannot be shown to the application: it alone goes back, counted as delivered, so that it does not come for ever. */
