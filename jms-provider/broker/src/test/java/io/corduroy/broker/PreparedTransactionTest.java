@@ -46,6 +46,19 @@ class PreparedTransactionTest {
         other.done(other.prepare(1, 1, 1, 1, 1, 2));
     }
 
+    /** A restart has lost its NON_PERSISTENT work there, and the record that began it. */
+    @Test
+    void aPartWithNothingLeftDoesNotRollTheOthersBack() {
+        decider.sendIn(1, producers[0], queues[0], "out");
+
+        decider.done(decider.prepare(1, 1, 0, 1, 1, 2));
+        other.done(other.prepare(1, 0, 0, 1, 1, 2));
+        decider.done(decider.commit(1, 1, 0));
+        other.done(other.commit(1, 0, 0));
+
+        assertThat(left(1)).containsExactly("out");
+    }
+
     private void vanish() {
         partitions.of(1).disconnect(decider, true);
         partitions.of(2).disconnect(other, true);

@@ -357,6 +357,10 @@ public final class Transactions {
             return;
         }
         TransactionDraft draft = find(client, session, command.transaction());
+        boolean empty = command.sends() == 0 && command.acknowledgments() == 0;
+        if (draft == null && empty && !isDecided(client, session, command.transaction())) {
+            draft = begin(client, session, command.transaction()); // its work here was lost with an earlier epoch
+        }
         if (draft == null) {
             answerOutcome(client, command.sessionId(), command.transaction(), command.requestId());
         } else if (draft.prepared) {

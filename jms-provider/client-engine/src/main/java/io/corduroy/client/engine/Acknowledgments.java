@@ -129,6 +129,7 @@ final class Acknowledgments {
         List<LaneRange> ranges = pending.ranges.toList();
         List<Completion<Nothing>> completions = pending.completions;
         if (ranges.isEmpty()) {
+            registry.removeIfDone(consumer);
             complete(completions, pending.isDoubtful);
             return;
         }

@@ -55,6 +55,9 @@ final class ConsumerState {
     /** Of that, what has come here again, so that the application would get it twice. */
     private final LaneRangeSet twice = new LaneRangeSet();
 
+    /** Lost with the broker's memory; the application may still acknowledge or release it. */
+    private final LaneRangeSet vanished = new LaneRangeSet();
+
     /** Given back, and that is not confirmed. */
     private final List<Returned> releases = new ArrayList<>();
 
@@ -139,6 +142,7 @@ final class ConsumerState {
     void onEpochChanged() {
         doubtful.onEpochChanged();
         if (!isBrowser()) {
+            held.toList().stream().filter(range -> isFleeting(range.lane())).forEach(vanished::add);
             forgetFleeting(held);
             lastSeen.keySet().removeIf(this::isFleeting);
             releases.forEach(release -> forgetFleeting(release.ranges));
@@ -283,6 +287,7 @@ final class ConsumerState {
         for (LaneRange range : notHeld(taken.ranges.toList())) {
             if (isFleeting(range.lane())) {
                 taken.ranges.remove(range); // gone with the epoch that it came from
+                vanished.remove(range);
                 taken.isDoubtful |= doubtful.settle(List.of(range));
             }
         }
@@ -314,7 +319,7 @@ final class ConsumerState {
     /** Returns whether others may have got some of them, although the broker has not said so. */
     boolean onAcknowledgmentDone(List<LaneRange> ranges) {
         noteSeen(ranges);
-        held.removeAll(ranges);
+        letGo(ranges);
         return doubtful.settle(ranges);
     }
 
@@ -333,9 +338,21 @@ final class ConsumerState {
         if (seen) {
             noteSeen(present);
         }
-        held.removeAll(present);
+        letGo(present);
         releases.add(new Returned(release, seen));
         return release;
+    }
+
+    private void letGo(List<LaneRange> ranges) {
+        held.removeAll(ranges);
+        if (!vanished.isEmpty()) {
+            vanished.removeAll(ranges);
+        }
+    }
+
+    /** Whether the application has nothing left to acknowledge or release. */
+    boolean isSettled() {
+        return !hasClaims() && vanished.isEmpty();
     }
 
     boolean isReleasing() {
@@ -460,7 +477,7 @@ final class ConsumerState {
 
     /** The application will not see some of what waited for it. */
     void onDropped(List<LaneRange> dropped) {
-        held.removeAll(dropped);
+        letGo(dropped);
         window.onDropped(dropped.stream().mapToLong(LaneRange::count).sum());
     }
 }

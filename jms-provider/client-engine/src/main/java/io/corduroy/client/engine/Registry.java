@@ -265,7 +265,7 @@ final class Registry {
 
     /** Forgets a consumer that is closed, once its session holds nothing of it any more. */
     void removeIfDone(ConsumerState consumer) {
-        if (consumer.state == ConsumerState.State.CLOSED && (!consumer.hasClaims() || consumer.isBrowser())) {
+        if (consumer.state == ConsumerState.State.CLOSED && (consumer.isSettled() || consumer.isBrowser())) {
             remove(consumer);
         }
     }

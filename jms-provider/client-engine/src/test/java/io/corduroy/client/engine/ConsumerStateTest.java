@@ -49,6 +49,23 @@ class ConsumerStateTest {
     }
 
     @Test
+    void aClosedConsumerStaysUntilWhatARestartLostIsAcknowledged() {
+        LaneRange nonPersistent = new LaneRange(14, 7, 7);
+        registry.add(consumer);
+        consumer.held.add(nonPersistent);
+        consumer.state = ConsumerState.State.CLOSED;
+
+        consumer.onEpochChanged();
+        registry.removeIfDone(consumer);
+        assertThat(registry.shares(consumer.id())).containsExactly(consumer);
+
+        consumer.addAcknowledgment(1, false, List.of(nonPersistent), Completion.ignored());
+        assertThat(consumer.takePendingAcknowledgments(1).ranges.isEmpty()).isTrue();
+        registry.removeIfDone(consumer);
+        assertThat(registry.shares(consumer.id())).isEmpty();
+    }
+
+    @Test
     void reportsWhatItNoLongerClaimsAsProgress() {
         deliver(1);
         consumer.onRevoked(List.of());
