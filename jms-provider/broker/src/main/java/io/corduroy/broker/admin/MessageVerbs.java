@@ -86,7 +86,7 @@ final class MessageVerbs {
                 asked, destinations.destination(asked, AdminArgument.NAME), outcome, new MessageRemoval.Removal() {
                     @Override
                     public void remove(Subscription subscription, List<LaneRange> ranges) {
-                        journal.append(journal.write.acknowledged(subscription.id(), 0, ranges));
+                        journal.append(ranges, part -> journal.write.acknowledged(subscription.id(), 0, part));
                     }
 
                     @Override

@@ -133,7 +133,9 @@ public final class Deliveries {
         }
         if (!durable.isEmpty()) {
             journal.appendPatiently(
-                    journal.write.acknowledged(subscription.id(), 0, durable), subscription.destination());
+                    durable,
+                    part -> journal.write.acknowledged(subscription.id(), 0, part),
+                    subscription.destination());
             durable.forEach(range -> letGo(delivery, range, consumer.sessionName()));
         }
         return withOthers;
@@ -232,7 +234,9 @@ public final class Deliveries {
                 .toList();
         if (!durable.isEmpty()) {
             journal.appendPatiently(
-                    journal.write.acknowledged(subscription.id(), draft.id, durable), subscription.destination());
+                    durable,
+                    part -> journal.write.acknowledged(subscription.id(), draft.id, part),
+                    subscription.destination());
         }
         consumer.settleFormer(held);
         for (LaneRange range : held) {

@@ -86,7 +86,7 @@ public final class DeadLetterRouter {
             }
         }
         if (!moves && !durable.isEmpty()) {
-            journal.append(journal.write.removed(reason, subscription.id(), durable));
+            journal.append(durable, part -> journal.write.removed(reason, subscription.id(), part));
         } else if (!durable.isEmpty() || !volatiles.isEmpty()) {
             boolean persists =
                     volatiles.stream().anyMatch(range -> range.lane() >= LaneRange.FIRST_PERSISTENT_FOR_NOBODY);

@@ -164,7 +164,7 @@ public final class Outboxes {
             DestinationName to) {
         prepare(to);
         if (!durable.isEmpty()) {
-            journal.append(journal.write.moved(reason, from.id(), to, durable));
+            journal.append(durable, part -> journal.write.moved(reason, from.id(), to, part));
         }
         if (!volatiles.isEmpty()) {
             state.volatileChanges().beginMove(from);

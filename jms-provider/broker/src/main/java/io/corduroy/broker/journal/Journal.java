@@ -21,6 +21,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
@@ -28,6 +29,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -127,6 +130,29 @@ public final class Journal {
         overflow.append(nowMs, record, durabilityOf(destination));
         appendedRecords++;
         patience.begin(nowMs);
+    }
+
+    /** Appends the record for some ranges, or several records in their order if one cannot hold them all. */
+    public void append(List<LaneRange> ranges, Function<List<LaneRange>, ByteBuffer> record) {
+        split(ranges, record, this::append);
+    }
+
+    /** The same for a record about a destination, which does not hurry the flush. */
+    public void appendPatiently(
+            List<LaneRange> ranges, Function<List<LaneRange>, ByteBuffer> record, Destination destination) {
+        split(ranges, record, each -> appendPatiently(each, destination));
+    }
+
+    private void split(
+            List<LaneRange> ranges, Function<List<LaneRange>, ByteBuffer> record, Consumer<ByteBuffer> append) {
+        ByteBuffer whole = record.apply(ranges);
+        if (ranges.size() < 2 || whole.remaining() <= maxRecordBytes()) {
+            append.accept(whole);
+            return;
+        }
+        int half = ranges.size() / 2;
+        split(ranges.subList(0, half), record, append);
+        split(ranges.subList(half, ranges.size()), record, append);
     }
 
     private Durability durabilityOf(Destination destination) {

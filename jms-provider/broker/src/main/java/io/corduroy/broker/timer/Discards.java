@@ -49,7 +49,7 @@ final class Discards {
             return;
         }
         ranges.forEach(range -> state.volatileChanges().take(subscription, range));
-        journal.append(journal.write.acknowledged(subscription.id(), 0, ranges));
+        journal.append(ranges, part -> journal.write.acknowledged(subscription.id(), 0, part));
         Destination topic = subscription.destination();
         if (topic.settings().maxMessages() > 0 || topic.settings().maxBytes() > 0) {
             discountUntilApplied(topic, ranges);

@@ -31,7 +31,11 @@ public final class Redelivery {
     private final Journal journal;
     private final DeadLetterRouter removals;
     private final Dispatcher dispatcher;
-    private final PriorityQueue<Rest> resting = new PriorityQueue<>(Comparator.comparingLong(Rest::dueMs));
+    /** In delivery order within one due time, because a turn ends only some of the delays. */
+    private final PriorityQueue<Rest> resting = new PriorityQueue<>(Comparator.comparingLong(Rest::dueMs)
+            .thenComparingInt(rest -> -(rest.lane() % LaneRange.FIRST_VOLATILE))
+            .thenComparingInt(rest -> -rest.lane())
+            .thenComparingLong(Rest::sequence));
 
     /** What was released, or has rested, and that is not applied yet. */
     private final List<Released> returning = new ArrayList<>();
@@ -133,7 +137,7 @@ public final class Redelivery {
                 .filter(range -> subscription.isDurable(range.lane()))
                 .toList();
         if (!durable.isEmpty()) {
-            journal.append(journal.write.released(subscription.id(), dueMs, durable));
+            journal.append(durable, part -> journal.write.released(subscription.id(), dueMs, part));
         }
         for (LaneRange range : ranges) {
             if (!subscription.isDurable(range.lane())) {
@@ -169,7 +173,7 @@ public final class Redelivery {
     private void endRest(Subscription subscription, List<LaneRange> ranges) {
         Released ended = new Released(subscription, ranges);
         returning.add(ended);
-        journal.append(journal.write.rested(subscription.id(), journal.nowMs(), ranges));
+        journal.append(ranges, part -> journal.write.rested(subscription.id(), journal.nowMs(), part));
         journal.whenApplied(() -> returning.remove(ended));
     }
 
