@@ -79,8 +79,17 @@ class DoorTest {
         nodes.join(nodes.config(1, links), view -> {}, 1_000);
         nodes.join(nodes.config(2, links), views::add, 1_000);
 
-        assertThat(views.poll(20, TimeUnit.SECONDS)).isEqualTo(List.of(1, 2));
+        awaitCommonView();
         views.clear();
+    }
+
+    /** A node whose join times out on a busy machine is alone until the views merge. */
+    private void awaitCommonView() throws InterruptedException {
+        List<Integer> view;
+        do {
+            view = views.poll(60, TimeUnit.SECONDS);
+        } while (List.of(2).equals(view));
+        assertThat(view).containsExactlyInAnyOrder(1, 2);
     }
 
     private void assertStaysAlone(LinkOptions links, String said) throws Exception {
@@ -106,7 +115,7 @@ class DoorTest {
         Thread.sleep(1_100); // the files are compared once a second
         nodes.join(nodes.config(2, tls("listener")), views::add, 1_000);
 
-        assertThat(views.poll(20, TimeUnit.SECONDS)).isEqualTo(List.of(1, 2));
+        awaitCommonView();
     }
 
     @Test

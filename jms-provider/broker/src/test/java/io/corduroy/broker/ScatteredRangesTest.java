@@ -7,6 +7,7 @@ import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,10 @@ class ScatteredRangesTest {
     }
 
     private long depthOf(DestinationName name) {
-        return partition.engine.state().destination(name).subscriptions().get(0).depth();
+        return Objects.requireNonNull(partition.engine.state().destination(name))
+                .subscriptions()
+                .get(0)
+                .depth();
     }
 
     @Test
