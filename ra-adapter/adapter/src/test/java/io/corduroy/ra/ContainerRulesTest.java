@@ -147,6 +147,54 @@ class ContainerRulesTest {
     }
 
     @Test
+    void insideATransactionAnyModeIsIgnored() throws Exception {
+        ManagedConnection managed = configuration.createManagedConnection(null, null);
+        server.idle.add(managed);
+        PooledConnectionFactory enlisted = factoryOver((ignored, request) -> managed.getConnection(null, request));
+        managed.getLocalTransaction().begin();
+
+        try (Connection connection = enlisted.createConnection()) {
+            assertThat(connection.createSession(false, 17).getTransacted()).isTrue();
+        }
+    }
+
+    @Test
+    void aTemporaryQueueOutlivesItsSessionWhileOthersUseThePool() throws Exception {
+        try (Connection connection = factory.createConnection()) {
+            connection.start();
+            Session first = connection.createSession();
+            Queue replies = first.createTemporaryQueue();
+            first.close();
+
+            try (JMSContext other = factory.createContext()) {
+                other.createProducer().send(replies, "reply");
+                Session second = connection.createSession();
+                first.close();
+
+                assertThatThrownBy(first::createMessage).isInstanceOf(IllegalStateException.class);
+                assertThat(second.createConsumer(replies).receive(10_000)).isNotNull();
+            }
+        }
+        assertThat(server.idle).hasSize(3);
+    }
+
+    @Test
+    void aSessionAfterOneWithATemporaryQueueJoinsTheCallersTransaction() throws Exception {
+        try (Connection connection = factory.createConnection()) {
+            Session first = connection.createSession();
+            first.createTemporaryQueue();
+            first.close();
+            ManagedConnection enlisted = configuration.createManagedConnection(null, null);
+            enlisted.getLocalTransaction().begin();
+            server.idle.add(enlisted);
+
+            assertThat(connection.createSession().getTransacted()).isTrue();
+            assertThat(server.idle).as("the first one is returned").hasSize(1);
+            server.idle.add(enlisted);
+        }
+    }
+
+    @Test
     void anApplicationClientHasLocalTransactionsAndClientAcknowledgment() throws Exception {
         enterApplicationClient();
 

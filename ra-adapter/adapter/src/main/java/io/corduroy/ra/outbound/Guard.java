@@ -65,7 +65,11 @@ final class Guard implements InvocationHandler {
     /** The server's handle, held as long as the application holds this; null for the handle itself. */
     private final @Nullable Object given;
 
-    Guard(SessionUse use, @Nullable Made made, @Nullable Object given) {
+    /** Which of the use's successive sessions this belongs to. */
+    private final int turn;
+
+    Guard(SessionUse use, int turn, @Nullable Made made, @Nullable Object given) {
+        this.turn = turn;
         this.use = use;
         this.made = made;
         this.given = given;
@@ -84,6 +88,7 @@ final class Guard implements InvocationHandler {
             return null;
         }
         try {
+            use.requireTurn(turn);
             Rule rule = Rule.of(method);
             requireAllowed(rule, method, arguments);
             use.domain().requireAllowed(method.getName());
@@ -97,6 +102,9 @@ final class Guard implements InvocationHandler {
                 use.enlist(); // which may give it another session
             }
             Object session = use.target(); // also for what was made in it: that is closed with it
+            if (method.getName().equals("getExceptionListener")) {
+                return null; // the pooled connection's listener is the adapter's own
+            }
             Object target = made == null ? session : made.in(session);
             if (target instanceof JMSContext && startsOrWaits(method, arguments)) {
                 return null;
@@ -171,7 +179,7 @@ final class Guard implements InvocationHandler {
         return Proxy.newProxyInstance(
                 Guard.class.getClassLoader(),
                 interfacesOf(result.getClass()),
-                new Guard(use, new Made(use, method, arguments, result), given));
+                new Guard(use, turn, new Made(use, method, arguments, result), given));
     }
 
     /** Those of the messaging API; of two that say the same the narrower is enough, but both do no harm. */
@@ -189,7 +197,7 @@ final class Guard implements InvocationHandler {
 
     private void close() throws Exception {
         if (made == null) {
-            use.close();
+            use.close(turn);
         } else {
             made.close();
         }

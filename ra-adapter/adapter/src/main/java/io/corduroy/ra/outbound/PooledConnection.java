@@ -30,6 +30,9 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
 
     // Guarded by this
     private @Nullable SessionUse session;
+    /** The server's handle of that session. */
+    private @Nullable Object handle;
+
     private final List<SessionUse> before = new ArrayList<>();
     private boolean started;
     private boolean closed;
@@ -57,15 +60,38 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
         if (present != null && present.isOpen()) {
             throw new IllegalStateException(
                     "an application in a web or EJB container can have one session per connection"
-                            + " at a time: close the open session or create another connection");
+                            + " at a time (Jakarta Messaging 3.1, 12.2): close the open session or create another connection");
         }
-        Object given = pool.allocate();
+        Object given = next();
         Object made = SessionUse.open(given, pool, domain, started, mode);
-        if (present != null && present.hasTemporary()) {
+        SessionUse use = SessionUse.of(given);
+        if (present != null && !present.equals(use) && present.hasTemporary()) {
+            present.close();
             before.add(present);
         }
-        session = SessionUse.of(given);
+        session = use;
+        handle = given;
         return made;
+    }
+
+    /**
+     * The pooled connection that owns this one's temporary destinations, unless the caller has a transaction that it is not in. Only a
+     * new allocation reveals such a transaction on every server.
+     */
+    private Object next() throws JMSException {
+        Object former = handle;
+        if (former == null || !SessionUse.of(former).isKept()) {
+            return pool.allocate();
+        }
+        if (SessionUse.of(former).isInTransaction()) {
+            return former;
+        }
+        Object fresh = pool.allocate();
+        if (SessionUse.of(fresh).isInTransaction()) {
+            return fresh;
+        }
+        SessionUse.of(fresh).close();
+        return former;
     }
 
     private static int modeOf(boolean transacted, int acknowledgeMode) {
@@ -117,6 +143,7 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
             if (session != null) {
                 before.add(session);
                 session = null;
+                handle = null;
             }
             all = List.copyOf(before);
             before.clear();

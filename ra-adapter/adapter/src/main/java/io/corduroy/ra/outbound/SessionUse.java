@@ -46,6 +46,11 @@ final class SessionUse {
     private int moves;
 
     private boolean closed;
+    /** Whether the application has closed its session, and this is kept because its pooled connection owns temporary destinations. */
+    private boolean kept;
+    /** How many sessions the application has closed while this was kept. */
+    private int turn;
+
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final List<TemporaryDestination> temporary = new ArrayList<>();
 
@@ -57,7 +62,7 @@ final class SessionUse {
     SessionUse(ManagedSession managed, Leaks leaks) {
         this.leaks = leaks;
         this.managed = managed;
-        handle = proxy(new Guard(this, null, null), SessionHandle.class);
+        handle = proxy(new Guard(this, 0, null, null), SessionHandle.class);
     }
 
     private static Object proxy(Guard guard, Class<?>... types) {
@@ -92,7 +97,7 @@ final class SessionUse {
             use.close();
             throw e;
         }
-        return proxy(new Guard(use, null, given), domain.interfaces());
+        return proxy(new Guard(use, use.beginTurn(), null, given), domain.interfaces());
     }
 
     /** Inside a transaction the mode is ignored, whatever it is (12.3). */
@@ -116,7 +121,23 @@ final class SessionUse {
     }
 
     synchronized boolean isOpen() {
-        return !closed;
+        return !closed && !kept;
+    }
+
+    /** Whether it can serve the connection's next session, which may then consume from the temporary destinations (6.2.2). */
+    synchronized boolean isKept() {
+        return kept && !closed && managed != null;
+    }
+
+    private synchronized int beginTurn() {
+        kept = false;
+        return turn;
+    }
+
+    synchronized void requireTurn(int wanted) throws IllegalStateException {
+        if (wanted != turn) {
+            throw new IllegalStateException("the session is closed");
+        }
     }
 
     private synchronized @Nullable ManagedSession present() throws IllegalStateException {
@@ -274,6 +295,26 @@ final class SessionUse {
         return moves;
     }
 
+    /** The application closes its session or context. */
+    void close(int ofTurn) {
+        boolean keeps;
+        synchronized (this) {
+            if (ofTurn != turn) {
+                return;
+            }
+            keeps = !isContext() && !closed && hasTemporary();
+            if (keeps) {
+                kept = true;
+                turn++;
+            }
+        }
+        if (keeps) {
+            closeOpened();
+        } else {
+            close();
+        }
+    }
+
     void close() {
         closeOpened();
         if (isContext()) {
@@ -298,10 +339,15 @@ final class SessionUse {
 
     /** The server takes the session back before the application has closed this. */
     void onTakenBack() {
-        closeOpened();
-        deleteTemporary();
+        boolean ownedByConnection;
         synchronized (this) {
-            if (!closed && pool != null) {
+            ownedByConnection = kept;
+        }
+        if (!ownedByConnection) {
+            deleteTemporary();
+        }
+        synchronized (this) {
+            if (!closed && !kept && pool != null) {
                 leaks.onTakenBack(place, isContext() ? "JMSContext" : "Session or its Connection");
             }
             managed = null;
