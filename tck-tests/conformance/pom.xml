@@ -24,6 +24,16 @@
         </dependency>
         <dependency>
             <groupId>io.corduroy</groupId>
+            <artifactId>corduroy-ra</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>jakarta.resource</groupId>
+            <artifactId>jakarta.resource-api</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.corduroy</groupId>
             <artifactId>corduroy-harness</artifactId>
             <scope>test</scope>
         </dependency>

@@ -7,8 +7,11 @@ import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
+import jakarta.jms.ConnectionFactory;
 import jakarta.jms.Queue;
+import jakarta.jms.QueueConnectionFactory;
 import jakarta.jms.Topic;
+import jakarta.jms.TopicConnectionFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,7 +22,7 @@ import java.security.SecureRandom;
 abstract class CorduroyUnderTest implements ProviderUnderTest {
 
     /** Object messages of the tests hold values of these beside the usual ones. */
-    private static final String CLASSES_OF_TESTS = "io.corduroy.conformance.section.*";
+    static final String CLASSES_OF_TESTS = "io.corduroy.conformance.section.*";
 
     private static final int QUICK_TO_CHECK = 1_000;
 
@@ -56,17 +59,17 @@ abstract class CorduroyUnderTest implements ProviderUnderTest {
     }
 
     @Override
-    public CorduroyConnectionFactory connectionFactory() {
+    public ConnectionFactory connectionFactory() {
         return factory(url());
     }
 
     @Override
-    public CorduroyConnectionFactory queueConnectionFactory() {
+    public QueueConnectionFactory queueConnectionFactory() {
         return factory(url());
     }
 
     @Override
-    public CorduroyConnectionFactory topicConnectionFactory() {
+    public TopicConnectionFactory topicConnectionFactory() {
         return factory(url());
     }
 
@@ -86,7 +89,7 @@ abstract class CorduroyUnderTest implements ProviderUnderTest {
     }
 
     @Override
-    public CorduroyConnectionFactory connectionFactoryWithClientId(String clientId) {
+    public ConnectionFactory connectionFactoryWithClientId(String clientId) {
         CorduroyConnectionFactory factory = factory(url());
         factory.setClientID(clientId);
         return factory;

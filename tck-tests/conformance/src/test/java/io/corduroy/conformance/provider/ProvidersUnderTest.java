@@ -10,14 +10,15 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
  * Hands each section the providers that {@code -Dconformance.providers=NAME,NAME} asks for; without it, Corduroy within this
- * process and over TCP. A name is a class name; those of this package may go without theirs. Each broker starts when
+ * process, over TCP and
+ * through the resource adapter. A name is a class name; those of this package may go without theirs. Each broker starts when
  * its first test does, and stops at the end of the run.
  */
 public final class ProvidersUnderTest implements ArgumentsProvider {
 
     static final String CHOICE = "conformance.providers";
 
-    private static final String DEFAULT = "EmbeddedCorduroy,CorduroyOverTcp";
+    private static final String DEFAULT = "EmbeddedCorduroy,CorduroyOverTcp,AdapterInClient,AdapterInServer";
     private static final Namespace HERE = Namespace.create(ProvidersUnderTest.class);
 
     @Override

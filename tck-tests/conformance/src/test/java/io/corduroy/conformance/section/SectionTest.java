@@ -2,6 +2,7 @@ package io.corduroy.conformance.section;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.conformance.provider.ContainerRestrictions;
 import io.corduroy.conformance.provider.ProviderUnderTest;
 import io.corduroy.conformance.provider.ProvidersUnderTest;
 import jakarta.jms.Connection;
@@ -28,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ArgumentsSource;
@@ -38,6 +40,7 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
  */
 @ParameterizedClass(name = "{0}", autoCloseArguments = false)
 @ArgumentsSource(ProvidersUnderTest.class)
+@ExtendWith(ContainerRestrictions.class)
 @Timeout(60)
 abstract class SectionTest {
 
