@@ -81,6 +81,10 @@
         <flink-kafka.version>5.0.0-2.2</flink-kafka.version>
         <spark.version>4.3.0</spark.version>
         <tck-common.version>11.1.0</tck-common.version>
+        <tck-porting.version>11.0.6</tck-porting.version>
+        <shrinkwrap.version>1.2.6</shrinkwrap.version>
+        <asm.version>9.9.1</asm.version>
+        <glassfish.version>7.0.21</glassfish.version>
 
         <!-- Error Prone 2.43 and later need JDK 21 to run; we build on 17. -->
         <errorprone.version>2.42.0</errorprone.version>

@@ -13,12 +13,13 @@
     <properties>
         <distribution.group>org.glassfish.main.distributions</distribution.group>
         <distribution>glassfish</distribution>
-        <distribution.version>7.0.21</distribution.version>
+        <distribution.version>${glassfish.version}</distribution.version>
         <!-- GlassFish has a driver of its own. -->
         <driver.directory>${project.build.directory}/server</driver.directory>
         <glassfish-arquillian.version>2.1.0</glassfish-arquillian.version>
         <!-- GlassFish takes many ports, from this one on. -->
         <port.base>19200</port.base>
+        <jms.port>19276</jms.port>
         <http.port>19280</http.port>
         <admin.port>19248</admin.port>
         <!-- The only one there is, so that Arquillian's container, which cannot stop one by name, finds it. -->
@@ -157,6 +158,14 @@
                                 </macrodef>
                                 <delete dir="${server.domain}"/>
                                 <asadmin>create-domain --nopassword --portbase ${port.base} ${domain}</asadmin>
+                                <!-- Loopback only. Without a jms-host of its own, the built-in broker's port binds every interface. -->
+                                <replace file="${server.domain}/config/domain.xml">
+                                    <replacefilter token="0.0.0.0" value="127.0.0.1"/>
+                                    <replacefilter token="&lt;jmx-connector " value="&lt;jmx-connector enabled='false' "/>
+                                    <replacefilter token="&lt;network-listener port=" value="&lt;network-listener address='127.0.0.1' port="/>
+                                </replace>
+                                <replaceregexp file="${server.domain}/config/domain.xml" match="&lt;connector-service "
+                                        replace="&lt;jms-service type='EMBEDDED' default-jms-host='default_JMS_host'>&lt;jms-host name='default_JMS_host' host='127.0.0.1' port='${jms.port}'/>&lt;/jms-service>\0"/>
                                 <asadmin>start-domain ${domain}</asadmin>
                                 <asadmin>multimode --file ${project.build.directory}/server/setup.asadmin</asadmin>
                                 <asadmin>stop-domain ${domain}</asadmin>
