@@ -42,6 +42,18 @@
             <id>full</id>
             <modules>
                 <module>kafka</module>
+                <module>tck-container</module>
+            </modules>
+        </profile>
+        <profile>
+            <id>tck-container</id>
+            <activation>
+                <property>
+                    <name>tck.container.classes</name>
+                </property>
+            </activation>
+            <modules>
+                <module>tck-container</module>
             </modules>
         </profile>
         <profile>

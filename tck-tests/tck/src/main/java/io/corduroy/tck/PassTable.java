@@ -6,11 +6,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What passed, by the TCK's folders. */
-final class PassTable {
+public final class PassTable {
 
     private PassTable() {}
 
-    static String of(List<TckResult> results) {
+    /** A table by group, followed by the failures. */
+    public static String of(List<TckResult> results) {
         Map<String, List<TckResult>> groups =
                 results.stream().collect(Collectors.groupingBy(TckResult::group, TreeMap::new, Collectors.toList()));
         StringBuilder table = new StringBuilder();

@@ -10,9 +10,10 @@ import java.util.Base64;
  * @param failure what was thrown, empty if it passed
  * @param tookMs how long it took
  */
-record TckResult(String test, String failure, long tookMs) {
+public record TckResult(String test, String failure, long tookMs) {
 
-    boolean passed() {
+    /** Whether it has no failure. */
+    public boolean passed() {
         return failure.isEmpty();
     }
 
