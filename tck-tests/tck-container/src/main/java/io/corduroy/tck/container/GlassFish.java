@@ -123,7 +123,7 @@ final class GlassFish implements AutoCloseable {
         long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             try {
-                new Socket(InetAddress.getByName(HOST), adminPort).close();
+                new Socket(InetAddress.getLoopbackAddress(), adminPort).close();
                 return;
             } catch (IOException e) {
                 if (server.waitFor(500, TimeUnit.MILLISECONDS) || System.nanoTime() - deadlineNs > 0) {
@@ -150,9 +150,10 @@ final class GlassFish implements AutoCloseable {
 
     /** The command that starts an application client. */
     ProcessBuilder applicationClient(Path client, List<Path> libraries, Path properties) {
+        Path folder = client.resolveSibling(".").normalize();
         ProcessBuilder builder = new ProcessBuilder(
                 home.resolve("glassfish/bin/appclient").toString(),
-                "-Djava.io.tmpdir=" + client.getParent(),
+                "-Djava.io.tmpdir=" + folder,
                 "-xml",
                 domain.resolve("config/glassfish-acc.xml").toString(),
                 "-client",
@@ -165,7 +166,7 @@ final class GlassFish implements AutoCloseable {
                         Stream.concat(Stream.of(helpers), libraries.stream())
                                 .map(Path::toString)
                                 .collect(Collectors.joining(File.pathSeparator)));
-        return builder.directory(client.getParent().toFile());
+        return builder.directory(folder.toFile());
     }
 
     @Override

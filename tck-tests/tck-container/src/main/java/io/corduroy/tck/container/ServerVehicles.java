@@ -40,7 +40,7 @@ final class ServerVehicles implements AutoCloseable {
                 .exportTo(war.toFile());
         server.run("deploy " + war);
         URI.create(server.url(RELAY)).toURL().openStream().close();
-        logSink = new ServerSocket(0, 50, InetAddress.getByName(GlassFish.HOST));
+        logSink = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread drain = new Thread(this::drain, "log sink");
         drain.setDaemon(true);
         drain.start();
