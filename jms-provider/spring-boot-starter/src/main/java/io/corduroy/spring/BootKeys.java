@@ -29,6 +29,7 @@ record BootKeys(CorduroyProperties properties, List<String> queues, List<String>
         List<String> topics = broker.destinations("topics");
         new ConnectionKeys(keys, own).translate();
         keys.warnOfUnknownKeys();
+        UnknownVariables.check(environment, own, keys);
 
         keys.applied().forEach(LOG::info);
         keys.warnings().forEach(LOG::warn);
