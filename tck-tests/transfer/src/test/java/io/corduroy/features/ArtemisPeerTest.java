@@ -10,4 +10,9 @@ class ArtemisPeerTest extends ArtemisFeatures {
     Broker start(Path directory) throws Exception {
         return Brokers.artemis(directory);
     }
+
+    @Override
+    boolean countsIndividualReturns() {
+        return false;
+    }
 }

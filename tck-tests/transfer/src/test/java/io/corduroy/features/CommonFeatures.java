@@ -6,6 +6,7 @@ import jakarta.jms.Connection;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,32 @@ abstract class CommonFeatures extends FeatureFixture {
 
         send(queue, "end");
         expect(session.createConsumer(queue), "1", "end");
+    }
+
+    @Test
+    void closingInIndividualModeNeverMakesADeadLetter() throws Exception {
+        Queue limited = session.createQueue("limited." + name);
+        send(limited, "deferred");
+
+        for (int round = 0; round < 9; round++) {
+            Connection connection = connect(url(""));
+            Session individual = connection.createSession(false, dialect().individualMode());
+            MessageConsumer consumer = individual.createConsumer(limited);
+            Message message = next(consumer);
+            if (countsIndividualReturns()) {
+                assertThat(message.getJMSRedelivered()).isEqualTo(round > 0);
+                assertThat(message.getIntProperty("JMSXDeliveryCount")).isEqualTo(round + 1);
+            }
+            List.<AutoCloseable>of(consumer, individual, connection)
+                    .get(round % 3)
+                    .close();
+        }
+
+        expect(session.createConsumer(limited), "deferred");
+    }
+
+    boolean countsIndividualReturns() {
+        return true;
     }
 
     @Test

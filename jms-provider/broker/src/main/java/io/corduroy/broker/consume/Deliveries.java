@@ -272,7 +272,11 @@ public final class Deliveries {
         Consumer consumer = client.consumers.get(command.consumerId());
         if (consumer != null && command.seen()) {
             consumer.onSeen(command.ranges());
-            returnSeen(consumer, heldOf(consumer, command.ranges()));
+            RedeliveryPolicy policy = consumer.redelivery();
+            returnCounted(
+                    consumer,
+                    heldOf(consumer, command.ranges()),
+                    command.unsolicited() ? policy.withoutDelay().withoutLimit() : policy);
         } else if (consumer != null) {
             List<LaneRange> held = heldOf(consumer, command.ranges());
             SubscriptionDelivery delivery = consumer.delivery();

@@ -378,16 +378,18 @@ public final class ClientEngine {
     }
 
     /**
-     * Gives deliveries back.
-     *
-     * @param seen the application had them: they count as delivered, and room is made for them to come again. What it has
-     *     not seen goes back only when it has expired: what comes again could come after something sent later that was on
-     *     its way meanwhile. What the broker wants back it recalls itself.
-     * @param completion done when they are the broker's
+     * Gives deliveries back. Seen ones count as delivered. Return unseen ones only if expired: later ones could overtake them.
      */
     public void release(int consumerId, boolean seen, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.releases(consumerId, seen, ranges, completion)) {
-            releases.release(consumerId, seen, ranges, completion);
+            releases.release(consumerId, seen ? Releases.Reason.SEEN : Releases.Reason.UNWANTED, ranges, completion);
+        }
+    }
+
+    /** Gives back what a closed consumer has seen. It counts as delivered, but is neither delayed nor dead-lettered. */
+    public void releaseClosed(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
+        if (!life.failsAtOnce(completion) && !streams.releases(consumerId, true, ranges, completion)) {
+            releases.release(consumerId, Releases.Reason.CLOSED, ranges, completion);
         }
     }
 

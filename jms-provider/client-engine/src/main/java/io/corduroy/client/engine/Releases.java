@@ -11,10 +11,16 @@ import java.util.Optional;
 /** Gives deliveries back to the broker: rolled back, expired, recalled, or come too late. */
 final class Releases {
 
-    private enum Reason {
+    enum Reason {
         SEEN,
+        /** Seen, but returned by closing the consumer and not by a failure. */
+        CLOSED,
         RECALLED,
-        UNWANTED
+        UNWANTED;
+
+        boolean isSeen() {
+            return this == SEEN || this == CLOSED;
+        }
     }
 
     private final EngineOutbox outbox;
@@ -36,18 +42,18 @@ final class Releases {
         this.acknowledgments = acknowledgments;
     }
 
-    void release(int consumerId, boolean seen, List<LaneRange> ranges, Completion<Nothing> completion) {
+    void release(int consumerId, Reason reason, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (ShareSequence.isFromHome(ranges)) {
-            releaseShare(consumerId, 0, seen, ranges, completion);
+            releaseShare(consumerId, 0, reason, ranges, completion);
             return;
         }
         Map<Integer, List<LaneRange>> shares = ShareSequence.byShare(ranges);
         Countdown all = Countdown.ofAllAnswers(shares.size(), completion);
-        shares.forEach((share, each) -> releaseShare(consumerId, share, seen, each, all));
+        shares.forEach((share, each) -> releaseShare(consumerId, share, reason, each, all));
     }
 
     private void releaseShare(
-            int consumerId, int share, boolean seen, List<LaneRange> ranges, Completion<Nothing> completion) {
+            int consumerId, int share, Reason reason, List<LaneRange> ranges, Completion<Nothing> completion) {
         Optional<ConsumerState> found = registry.share(consumerId, share);
         if (found.isEmpty() || ranges.isEmpty()) {
             completion.onDone(Nothing.NOTHING);
@@ -55,9 +61,9 @@ final class Releases {
         }
         ConsumerState consumer = found.get();
         acknowledgments.sendOf(consumer.spec.sessionId());
-        submit(consumer, seen ? Reason.SEEN : Reason.UNWANTED, ranges, completion);
+        submit(consumer, reason, ranges, completion);
         long count = ranges.stream().mapToLong(LaneRange::count).sum();
-        if (seen) {
+        if (reason.isSeen()) {
             credits.grantExtra(consumer, count);
         } else {
             consumer.onTaken(count);
@@ -79,7 +85,7 @@ final class Releases {
     }
 
     private void submit(ConsumerState consumer, Reason reason, List<LaneRange> ranges, Completion<Nothing> completion) {
-        boolean seen = reason == Reason.SEEN;
+        boolean seen = reason.isSeen();
         // A recall ends with its link: repeated on the next one, the response must not end another recall.
         boolean[] responds = {reason == Reason.RECALLED && openings.attached(consumer.partition())};
         LaneRangeSet release = consumer.beginRelease(seen, ranges);
@@ -93,7 +99,7 @@ final class Releases {
                 consumer.partition(),
                 Repetition.REPEATED_UNLESS_FORGOTTEN,
                 id -> {
-                    boolean unsolicited = !seen && !responds[0];
+                    boolean unsolicited = reason != Reason.SEEN && !responds[0];
                     responds[0] = false;
                     return new ClientFrame.Release(
                             consumer.partition(),

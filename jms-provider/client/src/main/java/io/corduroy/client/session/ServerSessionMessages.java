@@ -103,8 +103,10 @@ public final class ServerSessionMessages {
         Map<Integer, List<LaneRange>> seen = deliveries.seen.takeAll();
         onSettled(seen);
         seen.forEach((consumerId, ranges) -> {
-            if (session.connectionConsumer(consumerId).isPresent()) { // its own go back with the session
+            if (session.connectionConsumer(consumerId).isPresent()) {
                 core.post(engine -> engine.release(consumerId, true, ranges, Completion.ignored()));
+            } else {
+                deliveries.seen.onClosedWithSession(consumerId, ranges);
             }
         });
     }

@@ -203,7 +203,14 @@ final class UnacknowledgedMessages {
         List<LaneRange> ranges =
                 SessionModes.isIndividual(ownMode) ? takeOf(consumerId).get(consumerId) : null;
         if (ranges != null) {
-            core.askToClose(deadline, (engine, completion) -> engine.release(consumerId, true, ranges, completion));
+            core.askToClose(deadline, (engine, completion) -> engine.releaseClosed(consumerId, ranges, completion));
+        }
+    }
+
+    /** Call before the broker closes the session, which returns what is left as failed. */
+    void onClosedWithSession(int consumerId, List<LaneRange> ranges) {
+        if (SessionModes.isIndividual(ownMode)) {
+            core.post(engine -> engine.releaseClosed(consumerId, ranges, Completion.ignored()));
         }
     }
 

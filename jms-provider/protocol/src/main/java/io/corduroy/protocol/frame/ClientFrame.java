@@ -695,8 +695,8 @@ public sealed interface ClientFrame extends Frame {
      *
      * @param seen true: the application had them (recover, rollback, an exception of a listener): they count, and
      *     beyond the destination's maximum they go to its dead-letter queue. False: prefetched only
-     * @param unsolicited these unseen deliveries are not the response to a {@link ServerFrame.Recall} on this link. Since
-     *     protocol version 2
+     * @param unsolicited unseen deliveries are not the response to a {@link ServerFrame.Recall} on this link; since protocol
+     *     version 2. Seen ones return only because their consumer closed: from version 3 they count without a delay or limit
      */
     record Release(
             int partition,
