@@ -118,6 +118,35 @@ class MissingFeaturesTest extends FeatureFixture {
     }
 
     @Test
+    void aScheduledDelayDrawsAWarningWhereClassicAppliesItLater() throws Exception {
+        Map<String, Long> delay = Map.of("AMQ_SCHEDULED_DELAY", 1L);
+        send(session.createQueue(name + "," + name + ".copy"), "1", delay);
+        send(session.createTopic(name), "1", Map.of("AMQ_SCHEDULED_DELAY", 0L));
+        assertThat(logged()).doesNotContain("AMQ_SCHEDULED_DELAY");
+
+        send(session.createTopic(name), "1", delay);
+        send(session.createTopic(name), "2", delay);
+        assertThat(logged())
+                .containsOnlyOnce("subscriptions that exist at the send")
+                .doesNotContain("commit");
+
+        session = session("", Session.SESSION_TRANSACTED);
+        send(queue, "1", delay);
+        send(queue, "2", delay);
+        assertThat(logged()).containsOnlyOnce("from the commit");
+    }
+
+    @Test
+    void aCompositeOfSeveralTopicsDrawsAWarning() throws Exception {
+        send(session.createQueue(name + ",topic://" + name), "1");
+        assertThat(logged()).doesNotContain("one copy per topic");
+
+        send(session.createTopic(name + ".a," + name + ".b"), "1", "2");
+
+        assertThat(logged()).containsOnlyOnce("one copy per topic");
+    }
+
+    @Test
     void theFirstExpiredMessageThatAQueueDiscardsIsLogged() throws Exception {
         MessageProducer producer = session.createProducer(queue);
         MessageConsumer consumer = session.createConsumer(queue);

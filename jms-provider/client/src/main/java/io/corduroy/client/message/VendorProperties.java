@@ -95,6 +95,11 @@ public final class VendorProperties {
         }
     }
 
+    /** Logs a difference from the other brokers once per process. */
+    public static void warnOnce(String text) {
+        PROCESS.warn(text);
+    }
+
     void onSet(String name) {
         if (isHeader(name)) {
             warn("property " + name + " does not set the header field; " + USE_HEADER);

@@ -136,6 +136,13 @@ public final class NameResolver {
             NameProblems.warn(
                     name.written(), "gives each copy its own JMSMessageID; upgrade the server to cluster level 3");
         }
+        if (name.members().stream().filter(member -> !member.kind().isQueue()).count() > 1) {
+            NameProblems.warn(
+                    name.written(),
+                    "gives a wildcard or list that matches several of its topics one copy per topic, while ActiveMQ"
+                            + " Classic drops the repeats with a failover: URL and in a virtual topic's queue;"
+                            + " skip a repeated JMSMessageID in such a consumer");
+        }
         for (DestinationName member : name.members()) {
             bindings.ensure(member);
         }

@@ -1,9 +1,11 @@
 package io.corduroy.client.send;
 
+import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.message.CorduroyMessage;
 import io.corduroy.client.message.VendorProperties;
 import io.corduroy.protocol.Times;
 import jakarta.jms.JMSException;
+import jakarta.jms.Message;
 import java.util.List;
 
 /**
@@ -57,13 +59,33 @@ public final class ScheduleProperties {
         return scheduled ? Times.plus(timeToLiveMs, Math.max(0, number(message, DELAY_MS))) : timeToLiveMs;
     }
 
-    private static long number(CorduroyMessage message, String name) throws JMSException {
+    /** Classic sends a scheduled message anew when its delay ends, and starts the delay at the commit. Warns where that shows. */
+    public static void warnOfDifferences(Message message, List<CorduroyDestination> targets, boolean inTransaction)
+            throws JMSException {
+        if ((message instanceof CorduroyMessage ours && !ours.hasPropertiesSetHere())
+                || !message.propertyExists(DELAY_MS)
+                || number(message, DELAY_MS) <= 0) {
+            return;
+        }
+        if (targets.stream().anyMatch(target -> !target.destinationName().kind().isQueue())) {
+            VendorProperties.warnOnce(
+                    DELAY_MS
+                            + " on a topic reaches only the subscriptions that exist at the send, while ActiveMQ Classic"
+                            + " also delivers to those created during the delay; create subscriptions and consumer queues first");
+        }
+        if (inTransaction) {
+            VendorProperties.warnOnce(
+                    DELAY_MS
+                            + " counts from the send, while ActiveMQ Classic counts it from the commit; send just before the commit");
+        }
+    }
+
+    private static long number(Message message, String name) throws JMSException {
+        Object value = message.getObjectProperty(name);
         try {
-            return message.getLongProperty(name);
+            return value instanceof Number number ? number.longValue() : Long.parseLong(String.valueOf(value));
         } catch (NumberFormatException e) {
-            throw new JMSException(
-                    name + " is \"" + message.getObjectProperty(name) + "\", expected milliseconds",
-                    "INVALID_ARGUMENT");
+            throw new JMSException(name + " is \"" + value + "\", expected milliseconds", "INVALID_ARGUMENT");
         }
     }
 }

@@ -148,6 +148,7 @@ public final class SessionSends {
     void send(Message message, CorduroyDestination destination, Terms asked, @Nullable CompletionListener listener)
             throws JMSException {
         List<CorduroyDestination> targets = session.names().targetsOf(destination);
+        ScheduleProperties.warnOfDifferences(message, targets, transacted);
         if (targets.size() == 1) {
             sendTo(
                     message,

@@ -43,6 +43,18 @@ class SchedulePropertiesTest {
     }
 
     @Test
+    void aFloatingPointDelayCountsAsInClassic() throws JMSException {
+        message.setDoubleProperty("AMQ_SCHEDULED_DELAY", 1000.5);
+        assertThat(delayMs(0)).isEqualTo(1000);
+    }
+
+    @Test
+    void anErrorNamesTheProperty() throws JMSException {
+        message.setBooleanProperty("AMQ_SCHEDULED_DELAY", true);
+        assertThatThrownBy(() -> delayMs(0)).hasMessageContaining("AMQ_SCHEDULED_DELAY");
+    }
+
+    @Test
     void whatIsNotToBeHadIsRefused() throws JMSException {
         message.setStringProperty("AMQ_SCHEDULED_DELAY", "soon");
         assertThatThrownBy(() -> delayMs(0)).isInstanceOf(JMSException.class).hasMessageContaining("\"soon\"");
