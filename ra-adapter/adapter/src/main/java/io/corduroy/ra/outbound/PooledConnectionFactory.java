@@ -1,5 +1,6 @@
 package io.corduroy.ra.outbound;
 
+import io.corduroy.client.CorduroyXAConnectionFactory;
 import io.corduroy.client.error.RuntimeExceptions;
 import io.corduroy.ra.BrokerAccess;
 import jakarta.jms.Connection;
@@ -48,48 +49,58 @@ public final class PooledConnectionFactory
 
     // Connections
 
-    private static PooledConnection open(ServerPool sessions) throws JMSException {
-        sessions.logIn();
-        return new PooledConnection(sessions);
+    /** Opens a connection of the plain client. */
+    private interface PlainConnection {
+        Connection from(CorduroyXAConnectionFactory factory) throws JMSException;
+    }
+
+    /** Throws the JMSException that the factory interfaces declare. This class's released signatures do not. */
+    private Connection open(@Nullable String user, @Nullable String password, PlainConnection plain) {
+        ServerPool sessions = poolFor(user, password);
+        try {
+            if (configuration.isInApplicationClient()) {
+                return plain.from(ClientSignOn.factoryFrom(sessions));
+            }
+            sessions.logIn();
+            return new PooledConnection(sessions);
+        } catch (JMSException e) {
+            throw PooledConnectionFactory.<RuntimeException>undeclared(e);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the cast is erased, which is its purpose
+    private static <E extends Exception> RuntimeException undeclared(JMSException e) throws E {
+        throw (E) e;
     }
 
     @Override
-    public Connection createConnection() throws JMSException {
+    public Connection createConnection() {
         return createConnection(null, null);
     }
 
     @Override
-    public Connection createConnection(@Nullable String user, @Nullable String password) throws JMSException {
-        ServerPool sessions = poolFor(user, password);
-        return configuration.isInApplicationClient()
-                ? ClientSignOn.factoryFrom(sessions).createConnection()
-                : open(sessions);
+    public Connection createConnection(@Nullable String user, @Nullable String password) {
+        return open(user, password, CorduroyXAConnectionFactory::createConnection);
     }
 
     @Override
-    public QueueConnection createQueueConnection() throws JMSException {
+    public QueueConnection createQueueConnection() {
         return createQueueConnection(null, null);
     }
 
     @Override
-    public QueueConnection createQueueConnection(@Nullable String user, @Nullable String password) throws JMSException {
-        ServerPool sessions = poolFor(user, password);
-        return configuration.isInApplicationClient()
-                ? ClientSignOn.factoryFrom(sessions).createQueueConnection()
-                : open(sessions);
+    public QueueConnection createQueueConnection(@Nullable String user, @Nullable String password) {
+        return (QueueConnection) open(user, password, CorduroyXAConnectionFactory::createQueueConnection);
     }
 
     @Override
-    public TopicConnection createTopicConnection() throws JMSException {
+    public TopicConnection createTopicConnection() {
         return createTopicConnection(null, null);
     }
 
     @Override
-    public TopicConnection createTopicConnection(@Nullable String user, @Nullable String password) throws JMSException {
-        ServerPool sessions = poolFor(user, password);
-        return configuration.isInApplicationClient()
-                ? ClientSignOn.factoryFrom(sessions).createTopicConnection()
-                : open(sessions);
+    public TopicConnection createTopicConnection(@Nullable String user, @Nullable String password) {
+        return (TopicConnection) open(user, password, CorduroyXAConnectionFactory::createTopicConnection);
     }
 
     // Contexts
