@@ -23,6 +23,10 @@ final class UnknownVariables {
             + "|^CORDUROY_(CLASSPATH|HOME|VERSION|LOG|LOG_FORMAT|PASSWORD_FILE|FROM_PASSWORD)="
             + "|^[^=]*(_SERVICE_(HOST|PORT)|_PORT_\\d+_(TCP|UDP|SCTP)|_PORT=(TCP|UDP|SCTP)://)");
 
+    /** Words in the name of a variable that may be meant to select a broker or its storage. */
+    private static final Pattern SELECTS_BROKER =
+            Pattern.compile("URL|URI|HOST|PORT|ADDR|BROKER|SERVER|EMBEDDED|DATA", Pattern.CASE_INSENSITIVE);
+
     /** The flat names of the starter's properties and a server's variables. */
     private static final Set<String> KNOWN = new HashSet<>();
 
@@ -47,7 +51,7 @@ final class UnknownVariables {
         }
     }
 
-    /** Without a URL such a variable is refused, because it may be meant to select another broker or a data directory. */
+    /** Without a URL, one that may be meant to select a broker is refused. Any other draws a warning. */
     static void check(Environment environment, CorduroyProperties own, Translation keys) {
         if (!(environment instanceof ConfigurableEnvironment configurable)) {
             return;
@@ -62,7 +66,7 @@ final class UnknownVariables {
         variables.forEach((name, value) -> {
             if (isUnknown(name, value) && !isInPlaceholder(name, sources)) {
                 RankedKey key = new RankedKey("environment variable " + name, 0);
-                if (own.url() == null) {
+                if (own.url() == null && SELECTS_BROKER.matcher(name).find()) {
                     keys.refuse(
                             key,
                             "is not a property of the Corduroy starter, which would start an embedded broker;"

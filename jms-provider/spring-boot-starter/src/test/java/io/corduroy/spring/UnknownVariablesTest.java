@@ -51,6 +51,12 @@ class UnknownVariablesTest {
     }
 
     @Test
+    void aVariableOfTheApplicationOnlyDrawsAWarning() {
+        assertThat(Start.with(variables("CORDUROY_QUEUE=orders")).text())
+                .startsWith("WARN environment variable CORDUROY_QUEUE");
+    }
+
+    @Test
     void aVariableThatAPlaceholderReadsPasses() {
         assertThat(Start.with(
                                 variables("CORDUROY_DIR=data"),
