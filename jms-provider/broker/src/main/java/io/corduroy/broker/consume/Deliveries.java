@@ -437,6 +437,7 @@ public final class Deliveries {
                 claim(client, delivery, progress, consumer, new LaneRange(range.lane(), s, s));
             }
         }
+        delivery.onSeenBefore(consumer, SeenClaims.of(command));
         delivery.onClaimed(consumer, command.held());
     }
 

@@ -107,6 +107,11 @@ public final class Subscriptions {
         Map<String, String> options = new LinkedHashMap<>(SubscriptionStart.without(command.redelivery()));
         boolean extending = options.remove(TopicPattern.EXTENDS_OPTION) != null;
         options.remove(OpenConsumer.NO_CREDIT_YET_OPTION);
+        String seenClaims = options.remove(OpenConsumer.SEEN_CLAIMS_OPTION);
+        if (seenClaims != null && !SeenClaims.isValid(seenClaims)) {
+            throw new Refused(
+                    ErrorCode.INVALID_ARGUMENT, OpenConsumer.SEEN_CLAIMS_OPTION + " must list lane:sequence pairs");
+        }
         RedeliveryPolicy redelivery = parse(options);
         OptionalLong start = startOf(command, destination);
         Consumer before = client.consumers.remove(command.consumerId());

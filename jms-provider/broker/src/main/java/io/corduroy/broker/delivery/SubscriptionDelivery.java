@@ -130,6 +130,11 @@ public final class SubscriptionDelivery
         redeliveries.onResumed(consumer);
     }
 
+    /** A resuming consumer has seen these messages, though it holds them again. */
+    public void onSeenBefore(Consumer consumer, List<LaneRange> seen) {
+        seen.forEach(range -> consumer.order.onPassed(range.lane(), range.lastSequence()));
+    }
+
     void onReservationEnded() {
         timers.reviewReserved();
     }

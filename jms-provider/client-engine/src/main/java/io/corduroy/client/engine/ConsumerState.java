@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A consumer on one partition: its credit, what its session holds of it, and the acknowledgments that wait for the end of the
@@ -455,6 +456,16 @@ final class ConsumerState {
         lastSeen.forEach(last::add);
         last.removeAll(claims());
         return last.toList();
+    }
+
+    /** What {@link #lastSeen} leaves out, as {@code lane:sequence} pairs; empty if nothing. */
+    String seenClaims() {
+        LaneRangeSet claimed = new LaneRangeSet();
+        claimed.addAll(claims());
+        return lastSeen.entrySet().stream()
+                .filter(last -> claimed.contains(last.getKey(), last.getValue()))
+                .map(last -> last.getKey() + ":" + last.getValue())
+                .collect(Collectors.joining(","));
     }
 
     boolean hasClaims() {

@@ -65,6 +65,19 @@ class ConsumerStateTest {
         assertThat(registry.shares(consumer.id())).isEmpty();
     }
 
+    /** A claim does not tell the broker that the message was seen, and a recall may return it as unseen. */
+    @Test
+    void reportsARedeliveryThatItClaimsAsSeen() {
+        deliver(1);
+        consumer.endRelease(consumer.beginRelease(true, List.of(SECOND)));
+        assertThat(consumer.seenClaims()).isEmpty();
+
+        deliver(1);
+
+        assertThat(consumer.lastSeen()).isEmpty();
+        assertThat(consumer.seenClaims()).isEqualTo("4:1");
+    }
+
     @Test
     void reportsWhatItNoLongerClaimsAsProgress() {
         deliver(1);

@@ -468,6 +468,12 @@ public sealed interface ClientFrame extends Frame {
          */
         public static final String NO_CREDIT_YET_OPTION = "consumer.no-credit-yet";
 
+        /**
+         * A key of {@code redelivery} since protocol version 3, with {@code lane:sequence} pairs separated by commas: claimed
+         * messages that the application has rolled back before, so that it must not get a competitor's earlier ones.
+         */
+        public static final String SEEN_CLAIMS_OPTION = "consumer.seen-claims";
+
         /** Leaves to the destination what becomes of deliveries that come back. */
         public OpenConsumer(
                 int partition,
