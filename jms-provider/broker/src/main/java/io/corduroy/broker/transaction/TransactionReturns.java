@@ -89,7 +89,7 @@ final class TransactionReturns {
             Consumer holder = open == null ? client.stale.get(each.consumerId()) : open;
             SubscriptionDelivery delivery = holder == null ? null : holder.delivery();
             if (holder == null || delivery == null || delivery.subscription() != each.subscription()) {
-                returnAcknowledged(draft, each); // its consumer is gone, and nobody will release it
+                returnAcknowledged(draft, each); // its consumer is gone and cannot release it
                 continue;
             }
             for (long s = each.range().firstSequence(); s <= each.range().lastSequence(); s++) {
@@ -113,7 +113,7 @@ final class TransactionReturns {
         }
     }
 
-    /** What an application saw comes back counted; nobody gets it before the record that counts is applied. */
+    /** A seen message returns with a higher delivery count, once the record of that count is applied. */
     private void returnAcknowledged(TransactionDraft draft, TransactionDraft.HeldBefore held) {
         if (!held.subscription().isDeleted()) {
             redelivery.release(
