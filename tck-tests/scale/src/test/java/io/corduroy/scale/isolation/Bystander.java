@@ -1,0 +1,107 @@
+package io.corduroy.scale.isolation;
+
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Queue;
+import jakarta.jms.Session;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An ordinary application: sends a persistent message to its own queue, receives it, and repeats. It fails when a send
+ * is refused or a message is lost, repeated or out of order.
+ */
+final class Bystander implements AutoCloseable {
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long PATIENCE_MS = 120_000;
+
+    /**
+     * The worst round trips of a period.
+     *
+     * @param delayNs the longest time from the start of a send to the receipt
+     * @param loopCpuNs the most CPU time that the server's event loops used during one round trip
+     */
+    record Worst(long delayNs, long loopCpuNs) {}
+
+    private final Connection connection;
+    private final Session session;
+    private final MessageProducer producer;
+    private final MessageConsumer consumer;
+    private final LoopClock loops;
+    private final Thread thread = new Thread(this::run, "bystander");
+    private volatile boolean closed;
+
+    // Guarded by this.
+    private long roundTrips;
+    private Worst worst = new Worst(0, 0);
+    private @Nullable Throwable failure;
+
+    Bystander(Target target) throws JMSException, IOException {
+        connection = target.factory().createConnection();
+        session = connection.createSession(Session.AUTO_ACKNOWLEDGE);
+        Queue queue = session.createQueue("bystander");
+        producer = session.createProducer(queue);
+        consumer = session.createConsumer(queue);
+        connection.start();
+        loops = new LoopClock(target.process().pid());
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Waits for further round trips, and returns the worst since the previous call. */
+    synchronized Worst await(int count) throws InterruptedException {
+        long wanted = roundTrips + count;
+        while (roundTrips < wanted && failure == null) {
+            wait();
+        }
+        if (failure != null) {
+            throw new AssertionError("the bystander failed after " + roundTrips + " round trips", failure);
+        }
+        Worst found = worst;
+        worst = new Worst(0, 0);
+        return found;
+    }
+
+    private void run() {
+        try {
+            for (long number = 0; !closed; number++) {
+                roundTrip(number);
+                LockSupport.parkNanos(PAUSE_NS);
+            }
+        } catch (JMSException | RuntimeException | AssertionError e) {
+            synchronized (this) {
+                failure = e;
+                notifyAll();
+            }
+        }
+    }
+
+    private void roundTrip(long number) throws JMSException {
+        long cpuBeforeNs = loops.cpuNs();
+        long startNs = System.nanoTime();
+        producer.send(session.createTextMessage(Long.toString(number)));
+        Message received = consumer.receive(PATIENCE_MS);
+        long delayNs = System.nanoTime() - startNs;
+        long cpuNs = loops.cpuNs() - cpuBeforeNs;
+        String body = received == null ? "nothing" : received.getBody(String.class);
+        if (!body.equals(Long.toString(number))) {
+            throw new AssertionError("sent " + number + " and received " + body);
+        }
+        synchronized (this) {
+            roundTrips++;
+            worst = new Worst(Math.max(worst.delayNs(), delayNs), Math.max(worst.loopCpuNs(), cpuNs));
+            notifyAll();
+        }
+    }
+
+    @Override
+    public void close() throws JMSException {
+        closed = true;
+        connection.close();
+    }
+}

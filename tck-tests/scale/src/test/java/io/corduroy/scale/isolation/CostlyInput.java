@@ -1,0 +1,43 @@
+package io.corduroy.scale.isolation;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * An input that demands as much work or memory as the limits allow.
+ *
+ * @param name unique among all catalogues
+ * @param entryPoints what it covers, named as in {@link Catalogue#entryPoints()}
+ * @param settings {@code key=value}, beyond the defaults; consecutive inputs with equal settings share a server
+ * @param spoilsServer whether it leaves state behind, such as an exhausted limit, so that the next input needs a new server
+ */
+record CostlyInput(String name, Set<String> entryPoints, List<String> settings, boolean spoilsServer, Action action) {
+
+    /** Sends the input. */
+    @FunctionalInterface
+    interface Action {
+        /**
+         * Asserts that the server answers or clearly refuses, and closes its connections.
+         *
+         * @return the outcome in a few words, for the benchmark's table
+         */
+        String run(Target target) throws Exception;
+    }
+
+    static CostlyInput of(String name, Set<String> entryPoints, Action action) {
+        return new CostlyInput(name, entryPoints, List.of(), false, action);
+    }
+
+    CostlyInput withSettings(String... keyValues) {
+        return new CostlyInput(name, entryPoints, List.of(keyValues), spoilsServer, action);
+    }
+
+    CostlyInput spoilingServer() {
+        return new CostlyInput(name, entryPoints, settings, true, action);
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

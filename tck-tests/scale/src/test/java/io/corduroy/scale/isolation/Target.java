@@ -1,0 +1,88 @@
+package io.corduroy.scale.isolation;
+
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.harness.BrokerProcess;
+import io.corduroy.transport.LocalPorts;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A server process on loopback with a 128 MiB heap, one partition, and the HTTP and Kafka listeners. */
+final class Target implements AutoCloseable {
+    private static final String HOST = "127.0.0.1";
+
+    private final Path directory;
+    private final List<String> settings;
+    private final int httpPort = LocalPorts.reserve();
+    private final int kafkaPort = LocalPorts.reserve();
+    private final BrokerProcess process;
+
+    Target(Path directory, List<String> settings) throws IOException {
+        this.directory = directory;
+        this.settings = settings;
+        List<String> options = new ArrayList<>();
+        options.addAll(List.of("--set", "http.address=" + HOST + ":" + httpPort));
+        options.addAll(List.of("--set", "kafka.address=" + HOST + ":" + kafkaPort));
+        settings.forEach(setting -> options.addAll(List.of("--set", setting)));
+        this.process = new BrokerProcess(directory.resolve("data"), List.of("-Xmx128m", "-XX:+UseG1GC"), options);
+        process.start();
+    }
+
+    /** Chooses an input's size: the full one in the benchmark and with {@code -Pfull}. */
+    static int size(int quick, int full) {
+        return Integer.getInteger("test.scale", 1) > 1 ? full : quick;
+    }
+
+    String url() {
+        return process.url();
+    }
+
+    CorduroyConnectionFactory factory() {
+        return new CorduroyConnectionFactory(url());
+    }
+
+    InetSocketAddress clientAddress() {
+        return new InetSocketAddress(HOST, URI.create(url()).getPort());
+    }
+
+    InetSocketAddress kafkaAddress() {
+        return new InetSocketAddress(HOST, kafkaPort);
+    }
+
+    InetSocketAddress httpAddress() {
+        return new InetSocketAddress(HOST, httpPort);
+    }
+
+    /** The URI of a path such as {@code /metrics}. */
+    URI http(String path) {
+        return URI.create("http://" + HOST + ":" + httpPort + path);
+    }
+
+    /** Holds the server's data and log. Inputs may write their own files here. */
+    Path directory() {
+        return directory;
+    }
+
+    List<String> settings() {
+        return settings;
+    }
+
+    BrokerProcess process() {
+        return process;
+    }
+
+    /** What the server has logged so far. */
+    String log() throws IOException {
+        return new String(Files.readAllBytes(process.log()), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}

@@ -1,0 +1,101 @@
+package io.corduroy.scale.isolation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.jms.JMSException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs costly inputs one after another beside a bystander, and reuses the server where an input allows that. */
+final class Trials implements AutoCloseable {
+    private static final List<String> FATAL = List.of("OutOfMemoryError", "StackOverflowError", " ERROR ");
+
+    /** What an input reported, and what it did to the bystander. */
+    record Result(String outcome, Bystander.Worst worst) {}
+
+    private record Running(Target target, Bystander bystander) {}
+
+    private final int warmUpRoundTrips;
+    private @Nullable Running running;
+
+    Trials(int warmUpRoundTrips) {
+        this.warmUpRoundTrips = warmUpRoundTrips;
+    }
+
+    /** Fails if the input does, the server exits or logs an error, or the bystander is refused or loses a message. */
+    Result run(CostlyInput input) throws Exception {
+        Running current = serverFor(input);
+        Target target = current.target();
+        Result result;
+        try {
+            current.bystander().await(1);
+            String outcome = input.action().run(target);
+            result = new Result(outcome, current.bystander().await(2)); // the second began after the input
+            assertThat(target.log().lines().filter(line -> FATAL.stream().anyMatch(line::contains)))
+                    .as("errors in the server's log")
+                    .isEmpty();
+        } catch (Exception | AssertionError e) {
+            stop();
+            throw new AssertionError(
+                    input.name() + " failed; the server's log is "
+                            + target.process().log(),
+                    e);
+        }
+        if (input.spoilsServer()) {
+            close();
+        }
+        return result;
+    }
+
+    private Running serverFor(CostlyInput input) throws IOException, JMSException, InterruptedException {
+        if (running != null && running.target().settings().equals(input.settings())) {
+            return running;
+        }
+        close();
+        Path parent = Path.of(System.getProperty("scale.dir", "target"));
+        Target target = new Target(Files.createTempDirectory(parent, "isolation-"), input.settings());
+        running = new Running(target, new Bystander(target));
+        running.bystander().await(warmUpRoundTrips);
+        return running;
+    }
+
+    /** Keeps the server's directory. */
+    private void stop() {
+        Running last = running;
+        running = null;
+        if (last == null) {
+            return;
+        }
+        // Without a server, closing a connection waits for its timeout.
+        Thread closing = new Thread(() -> closeQuietly(last.bystander()), "close-bystander");
+        closing.setDaemon(true);
+        closing.start();
+        last.target().close();
+    }
+
+    private static void closeQuietly(Bystander bystander) {
+        try {
+            bystander.close();
+        } catch (JMSException e) {
+            // Its server is being killed.
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        Running last = running;
+        stop();
+        if (last != null) {
+            try (Stream<Path> files = Files.walk(last.target().directory())) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+}
