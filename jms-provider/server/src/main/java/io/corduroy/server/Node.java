@@ -73,11 +73,11 @@ public final class Node implements AutoCloseable {
     private static final int STRANGERS_FRAME_BYTES = 16 * 1024;
     private static final AtomicInteger NODES_SO_FAR = new AtomicInteger();
 
+    private final Closeables resources;
     private final NodeConfig config;
     private final NodeIdentity identity;
     private final Storage storage;
     private final Loops loops;
-    private final DiskThreads disks;
     private final NodePartitions host;
     private final List<PartitionRunner> partitions;
     private final Optional<StandalonePartitions> standalone;
@@ -92,7 +92,6 @@ public final class Node implements AutoCloseable {
 
     private final long startedNs = System.nanoTime();
     private volatile @Nullable NodeMetrics metrics; // set once, at the end of the start
-    private volatile Optional<PowerMark> power = Optional.empty(); // set once as well
 
     private final Authenticator authenticator;
     private final Readiness readiness;
@@ -100,20 +99,21 @@ public final class Node implements AutoCloseable {
     private volatile Optional<HttpService.Listener> http = Optional.empty();
 
     // Guarded by this.
-    private @Nullable TcpListener listener;
+    private boolean listening;
     private boolean closed;
 
     private Node(
+            Closeables resources,
             NodeConfig config,
             NodeIdentity identity,
             Storage storage,
             Loops loops,
-            DiskThreads disks,
             NodePartitions host,
             Supplier<MetadataImage> image,
             Optional<Cluster> cluster,
             Optional<StandalonePartitions> standalone,
             Authenticator authenticator) {
+        this.resources = resources;
         this.host = host;
         this.standalone = standalone;
         this.cluster = cluster;
@@ -126,7 +126,6 @@ public final class Node implements AutoCloseable {
 
         this.storage = storage;
         this.loops = loops;
-        this.disks = disks;
         this.partitions = host.runners();
         this.codec = ProtocolCodec.ofServer(NodeLogs.maxFrameBytes(config));
         this.inVm = new InVmTransport<>(codec, linkOptions(config));
@@ -233,10 +232,13 @@ public final class Node implements AutoCloseable {
     private static Node start(
             NodeConfig given, Authenticator authenticator, Storage storage, Release release, LongSupplier clockMs)
             throws IOException {
-        warnOfWeakDurability(given);
-        DiskThreads disks = DiskThreads.start("corduroy");
-        Loops loops = Loops.start("corduroy", loopCount(given));
+        Closeables resources = new Closeables();
         try {
+            resources.onClose("the data directory " + storage.location(), storage);
+            warnOfWeakDurability(given);
+            Closeables afterLastWrite = resources.own("the power-loss marker", new Closeables());
+            DiskThreads disks = resources.own("the disk threads", DiskThreads.start("corduroy"));
+            Loops loops = resources.own("the event loops", Loops.start("corduroy", loopCount(given)));
             NodeIdentity found = NodeIdentity.establish(storage, given);
             Restoration.markIfOlderBackup(given, found, storage);
             NodeAtRest.requireKind(given, found, storage);
@@ -247,17 +249,19 @@ public final class Node implements AutoCloseable {
             }
             NodePartitions host = new NodePartitions(
                     given, identity, storage, loops, disks, alone ? clockMs : System::currentTimeMillis);
+            resources.onClose("the partitions", host::stop);
             if (!alone) {
-                return startInCluster(host.config(), identity, storage, loops, disks, host, authenticator, release);
+                return startInCluster(
+                        resources, afterLastWrite, identity, storage, loops, disks, host, authenticator, release);
             }
             host.runners().forEach(partition -> partition.setServing(false));
             StandalonePartitions standalone = new StandalonePartitions(identity.node(), host, storage, clockMs);
             Node node = new Node(
+                    resources,
                     host.config(),
                     identity,
                     storage,
                     loops,
-                    disks,
                     host,
                     standalone::image,
                     Optional.empty(),
@@ -271,18 +275,19 @@ public final class Node implements AutoCloseable {
                     && given.dataDirectory().isPresent()
                     && PowerMark.isSupported();
             power.begin(countsOnPower);
-            node.power = countsOnPower ? Optional.of(power) : Optional.empty();
+            if (countsOnPower) {
+                afterLastWrite.onClose("the power-loss marker", () -> node.endOrderly(power));
+            }
             return node.open(host.neighbours(), clockMs);
         } catch (IOException | RuntimeException | Error e) {
-            loops.close();
-            disks.close();
-            storage.close();
+            resources.close();
             throw e;
         }
     }
 
     private static Node startInCluster(
-            NodeConfig config,
+            Closeables resources,
+            Closeables afterLastWrite,
             NodeIdentity identity,
             Storage storage,
             Loops loops,
@@ -291,6 +296,7 @@ public final class Node implements AutoCloseable {
             Authenticator authenticator,
             Release release)
             throws IOException {
+        NodeConfig config = host.config();
         if (config.dataDirectory().isEmpty()) { // it would forget whom it has elected, and what it has vouched for
             throw new ConfigException("cluster.nodes needs a data directory: an in-memory node cannot hold replicas");
         }
@@ -313,19 +319,20 @@ public final class Node implements AutoCloseable {
                         PartitionStart.openReplica(host.config(), directory, runner, replication),
                 Surroundings.real(config, loops, release),
                 Optional.of(host));
+        resources.onClose("the links to other nodes", cluster);
         Node node = new Node(
+                resources,
                 config,
                 identity,
                 storage,
                 loops,
-                disks,
                 host,
                 cluster::image,
                 Optional.of(cluster),
                 Optional.empty(),
                 authenticator);
         if (countsOnPower) {
-            node.power = Optional.of(power);
+            afterLastWrite.onClose("the power-loss marker", () -> node.endOrderly(power));
             CompletableFuture<Void> unused = // it never fails, and reports by itself
                     host.whenAnyFailed().thenRun(() -> disks.background().submit(power::breakOff));
         } else {
@@ -345,6 +352,10 @@ public final class Node implements AutoCloseable {
     }
 
     private Node open(Neighbours neighbours, LongSupplier clockMs) throws IOException {
+        resources.onClose("the client connections", door::close);
+        cluster.ifPresent(others -> resources.onClose("the leaderships", others::leave));
+        standalone.ifPresent(own -> resources.onClose(
+                "the addition of partitions", () -> own.close(config.get(Settings.NODE_SHUTDOWN_TIMEOUT))));
         door.serve(administration, clockMs);
         neighbours.forwardWith(internalClients);
         standalone.ifPresent(own -> own.open(door::tell));
@@ -359,22 +370,15 @@ public final class Node implements AutoCloseable {
     }
 
     private void startListeners() throws IOException {
-        try {
-            listeners.start(loops, linkOptions(config), door, authenticator);
-            Optional<HttpService> service = NodeHttp.service(config);
-            if (service.isPresent()) {
-                http = Optional.of(service.get()
-                        .start(new HttpService.Context(
-                                config,
-                                this,
-                                authenticator,
-                                NodeHttp.tls(config),
-                                internalClients::openBlocking,
-                                this::notReady)));
-            }
-        } catch (IOException | RuntimeException e) {
-            close();
-            throw e;
+        resources.onClose("the protocol listeners", listeners::close);
+        listeners.start(loops, linkOptions(config), door, authenticator);
+        Optional<HttpService> service = NodeHttp.service(config);
+        if (service.isPresent()) {
+            HttpService.Context context = new HttpService.Context(
+                    config, this, authenticator, NodeHttp.tls(config), internalClients::openBlocking, this::notReady);
+            HttpService.Listener started = service.get().start(context);
+            resources.onClose("the HTTP listener", started::close);
+            http = Optional.of(started);
         }
     }
 
@@ -403,7 +407,8 @@ public final class Node implements AutoCloseable {
     private void startMetrics() throws IOException {
         Optional<String> jmxPlace =
                 config.get(Settings.METRICS_JMX) ? Optional.of(storage.location()) : Optional.empty();
-        metrics = NodeMetrics.start(this::snapshot, jmxPlace, config.get(Settings.METRICS_HTTP_PORT));
+        metrics = resources.own(
+                "the metrics", NodeMetrics.start(this::snapshot, jmxPlace, config.get(Settings.METRICS_HTTP_PORT)));
     }
 
     private CompletableFuture<NodeSnapshot> snapshot() {
@@ -470,7 +475,7 @@ public final class Node implements AutoCloseable {
      * @throws IOException if the address cannot be had, or the certificates cannot be used; the message says why
      */
     public synchronized String listen() throws IOException {
-        if (closed || listener != null) {
+        if (closed || listening) {
             throw new IllegalStateException(closed ? "the node is closed" : "the node is already listening");
         }
         ListenAddress address = config.get(Settings.LISTEN_ADDRESS);
@@ -487,7 +492,8 @@ public final class Node implements AutoCloseable {
                         socket,
                         HeapShares.heldInputBytes(Runtime.getRuntime().maxMemory()),
                         door::acceptTcp);
-        listener = opened;
+        resources.onClose("the client listener", opened::close);
+        listening = true;
         String scheme = config.get(Settings.TLS_ENABLED) ? "corduroy+ssl" : "corduroy";
         String url = scheme + "://" + new ListenAddress(address.host(), opened.port());
         cluster.ifPresent(others -> others.advertise(advertised(address, opened.port())));
@@ -540,39 +546,7 @@ public final class Node implements AutoCloseable {
             closed = true;
         }
         long startNs = System.nanoTime();
-        if (listener != null) {
-            listener.close();
-        }
-        http.ifPresent(HttpService.Listener::close);
-        listeners.close();
-        if (metrics != null) {
-            metrics.close();
-        }
-        standalone.ifPresent(own -> own.close(config.get(Settings.NODE_SHUTDOWN_TIMEOUT)));
-        cluster.ifPresent(Cluster::leave);
-        door.close();
-        cluster.ifPresent(Cluster::close);
-        long timeoutMs = config.get(Settings.NODE_SHUTDOWN_TIMEOUT);
-        CompletableFuture<?>[] stopped =
-                partitions.stream().map(PartitionRunner::stop).toArray(CompletableFuture<?>[]::new);
-        try {
-            PartitionStart.await(CompletableFuture.allOf(stopped), timeoutMs);
-        } catch (IOException e) {
-            LOG.error(
-                    "shutdown could not flush all data within {} ms; the next start recovers from the log",
-                    timeoutMs,
-                    e);
-        }
-        loops.close();
-        disks.close();
-        if (power.isPresent()) {
-            endOrderly(power.get());
-        }
-        try {
-            storage.close();
-        } catch (IOException e) {
-            LOG.warn("the lock on {} could not be released; it ends with the process", storage.location(), e);
-        }
+        resources.close();
         LOG.info("node closed: ms={}", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
     }
 

@@ -4,6 +4,7 @@ import io.corduroy.log.storage.Storage;
 import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.server.cluster.PartitionHost;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
 import io.corduroy.server.partition.DiskThreads;
 import io.corduroy.server.partition.Neighbours;
 import io.corduroy.server.partition.PartitionRunner;
@@ -15,9 +16,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The runners of a node's partitions, and their count in the {@code node} file. Any thread. */
 final class NodePartitions implements PartitionHost {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
     private final NodeConfig given;
     private final Storage storage;
@@ -106,6 +111,21 @@ final class NodePartitions implements PartitionHost {
     /** A view that also shows partitions added later. */
     List<PartitionRunner> runners() {
         return Collections.unmodifiableList(runners);
+    }
+
+    /** Flushes and checkpoints every partition, for at most {@code node.shutdown-timeout}. */
+    void stop() {
+        long timeoutMs = config.get(Settings.NODE_SHUTDOWN_TIMEOUT);
+        CompletableFuture<?>[] stopped =
+                runners.stream().map(PartitionRunner::stop).toArray(CompletableFuture<?>[]::new);
+        try {
+            PartitionStart.await(CompletableFuture.allOf(stopped), timeoutMs);
+        } catch (IOException e) {
+            LOG.error(
+                    "shutdown could not flush all data within {} ms; the next start recovers from the log",
+                    timeoutMs,
+                    e);
+        }
     }
 
     CompletableFuture<Throwable> whenAnyFailed() {

@@ -202,9 +202,14 @@ public final class Cluster implements AutoCloseable {
                 return leader < 0 || leader == node ? Optional.empty() : Optional.of(distantLogs.of(leader));
             }
         });
-        peers.listen();
-        peers.meetAll(found);
-        watch = around.watch(node, addresses(nodes, found), zero::onView);
+        try {
+            peers.listen();
+            peers.meetAll(found);
+            watch = around.watch(node, addresses(nodes, found), zero::onView);
+        } catch (IOException | RuntimeException e) {
+            peers.close(); // the caller gets no object to close
+            throw e;
+        }
         zero.start();
         loop.execute(monitor::broadcast);
     }
