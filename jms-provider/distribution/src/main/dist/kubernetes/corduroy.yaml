@@ -19,6 +19,8 @@ metadata:
   name: corduroy
 spec:
   selector: {app: corduroy}
+  # The cursor of a message browser is kept by one node.
+  sessionAffinity: ClientIP
   ports:
     - {name: client, port: 9750}
     - {name: http, port: 9780}
@@ -43,6 +45,8 @@ spec:
   ordinals: {start: 1}
   # The first start waits for all nodes.
   podManagementPolicy: Parallel
+  # A rolling update waits for each restarted node's readiness probe. With
+  # Parallel, only Kubernetes 1.34 and later add this pause.
   minReadySeconds: 30
   selector:
     matchLabels: {app: corduroy}
@@ -85,6 +89,14 @@ spec:
             - {name: CORDUROY_LISTEN_ADVERTISED, value: "corduroy-$(CORDUROY_NODE_ID).$(DOMAIN):9750"}
             - {name: CORDUROY_LOGIN_USERS, value: /etc/corduroy/users}
             - {name: CORDUROY_HTTP_ADDRESS, value: "0.0.0.0:9780"}
+            # Add the name of an Ingress; change cluster.local if your domain differs.
+            - name: CORDUROY_HTTP_ALLOWED_HOSTS
+              value: >-
+                corduroy, corduroy.$(NAMESPACE), corduroy.$(NAMESPACE).svc,
+                corduroy.$(NAMESPACE).svc.cluster.local,
+                corduroy-$(CORDUROY_NODE_ID).corduroy-nodes,
+                corduroy-$(CORDUROY_NODE_ID).corduroy-nodes.$(NAMESPACE),
+                corduroy-$(CORDUROY_NODE_ID).$(DOMAIN).cluster.local
           ports:
             - {name: client, containerPort: 9750}
             - {name: replication, containerPort: 9760}
