@@ -11,15 +11,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Authenticates requests by password, client certificate or session token. A session keeps its credentials in memory and checks
- * them again periodically, so it ends when the user is removed or the password changes. Never blocks.
+ * them again periodically, so it ends when the user is removed or the password changes. A token starts with the ID of
+ * the node that keeps its session. Never blocks.
  */
 final class Logins {
     static final String DISABLED =
@@ -27,7 +31,9 @@ final class Logins {
     private static final long RECHECK_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(30);
     private static final int MAX_SESSIONS = 1_000;
+    private static final Pattern TOKEN = Pattern.compile("(\\d{1,9})\\.[0-9a-f-]{36}");
 
+    private final int node;
     private final Authenticator authenticator;
     private final boolean loopback;
     private final boolean needsCertificate;
@@ -37,6 +43,7 @@ final class Logins {
     private record Session(Authenticator.Login login, Identity identity, long checkedNs) {}
 
     Logins(NodeConfig config, Authenticator authenticator, boolean loopback, LongSupplier clockNs) {
+        this.node = config.get(Settings.NODE_ID);
         this.authenticator = authenticator;
         this.loopback = loopback;
         this.needsCertificate = config.get(Settings.TLS_CLIENT_AUTH) == TlsOptions.ClientAuth.NEED;
@@ -44,6 +51,12 @@ final class Logins {
     }
 
     CompletableFuture<Identity> authenticate(Request request) {
+        requireEnabled(request);
+        return token(request).isEmpty() ? identify(login(request)) : resume(token(request));
+    }
+
+    /** Throws if this listener serves no caller with such a connection, whatever the credentials. */
+    void requireEnabled(Request request) {
         if (!loopback && !authenticator.vouches()) {
             throw new ApiException(ErrorCode.NOT_AUTHORIZED, DISABLED);
         }
@@ -51,15 +64,22 @@ final class Logins {
             throw new ApiException(
                     ErrorCode.NOT_AUTHORIZED, "tls.client-auth is need: set http.tls and present a client certificate");
         }
-        String token = credentials(request, "Bearer ");
-        if (token.isEmpty()) {
-            return identify(login(request));
-        }
+    }
+
+    /** The node that keeps the request's session, if it is not this one. */
+    OptionalInt remoteOwner(Request request) {
+        Matcher token = TOKEN.matcher(token(request));
+        int owner = token.matches() ? Integer.parseInt(token.group(1)) : node;
+        return owner == node ? OptionalInt.empty() : OptionalInt.of(owner);
+    }
+
+    /** The user of a session that this node keeps. */
+    CompletableFuture<Identity> resume(String token) {
         long nowNs = clockNs.getAsLong();
         Session session = sessions.get(token);
         if (session == null || nowNs - session.checkedNs() > IDLE_NS) {
             sessions.remove(token);
-            throw new ApiException(ErrorCode.AUTHENTICATION_FAILED, "the session has ended; sign in again");
+            throw ended();
         }
         if (nowNs - session.checkedNs() < RECHECK_NS) {
             return CompletableFuture.completedFuture(session.identity());
@@ -73,7 +93,7 @@ final class Logins {
     /** The token for an authenticated request; empty if it needed no password. */
     synchronized String open(Request request, Identity identity) {
         if (credentials(request, "Basic ").isEmpty()) {
-            return credentials(request, "Bearer ");
+            return token(request);
         }
         long nowNs = clockNs.getAsLong();
         sessions.values().removeIf(each -> nowNs - each.checkedNs() > IDLE_NS);
@@ -84,13 +104,25 @@ final class Logins {
                             .thenComparingLong(Session::checkedNs)))
                     .ifPresent(oldest -> sessions.remove(oldest.getKey()));
         }
-        String token = UUID.randomUUID().toString();
+        String token = node + "." + UUID.randomUUID();
         sessions.put(token, new Session(login(request), identity, nowNs));
         return token;
     }
 
     void close(Request request) {
-        sessions.remove(credentials(request, "Bearer "));
+        end(token(request));
+    }
+
+    void end(String token) {
+        sessions.remove(token);
+    }
+
+    static String token(Request request) {
+        return credentials(request, "Bearer ");
+    }
+
+    static ApiException ended() {
+        return new ApiException(ErrorCode.AUTHENTICATION_FAILED, "the session has ended; sign in again");
     }
 
     private CompletableFuture<Identity> identify(Authenticator.Login login) {

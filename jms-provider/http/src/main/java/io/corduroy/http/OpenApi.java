@@ -38,8 +38,22 @@ final class OpenApi {
                 objectOf("rows", arrayOf(schema(MessageView.FIELDS, List.of("id"))), "cursor", STRING));
         add(
                 paths,
+                "node.resources",
+                "Show the disk and memory of each node.",
+                objectOf(),
+                List.of(),
+                rows(NodeListings.RESOURCE_COLUMNS));
+        add(
+                paths,
+                "user.list",
+                "List this node's local users and superusers.",
+                objectOf(),
+                Paging.FIELDS,
+                rows(NodeListings.USER_COLUMNS));
+        add(
+                paths,
                 "session.open",
-                "Exchange Basic credentials for a bearer token that is valid on this node.",
+                "Exchange Basic credentials for a bearer token that is valid on every node.",
                 objectOf(),
                 List.of(),
                 objectOf(
@@ -136,6 +150,10 @@ final class OpenApi {
         List<Fields.Field> columns = verb.columns().stream()
                 .map(key -> new Fields.Field(key, "string", descriptions.getOrDefault(key, "")))
                 .toList();
+        return rows(columns);
+    }
+
+    private static Map<String, Object> rows(List<Fields.Field> columns) {
         return objectOf("total", Map.of("type", "integer"), "rows", arrayOf(schema(columns, List.of())));
     }
 

@@ -30,6 +30,8 @@ final class Router implements AutoCloseable {
 
     private final HttpService.Context context;
     private final Logins logins;
+    private final ClusterSessions sessions;
+    private final MetricsAccess metricsAccess;
     private final RequestGuard guard;
     private final MessageBrowsing browsing;
     private final Map<String, Operation> operations = new HashMap<>();
@@ -43,12 +45,18 @@ final class Router implements AutoCloseable {
     Router(HttpService.Context context, Logins logins) {
         this.context = context;
         this.logins = logins;
+        sessions = new ClusterSessions(logins, context.node().administration().nodeQueries());
+        metricsAccess = new MetricsAccess(context.config(), context.authenticator(), sessions);
         guard = new RequestGuard(context.config());
         browsing = new MessageBrowsing(context);
         Commands commands = new Commands(context.node().administration());
         for (AdminVerb verb : AdminVerb.values()) {
             operations.put(path(verb), (caller, body, query) -> commands.run(caller, verb, body, query));
         }
+        NodeListings nodes = new NodeListings(context, commands);
+        operations.put(
+                API + "node/resources", (caller, body, query) -> nodes.resources(caller, withoutQuery(body, query)));
+        operations.put(API + "user/list", nodes::users);
         MessageSending sending = new MessageSending(context);
         operations.put(API + "message/send", (caller, body, query) -> sending.send(caller, withoutQuery(body, query)));
         operations.put(
@@ -81,6 +89,9 @@ final class Router implements AutoCloseable {
                             .orElseGet(() -> Json.response(200, Json.object("status", "UP"))));
         }
         guard.checkHost(request);
+        if (path.equals("/metrics")) {
+            return metricsAccess.check(request).thenApplyAsync(allowed -> read(request), publicThread);
+        }
         if (!isCall(path)) {
             return CompletableFuture.supplyAsync(() -> read(request), publicThread);
         }
@@ -98,7 +109,7 @@ final class Router implements AutoCloseable {
     private CompletableFuture<?> call(Request request) {
         Operation operation = operations.get(request.path());
         if (operation != null) {
-            return logins.authenticate(request)
+            return sessions.authenticate(request)
                     .thenApplyAsync(
                             identity -> operation.run(
                                     new Caller(AdminAuthorizer.Source.HTTP, identity, request.peer()),
@@ -107,10 +118,9 @@ final class Router implements AutoCloseable {
                             apiThreads);
         }
         if (request.path().endsWith("close")) {
-            logins.close(request);
-            return CompletableFuture.completedFuture(Map.of());
+            return sessions.close(request).thenApply(closed -> Map.of());
         }
-        return logins.authenticate(request)
+        return sessions.authenticate(request)
                 .thenApply(identity -> Json.object(
                         "token",
                         logins.open(request, identity),

@@ -43,6 +43,9 @@ final class TestNode implements AutoCloseable {
     /** Who makes the requests; empty for nobody. */
     String user = "";
 
+    /** A session token, which takes the place of the user; empty for none. */
+    String token = "";
+
     record Answer(int status, String text) {
         Map<String, Object> json() {
             return Json.parse(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
@@ -156,7 +159,9 @@ final class TestNode implements AutoCloseable {
     }
 
     private Answer send(HttpRequest.Builder request) {
-        if (!user.isEmpty()) {
+        if (!token.isEmpty()) {
+            request.header("Authorization", "Bearer " + token);
+        } else if (!user.isEmpty()) {
             request.header("Authorization", basic(user));
         }
         HttpResponse<String> response = client.sendAsync(

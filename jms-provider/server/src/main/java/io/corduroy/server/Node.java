@@ -11,6 +11,7 @@ import io.corduroy.server.admin.AdminService;
 import io.corduroy.server.admin.AdministrationBean;
 import io.corduroy.server.admin.GroupLagSampler;
 import io.corduroy.server.admin.InternalClients;
+import io.corduroy.server.admin.NodeResources;
 import io.corduroy.server.admin.PolicySource;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.cluster.ClusterHealth;
@@ -278,7 +279,7 @@ public final class Node implements AutoCloseable {
             if (countsOnPower) {
                 afterLastWrite.onClose("the power-loss marker", () -> node.endOrderly(power));
             }
-            return node.open(host.neighbours(), clockMs);
+            return node.open(host.neighbours(), disks, clockMs);
         } catch (IOException | RuntimeException | Error e) {
             resources.close();
             throw e;
@@ -338,7 +339,7 @@ public final class Node implements AutoCloseable {
         } else {
             power.begin(false);
         }
-        return node.open(neighbours, System::currentTimeMillis);
+        return node.open(neighbours, disks, System::currentTimeMillis);
     }
 
     /** Nodes, leaders and replicas as this node knows them. */
@@ -351,12 +352,17 @@ public final class Node implements AutoCloseable {
         return administration;
     }
 
-    private Node open(Neighbours neighbours, LongSupplier clockMs) throws IOException {
+    private Node open(Neighbours neighbours, DiskThreads disks, LongSupplier clockMs) throws IOException {
         resources.onClose("the client connections", door::close);
         cluster.ifPresent(others -> resources.onClose("the leaderships", others::leave));
         standalone.ifPresent(own -> resources.onClose(
                 "the addition of partitions", () -> own.close(config.get(Settings.NODE_SHUTDOWN_TIMEOUT))));
         door.serve(administration, clockMs);
+        administration
+                .nodeQueries()
+                .register(
+                        NodeResources.QUERY,
+                        new NodeResources(identity.node(), config.dataDirectory(), disks.read()::submit));
         neighbours.forwardWith(internalClients);
         standalone.ifPresent(own -> own.open(door::tell));
         inVm.listen(IN_VM_NAME, loops, door::acceptInVm);

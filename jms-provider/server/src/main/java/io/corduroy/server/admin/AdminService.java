@@ -25,6 +25,7 @@ public final class AdminService implements AdminEndpoint {
     private final LinkContext.ClusterDoor cluster;
     private final InternalClients clients;
     private final PolicySource policies;
+    private final NodeQueries nodeQueries;
     private volatile AdminAuthorizer authorizer = AdminAuthorizer.ALLOW_ALL;
 
     /** A service that enforces the access policy. */
@@ -32,6 +33,12 @@ public final class AdminService implements AdminEndpoint {
         this.policies = policies;
         this.cluster = cluster;
         this.clients = clients;
+        this.nodeQueries = new NodeQueries(cluster, clients);
+    }
+
+    /** Queries between this node and the others. */
+    public NodeQueries nodeQueries() {
+        return nodeQueries;
     }
 
     /** Adds a check to all later requests. */

@@ -12,6 +12,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.QueryHandlers;
 import io.corduroy.transport.Loop;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -240,13 +241,21 @@ public final class InternalClients implements Forwarder {
 
     /** Sends a request to one node, whether or not it leads a partition. */
     void askNode(int target, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        askNode(target, request.verb().key(), request.arguments(), completion);
+    }
+
+    /** The same for a verb or a query by its name. */
+    void askNode(
+            int target, String name, Map<String, String> arguments, Completion<List<Map<String, String>>> completion) {
         onLoop(completion, () -> {
             InternalClient client = newClient(target);
             Completion<List<Map<String, String>>> closing = after(client::end, completion);
-            client.whenOpen(Completion.of(
-                    open -> client.engine.admin(0, request.verb().key(), request.arguments(), closing),
-                    closing::onFailed));
+            client.whenOpen(Completion.of(open -> client.engine.admin(0, name, arguments, closing), closing::onFailed));
         });
+    }
+
+    QueryHandlers queryHandlers() {
+        return door.queryHandlers();
     }
 
     private void onLoop(Completion<?> completion, Runnable task) {

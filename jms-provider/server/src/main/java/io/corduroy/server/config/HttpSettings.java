@@ -22,5 +22,12 @@ public final class HttpSettings {
             "",
             "Host names accepted in requests, besides IP addresses, localhost and this node's configured names.");
 
+    /** Who may read the metrics. */
+    public static final Setting<String> METRICS_USERS = Setting.of(
+            "http.metrics-users",
+            ValueType.text("user names separated by semicolons, or * for every authenticated user"),
+            "",
+            "Users who may read /metrics at http.address. Empty: it needs no login.");
+
     private HttpSettings() {}
 }

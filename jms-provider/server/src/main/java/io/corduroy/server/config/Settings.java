@@ -501,6 +501,7 @@ public final class Settings {
             HttpSettings.ADDRESS,
             HttpSettings.TLS,
             HttpSettings.ALLOWED_HOSTS,
+            HttpSettings.METRICS_USERS,
             KafkaSettings.ADDRESS,
             KafkaSettings.ADVERTISED,
             KafkaSettings.MAX_REQUEST_SIZE,

@@ -9,6 +9,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.server.partition.ClientLogin;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Where links hand in administrative requests. Any thread. */
@@ -18,6 +19,11 @@ public interface AdminEndpoint {
 
     /** Authorizes a request and carries it out. */
     void execute(ClientLogin client, AdminRequest request, Completion<List<Map<String, String>>> completion);
+
+    /** The handler of a query between nodes; only the endpoint for the nodes' own clients has any. */
+    default Optional<QueryHandlers.Handler> queryHandler(String name) {
+        return Optional.empty();
+    }
 
     /** Permits everything and answers requests about the cluster; clients send the others to the partitions. */
     static AdminEndpoint ofCluster(LinkContext.ClusterDoor cluster) {

@@ -14,6 +14,7 @@ import io.corduroy.transport.FrameCodec;
 import io.corduroy.transport.Link;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Translates between a link's administrative frames and the {@link AdminEndpoint}. */
 record AdminFrames(AdminEndpoint endpoint, FrameCodec<Frame> codec, ClientLogin client, Link<Frame> link) {
@@ -21,6 +22,17 @@ record AdminFrames(AdminEndpoint endpoint, FrameCodec<Frame> codec, ClientLogin 
     boolean handle(ClientFrame.Admin asked) {
         if (asked.partition() != 0 && client.instance().isInternal()) {
             return false; // a step of an operation that is authorized already; only these may address a share
+        }
+        Optional<QueryHandlers.Handler> query = endpoint.queryHandler(asked.verb());
+        if (query.isPresent()) {
+            query.get().answer(asked.arguments()).whenComplete((rows, failure) -> {
+                if (failure == null) {
+                    answer(asked, rows);
+                } else {
+                    refuse(asked, ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(failure.getMessage()));
+                }
+            });
+            return true;
         }
         try {
             AdminRequest request = AdminVerb.named(asked.verb()).parse(asked.arguments());

@@ -17,6 +17,7 @@ public final class FrontDoor {
     private final ClientRegistry registry;
     private final LinkCounters counters = new LinkCounters();
     private final ClientRegistry internalRegistry = new ClientRegistry(Integer.MAX_VALUE);
+    private final QueryHandlers queries = new QueryHandlers();
     private volatile AdminEndpoint admin;
     private volatile LongSupplier clockMs = () -> 0;
 
@@ -65,8 +66,13 @@ public final class FrontDoor {
                 internalRegistry,
                 new LinkCounters(),
                 ServerLink.Kind.INTERNAL,
-                new NodeConnections(context, registry),
+                new NodeConnections(context, registry, queries),
                 clockMs);
+    }
+
+    /** The queries that this node answers for such clients. */
+    public QueryHandlers queryHandlers() {
+        return queries;
     }
 
     private static MetadataImage byNodeNumber(MetadataImage image) {

@@ -15,12 +15,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The endpoint for the servers' own clients. It lists and closes the applications' connections to this node. */
-record NodeConnections(LinkContext context, ClientRegistry registry) implements AdminEndpoint {
+record NodeConnections(LinkContext context, ClientRegistry registry, QueryHandlers queries) implements AdminEndpoint {
     private static final Logger LOG = LoggerFactory.getLogger(NodeConnections.class);
 
     @Override
     public boolean permits(ClientLogin client, AdminRequest request) {
         return true; // the node that received the request has authorized it
+    }
+
+    @Override
+    public Optional<QueryHandlers.Handler> queryHandler(String name) {
+        return queries.find(name);
     }
 
     @Override

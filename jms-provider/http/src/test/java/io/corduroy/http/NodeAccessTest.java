@@ -1,0 +1,85 @@
+package io.corduroy.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The routes that show a node's own state, and who may read them. */
+class NodeAccessTest {
+    private static TestNode node;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        node = new TestNode(
+                TestNode.users(directory, "root", "ann", "prometheus"),
+                "login.superusers=root; rescue",
+                "login.anonymous=true",
+                "http.metrics-users=prometheus; other",
+                "node.partitions=1",
+                "log.segment-size=8MiB",
+                "node.data=" + directory.resolve("data"));
+        node.user = "root";
+        node.ok("acl/grant", "principal", "user:ann", "rights", "monitor");
+        node.ok("acl/enable");
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void metricsAreForTheListedUsersAndHealthChecksForAll() throws IOException {
+        assertThat(node.raw("GET /metrics HTTP/1.1", "Host: localhost")).contains(" 401 ", "WWW-Authenticate: Basic");
+        assertThat(node.raw("GET /%6detrics?x HTTP/1.1", "Host: localhost")).contains(" 401 ");
+        assertThat(node.raw("GET /health/live HTTP/1.1", "Host: localhost")).contains(" 200 ");
+        node.user = "other";
+        assertThat(node.get("/metrics").status()).isEqualTo(401);
+        node.user = "ann";
+        assertThat(node.get("/metrics").status()).isEqualTo(403);
+        node.user = "prometheus";
+        assertThat(node.get("/metrics").text()).contains("jvm_memory_used_bytes");
+    }
+
+    @Test
+    void aLoginForMetricsNeedsAuthentication() {
+        assertThatThrownBy(() -> new TestNode("http.metrics-users=*")).hasMessageContaining("needs authentication");
+    }
+
+    @Test
+    void resourcesNeedTheMonitorRight() {
+        node.user = "prometheus";
+        assertThat(node.post("node/resources").status()).isEqualTo(403);
+        node.user = "ann";
+
+        TestNode.Answer answer = node.ok("node/resources");
+
+        assertThat(number(answer, "disk-free-bytes")).isBetween(1L, number(answer, "disk-total-bytes"));
+        assertThat(number(answer, "heap-used-bytes")).isBetween(1L, number(answer, "heap-max-bytes"));
+    }
+
+    @Test
+    void usersAreListedForAdministratorsWithoutTheirHashes() {
+        node.user = "ann";
+        assertThat(node.post("user/list").status()).isEqualTo(403);
+        node.user = "root";
+
+        TestNode.Answer answer = node.ok("user/list");
+
+        assertThat(answer.column("name")).containsExactly("ann", "prometheus", "rescue", "root");
+        assertThat(answer.column("local")).containsExactly("true", "true", "false", "true");
+        assertThat(answer.column("superuser")).containsExactly("false", "false", "true", "true");
+        assertThat(answer.rows()).allMatch(row -> row.size() == 3);
+        assertThat(node.ok("user/list?search=RO&count=1").column("name")).containsExactly("prometheus");
+    }
+
+    private static long number(TestNode.Answer answer, String column) {
+        return Long.parseLong(answer.column(column).get(0));
+    }
+}

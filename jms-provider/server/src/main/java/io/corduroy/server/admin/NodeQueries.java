@@ -1,0 +1,70 @@
+package io.corduroy.server.admin;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.server.link.AdminEndpoint;
+import io.corduroy.server.link.LinkContext;
+import io.corduroy.server.link.QueryHandlers;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+
+/** Asks a node of the cluster about its own state. Nothing is authorized here: the caller checks rights first. Any thread. */
+public final class NodeQueries {
+    private static final int MAX_PENDING = 256;
+
+    private final LinkContext.ClusterDoor cluster;
+    private final InternalClients clients;
+    private final Semaphore pending = new Semaphore(MAX_PENDING);
+
+    NodeQueries(LinkContext.ClusterDoor cluster, InternalClients clients) {
+        this.cluster = cluster;
+        this.clients = clients;
+    }
+
+    /** Lets this node answer the queries of a name. */
+    public void register(String name, QueryHandlers.Handler handler) {
+        clients.queryHandlers().register(name, handler);
+    }
+
+    /** Whether each node is online, in the order of the node IDs. */
+    public CompletableFuture<Map<Integer, Boolean>> nodes() {
+        Map<Integer, Boolean> online = new TreeMap<>();
+        if (clients.standaloneNode().isPresent()) {
+            online.put(clients.standaloneNode().get(), true);
+            return CompletableFuture.completedFuture(online);
+        }
+        CompletableFuture<List<Map<String, String>>> status = new CompletableFuture<>();
+        AdminEndpoint.askCluster(cluster, new AdminRequest(AdminVerb.CLUSTER_STATUS, Map.of()), completing(status));
+        return status.thenApply(rows -> {
+            rows.forEach(row -> online.put(
+                    Integer.valueOf(row.getOrDefault(AdminColumn.NODE.key(), "")),
+                    !row.getOrDefault(AdminColumn.PRESENCE.key(), "").contains("gone")));
+            return online;
+        });
+    }
+
+    /**
+     * Sends a query to one of the {@link #nodes}. Completes on an event loop: with an {@link IOException} if the node does not
+     * respond or has no handler, and with a {@link RejectedExecutionException} if too many queries are pending.
+     */
+    public CompletableFuture<List<Map<String, String>>> ask(int node, String name, Map<String, String> arguments) {
+        if (!pending.tryAcquire()) {
+            return CompletableFuture.failedFuture(new RejectedExecutionException("too many pending queries"));
+        }
+        CompletableFuture<List<Map<String, String>>> rows = new CompletableFuture<>();
+        clients.askNode(node, name, arguments, completing(rows));
+        return rows.whenComplete((result, failure) -> pending.release());
+    }
+
+    private static <T> Completion<T> completing(CompletableFuture<T> future) {
+        return Completion.of(
+                future::complete, failure -> future.completeExceptionally(new IOException(failure.text())));
+    }
+}
