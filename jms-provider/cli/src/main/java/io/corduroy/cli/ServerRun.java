@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * Runs a node until the process is told to end.
@@ -98,18 +100,32 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
         out.flush();
         Throwable failure = node.whenAllPartitionsFailed().join(); // after a signal the hook ends the process
         status.set(ExitCode.FAILED);
+        throw new CommandFailure(ExitCode.FAILED, whyStopped(failure), failure);
+    }
+
+    /** What the operator is told when the last partition has failed. */
+    static String whyStopped(Throwable failure) {
         if (failure instanceof NodeExcludedException) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "this node has stopped: " + failure.getMessage()
-                            + "\nSee docs/troubleshooting.md before restarting it.",
-                    failure);
+            return "this node has stopped: " + failure.getMessage()
+                    + "\nSee docs/troubleshooting.md before restarting it.";
         }
-        throw new CommandFailure(
-                ExitCode.FAILED,
-                "all partitions are offline, see the log above: " + failure
-                        + "\nCheck the disk, then restart the server to recover from its data directory.",
-                failure);
+        List<Throwable> causes =
+                Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+        for (Throwable cause : causes) {
+            if (cause instanceof OutOfMemoryError exhausted) {
+                return outOfMemory(exhausted);
+            }
+        }
+        return "all partitions are offline, see the log above: " + failure
+                + (causes.stream().anyMatch(IOException.class::isInstance)
+                        ? "\nCheck the disk, then restart the server to recover from its data directory."
+                        : "\nThis is probably a bug. Keep the log, and restart the server to recover from its data directory.");
+    }
+
+    private static String outOfMemory(OutOfMemoryError error) {
+        return "the server ran out of memory: " + error.getMessage() + " (maximum heap: "
+                + (Runtime.getRuntime().maxMemory() >> 20) + " MiB)"
+                + "\nRestart it with a larger -Xmx; it recovers from its data directory. See docs/limits.md.";
     }
 
     private static Node start(NodeConfig config) {
@@ -119,6 +135,8 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
             throw new CommandFailure(ExitCode.CONFLICT, String.valueOf(e.getMessage()), e);
         } catch (CorruptLogException e) {
             throw new CommandFailure(ExitCode.DAMAGED, String.valueOf(e.getMessage()), e);
+        } catch (OutOfMemoryError e) {
+            throw new CommandFailure(ExitCode.FAILED, outOfMemory(e), e);
         } catch (LaterFormatException e) {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
