@@ -82,8 +82,9 @@ final class Router implements AutoCloseable {
         String path = request.path();
         if (path.equals("/health/live") || path.equals("/health/ready")) {
             requireRead(request);
-            Optional<String> problem =
-                    path.endsWith("ready") ? context.notReady().get() : Optional.empty();
+            Optional<String> problem = path.endsWith("ready")
+                    ? context.notReady().get()
+                    : context.node().stall();
             return CompletableFuture.completedFuture(
                     problem.map(why -> Json.response(503, Json.object("status", "DOWN", "reason", why)))
                             .orElseGet(() -> Json.response(200, Json.object("status", "UP"))));

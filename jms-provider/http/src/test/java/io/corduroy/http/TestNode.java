@@ -66,6 +66,16 @@ final class TestNode implements AutoCloseable {
     }
 
     TestNode(String... settings) throws IOException {
+        this(Node.start(config(settings)));
+    }
+
+    TestNode(Node started) throws IOException {
+        node = started;
+        brokerUrl = node.listen();
+        url = node.httpUrl().orElseThrow();
+    }
+
+    static NodeConfig config(String... settings) {
         NodeConfig config = NodeConfig.defaults()
                 .withAssignment("http.address=127.0.0.1:0")
                 .withAssignment("listen.address=127.0.0.1:0")
@@ -73,9 +83,7 @@ final class TestNode implements AutoCloseable {
         for (String setting : settings) {
             config = config.withAssignment(setting);
         }
-        node = Node.start(config);
-        brokerUrl = node.listen();
-        url = node.httpUrl().orElseThrow();
+        return config;
     }
 
     /** Writes a users file and returns its setting. */

@@ -96,6 +96,7 @@ public final class Node implements AutoCloseable {
 
     private final Authenticator authenticator;
     private final Readiness readiness;
+    private final LoopWatchdog watchdog;
     private final NodeListeners listeners;
     private volatile Optional<HttpService.Listener> http = Optional.empty();
 
@@ -124,6 +125,8 @@ public final class Node implements AutoCloseable {
         this.identity = identity;
         this.authenticator = authenticator;
         this.readiness = new Readiness(identity.node());
+        this.watchdog =
+                resources.own("the watchdog", LoopWatchdog.start(loops.all(), config.get(Settings.NODE_STALL_TIMEOUT)));
 
         this.storage = storage;
         this.loops = loops;
@@ -381,11 +384,21 @@ public final class Node implements AutoCloseable {
         Optional<HttpService> service = NodeHttp.service(config);
         if (service.isPresent()) {
             HttpService.Context context = new HttpService.Context(
-                    config, this, authenticator, NodeHttp.tls(config), internalClients::openBlocking, this::notReady);
+                    config,
+                    this,
+                    authenticator,
+                    NodeHttp.tls(config),
+                    internalClients::openBlocking,
+                    () -> stall().or(this::notReady));
             HttpService.Listener started = service.get().start(context);
             resources.onClose("the HTTP listener", started::close);
             http = Optional.of(started);
         }
+    }
+
+    /** Describes an event loop that has run no task for {@code node.stall-timeout}; empty if there is none. Does not block. */
+    public Optional<String> stall() {
+        return watchdog.stall();
     }
 
     private Optional<String> notReady() {

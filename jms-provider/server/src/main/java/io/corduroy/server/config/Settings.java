@@ -81,6 +81,13 @@ public final class Settings {
             30_000L,
             "Time limit for a clean shutdown. After it the process exits immediately; confirmed messages are not lost.");
 
+    /** When an event loop counts as stalled. */
+    public static final Setting<Long> NODE_STALL_TIMEOUT = Setting.of(
+            "node.stall-timeout",
+            ValueType.durationMs("100ms", "1h"),
+            10_000L,
+            "An event loop that runs no task for this long has its stack logged, and /health/live fails until it runs again.");
+
     /** The cluster's nodes. */
     public static final Setting<Map<Integer, ListenAddress>> CLUSTER_NODES = Setting.of(
             "cluster.nodes",
@@ -447,6 +454,7 @@ public final class Settings {
             NODE_PARTITION_MEMORY,
             NODE_LOOPS,
             NODE_SHUTDOWN_TIMEOUT,
+            NODE_STALL_TIMEOUT,
             CLUSTER_NODES,
             CLUSTER_BIND,
             CLUSTER_NAME,
