@@ -54,6 +54,23 @@ final class FrameCutter {
         return frame;
     }
 
+    /**
+     * The length of the frame that {@link #next} would begin to gather; 0 if it would not begin one.
+     *
+     * @throws MalformedFrameException as {@link #next}
+     */
+    int lengthToGather(ByteBuf in) throws MalformedFrameException {
+        if (gathered != null) {
+            return 0;
+        }
+        readHeader(in);
+        if (headerCount < Integer.BYTES) {
+            return 0;
+        }
+        checkLength();
+        return in.readableBytes() < length ? length : 0;
+    }
+
     private @Nullable ByteBuffer cut(ByteBuf in) throws MalformedFrameException {
         readHeader(in);
         if (headerCount < Integer.BYTES) {
@@ -146,7 +163,8 @@ final class FrameCutter {
         }
     }
 
-    private void releaseSpent() {
+    /** The last frame's bytes are no longer needed. */
+    void releaseSpent() {
         if (spent != null) {
             spare.recycle(spent);
             spent = null;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * TCP links that can share a socket, so that one write serves many of them. Each has its own handshake, flow control and end.
@@ -38,9 +39,24 @@ public final class MultiplexedTransport<F> {
     public TcpListener listen(
             Loops loops, InetSocketAddress address, long maxHeldBytes, Function<Link<F>, LinkHandler<F>> acceptor)
             throws IOException {
+        return listen(loops, address, maxHeldBytes, null, acceptor);
+    }
+
+    /**
+     * The same for sockets that share a budget.
+     *
+     * @param budget null for none
+     */
+    public TcpListener listen(
+            Loops loops,
+            InetSocketAddress address,
+            long maxHeldBytes,
+            @Nullable BufferBudget budget,
+            Function<Link<F>, LinkHandler<F>> acceptor)
+            throws IOException {
         AtomicLong freeHeldBytes = new AtomicLong(maxHeldBytes);
         return sockets.listen(
-                loops, address, socket -> new ServerMultiplexer<>(codec, options, acceptor, freeHeldBytes));
+                loops, address, budget, socket -> new ServerMultiplexer<>(codec, options, acceptor, freeHeldBytes));
     }
 
     /**

@@ -32,6 +32,7 @@ final class NettyLoop implements Loop {
     private final Set<OwnedLink> links = new LinkedHashSet<>();
     private final FrameBatch batch = new FrameBatch();
     private final SpareBuffer spareBuffer = new SpareBuffer();
+    private final InputTurn inputTurn = new InputTurn(this);
     private boolean endOfTurnAsked;
 
     /** What a loop closes before it stops. */
@@ -127,6 +128,11 @@ final class NettyLoop implements Loop {
     /** On the loop's thread only. */
     SpareBuffer spareBuffer() {
         return spareBuffer;
+    }
+
+    /** On the loop's thread only. */
+    InputTurn inputTurn() {
+        return inputTurn;
     }
 
     /** Timers that are neither due, done nor cancelled. */

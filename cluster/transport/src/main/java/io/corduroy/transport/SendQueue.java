@@ -44,8 +44,18 @@ final class SendQueue<F> {
     private final AtomicReference<Entry<F>> last;
     private Entry<F> beforeFirst; // owned by the taking thread
     private volatile boolean blocked;
+    private final @Nullable BufferBudget budget;
+
+    // Guarded by this.
+    private long chargedBytes;
+    private boolean cleared;
 
     SendQueue(int lowBytes, int highBytes) {
+        this(lowBytes, highBytes, null);
+    }
+
+    SendQueue(int lowBytes, int highBytes, @Nullable BufferBudget budget) {
+        this.budget = budget;
         this.lowBytes = lowBytes;
         this.highBytes = highBytes;
         this.beforeFirst = new Entry<>(null, 0);
@@ -55,7 +65,8 @@ final class SendQueue<F> {
     /** Puts a frame in; any thread. The caller then wakes the taking thread, which may not see the frame before. */
     void offer(F frame, int bytes) {
         Entry<F> entry = new Entry<>(frame, bytes);
-        if (queuedBytes.addAndGet(bytes) > highBytes) {
+        long queued = add(bytes);
+        if (queued > highBytes || (queued > BufferBudget.BACKLOG_BYTES && isMemoryScarce())) {
             // Before the entry can be taken: so its release, at the latest, sees the flag and lifts it.
             blocked = true;
         }
@@ -72,8 +83,12 @@ final class SendQueue<F> {
         return next;
     }
 
-    /** Lets go of all frames; taking thread only. */
+    /** Lets go of all frames, for good; taking thread only. */
     void clear() {
+        synchronized (this) {
+            cleared = true;
+            recharge();
+        }
         for (Entry<F> entry = poll(); entry != null; entry = poll()) {
             entry.take();
         }
@@ -90,11 +105,37 @@ final class SendQueue<F> {
      * @return whether this made the link writable again; true once per time that it was not
      */
     boolean release(long bytes) {
-        if (queuedBytes.addAndGet(-bytes) <= lowBytes && blocked) {
+        long queued = add(-bytes);
+        if (blocked && queued <= lowBytes && (queued <= BufferBudget.FREE_BYTES || !isMemoryScarce())) {
             blocked = false;
             return true;
         }
         return false;
+    }
+
+    private long add(long bytes) {
+        long queued = queuedBytes.addAndGet(bytes);
+        if (budget != null && chargeFor(queued) != chargeFor(queued - bytes)) {
+            recharge();
+        }
+        return queued;
+    }
+
+    /** Rounded down, so that small frames rarely touch the counter that all links share. */
+    private static long chargeFor(long queued) {
+        return queued & -BufferBudget.FREE_BYTES;
+    }
+
+    private synchronized void recharge() {
+        if (budget != null) {
+            long due = cleared ? 0 : chargeFor(queuedBytes.get());
+            budget.chargeOutput(due - chargedBytes);
+            chargedBytes = due;
+        }
+    }
+
+    private boolean isMemoryScarce() {
+        return budget != null && budget.isOutputScarce();
     }
 
     boolean isWritable() {

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * the connection ends and the peer is given time to end its own: closing a socket with unread input would make the kernel reset
  * the connection, and the peer could lose the last frame. CLOSED: the handler has been told.
  */
-final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listener {
+final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listener, LinkAllowance.Owner {
 
     private static final Logger LOG = LoggerFactory.getLogger(TcpLink.class);
 
@@ -43,6 +43,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private final LinkOptions options;
     private final HandlerCalls<F> handler;
     private final TcpSender<F> sender;
+    private final @Nullable LinkAllowance allowance;
     private volatile String peer;
     private volatile boolean opened;
     private volatile boolean ending; // somebody closed it: what is sent from now on is dropped
@@ -57,6 +58,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private @Nullable Cancellable lingerTimer;
     private @Nullable CloseReason fault; // why the transport is closing it, while the owner may still say so
     private @Nullable CloseReason lastReason; // for after the last words
+    private boolean peerGone; // the link ends after the input that the allowance has held back
     private boolean handshakeDone;
     private boolean paused;
 
@@ -64,13 +66,17 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
             NettyLoop loop,
             FrameCodec<F> codec,
             LinkOptions options,
+            @Nullable BufferBudget budget,
             String peer,
             Function<TcpLink<F>, HandlerCalls<F>> handler) {
         this.loop = loop;
         this.codec = codec;
         this.options = options;
         this.peer = peer;
-        this.sender = new TcpSender<>(loop, codec, options, this);
+        this.sender = new TcpSender<>(loop, codec, options, budget, this);
+        // A sender that heeds isWritable stays below this.
+        long maxQueuedBytes = 2L * options.highWaterMarkBytes() + codec.maxFrameBytes();
+        this.allowance = budget == null ? null : new LinkAllowance(loop, budget, sender, maxQueuedBytes, this);
         this.readIdle = new IdleTimer(loop, options.readIdleMs(), this::onReadIdle);
         this.writeIdle = new IdleTimer(loop, options.writeIdleMs(), this::onWriteIdle);
         this.handler = handler.apply(this);
@@ -78,12 +84,18 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
 
     static <F> TcpLink<F> connecting(
             NettyLoop loop, FrameCodec<F> codec, LinkOptions options, String peer, LinkHandler<F> handler) {
-        return new TcpLink<>(loop, codec, options, peer, link -> HandlerCalls.connecting(link, handler, link::end));
+        return new TcpLink<>(
+                loop, codec, options, null, peer, link -> HandlerCalls.connecting(link, handler, link::end));
     }
 
     static <F> TcpLink<F> accepting(
-            NettyLoop loop, FrameCodec<F> codec, LinkOptions options, Function<Link<F>, LinkHandler<F>> acceptor) {
-        return new TcpLink<>(loop, codec, options, "", link -> HandlerCalls.accepting(link, acceptor, link::end));
+            NettyLoop loop,
+            FrameCodec<F> codec,
+            LinkOptions options,
+            @Nullable BufferBudget budget,
+            Function<Link<F>, LinkHandler<F>> acceptor) {
+        return new TcpLink<>(
+                loop, codec, options, budget, "", link -> HandlerCalls.accepting(link, acceptor, link::end));
     }
 
     // What the owner asks, from any thread.
@@ -224,7 +236,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
                 ? codec.maxFrameBytes()
                 : Math.min(options.handshakeMaxFrameBytes(), codec.maxFrameBytes());
         FrameCutter cutter = new FrameCutter(socket.alloc(), loop.spareBuffer(), maxFrameBytes);
-        receiver = new TcpReceiver<>(codec, handler, cutter, this::onMalformed);
+        receiver = new TcpReceiver<>(codec, handler, cutter, allowance, this::onMalformed);
         if (options.handshakeTimeoutMs() > 0 && !handshakeDone) {
             handshakeTimer = loop.schedule(options.handshakeTimeoutMs(), this::onHandshakeTimeout);
         }
@@ -253,6 +265,9 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
             in.release();
         } else {
             reading.onInput(in);
+            if (ctx != null && reading.holdsInput()) {
+                ctx.channel().config().setAutoRead(false);
+            }
         }
     }
 
@@ -268,6 +283,10 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
 
     /** The peer has ended its half, or the connection is gone. */
     void onDisconnected() {
+        if (holdsBackInput()) {
+            endAfterHeldInput();
+            return;
+        }
         if (receiver != null && state == State.OPEN && handler.drainsOnDisconnect()) {
             receiver.drain();
         }
@@ -285,6 +304,9 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         }
         if (reason.kind() == Kind.HANDLER_ERROR) {
             LOG.error("the transport failed, the link is closed: peer={}", peer, cause);
+        } else if (holdsBackInput()) {
+            endAfterHeldInput();
+            return;
         }
         end(reason);
     }
@@ -294,6 +316,9 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     @Override
     public void onWritable() {
         if (state == State.OPEN) {
+            if (holdsBackInput()) {
+                loop.executeIfRunning(this::readHeld);
+            }
             handler.onWritable();
         }
     }
@@ -304,6 +329,29 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         if (state == State.LAST_WORDS) {
             endOurHalf();
         }
+    }
+
+    @Override
+    public void onBacklog() {
+        if (allowance != null) {
+            allowance.onBacklog();
+        }
+    }
+
+    @Override
+    public boolean isPaused() {
+        return paused;
+    }
+
+    @Override
+    public void onPeerActive() {
+        readIdle.touch();
+    }
+
+    @Override
+    public void evict(String reason) {
+        LOG.warn("closing a connection: peer={} reason={}", peer, reason);
+        end(new CloseReason(Kind.LOCAL, reason));
     }
 
     @Override
@@ -327,7 +375,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     }
 
     private void onReadIdle() {
-        if (!paused && state == State.OPEN) {
+        if (!paused && state == State.OPEN && (allowance == null || !allowance.awaitsMemory())) {
             onFault(new CloseReason(
                     Kind.READ_IDLE, "the peer sent nothing for " + readIdle.idleMs() + " ms" + halfFrame()));
         }
@@ -365,12 +413,16 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         }
     }
 
-    private void readHeld() {
-        if (receiver != null && ctx != null && state == State.OPEN) {
-            receiver.readHeld();
-            if (!paused) {
-                ctx.channel().config().setAutoRead(true);
-            }
+    @Override
+    public void readHeld() {
+        if (receiver == null || ctx == null || state != State.OPEN) {
+            return;
+        }
+        receiver.readHeld();
+        if (peerGone && !holdsBackInput()) {
+            onDisconnected();
+        } else if (!paused && !receiver.holdsInput()) {
+            ctx.channel().config().setAutoRead(true);
         }
     }
 
@@ -384,11 +436,28 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
 
     /** The peer is gone, but its last frames, acknowledgments for example, may still be unread. Reading ends the link. */
     private void readToEnd(CloseReason reason) {
-        ending = true;
-        sender.stop();
+        stopSending();
         if (lingerTimer == null) {
             lingerTimer = loop.schedule(options.lingerMs(), () -> end(reason));
         }
+    }
+
+    private void stopSending() {
+        ending = true;
+        sender.stop();
+        if (allowance != null) {
+            allowance.onPeerGone();
+        }
+    }
+
+    /** Whether input waits that the handler would take. */
+    private boolean holdsBackInput() {
+        return allowance != null && state == State.OPEN && !paused && receiver != null && receiver.holdsInput();
+    }
+
+    private void endAfterHeldInput() {
+        peerGone = true;
+        stopSending();
     }
 
     private void onFault(CloseReason reason) {
@@ -448,6 +517,9 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         stopTimers();
         cancel(lingerTimer);
         sender.stop();
+        if (allowance != null) {
+            allowance.stop();
+        }
         if (receiver != null) {
             receiver.stop();
         }

@@ -4,12 +4,13 @@ import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The reading half of a socket link: input is cut into frames, frames are decoded and handed to the handler. While paused it
- * keeps what had been read already, which is no more than one read of the socket. On the loop only.
+ * The reading half of a socket link: input is cut into frames, frames are decoded and handed to the handler. While paused or
+ * held back by its allowance, it keeps what had been read already, which is no more than one read of the socket. On the loop only.
  */
 final class TcpReceiver<F> {
 
@@ -19,13 +20,21 @@ final class TcpReceiver<F> {
     private final HandlerCalls<F> handler;
     private final FrameCutter cutter;
     private final Consumer<String> onMalformed;
+    private final @Nullable LinkAllowance allowance;
     private final ArrayDeque<ByteBuf> held = new ArrayDeque<>(0);
     private boolean paused;
     private boolean handling; // a frame is with the handler: its bytes must stay
     private boolean burst; // frames were handed out since the last turn's end
     private boolean stopped;
+    private boolean draining;
 
-    TcpReceiver(FrameCodec<F> codec, HandlerCalls<F> handler, FrameCutter cutter, Consumer<String> onMalformed) {
+    TcpReceiver(
+            FrameCodec<F> codec,
+            HandlerCalls<F> handler,
+            FrameCutter cutter,
+            @Nullable LinkAllowance allowance,
+            Consumer<String> onMalformed) {
+        this.allowance = allowance;
         this.codec = codec;
         this.handler = handler;
         this.cutter = cutter;
@@ -70,14 +79,16 @@ final class TcpReceiver<F> {
 
     /** Goes on with what was held while paused. */
     void readHeld() {
-        while (!paused && !held.isEmpty()) {
-            read(held.removeFirst());
+        boolean used = true;
+        while (used && !paused && !held.isEmpty()) {
+            used = read(held.removeFirst());
         }
         onInputEnd();
     }
 
     /** Hands out all held input, even if the handler pauses. */
     void drain() {
+        draining = true;
         while (!handling && !held.isEmpty()) {
             paused = false;
             readHeld();
@@ -96,7 +107,7 @@ final class TcpReceiver<F> {
         }
     }
 
-    private void read(ByteBuf in) {
+    private boolean read(ByteBuf in) {
         boolean used = false;
         handling = true;
         try {
@@ -112,14 +123,22 @@ final class TcpReceiver<F> {
                 releaseAll();
             }
         }
+        return used;
     }
 
-    /** Whether all of the input was used: it is not if the handler has paused the link. */
+    /** Whether all of the input was used: it is not if the handler has paused the link, or its allowance ends. */
     private boolean handOut(ByteBuf in) {
         while (!paused && !stopped) {
             F frame;
             try {
+                int availableBytes = in.readableBytes();
+                if (mustWait(in)) {
+                    return false;
+                }
                 ByteBuffer bytes = cutter.next(in);
+                if (allowance != null) {
+                    allowance.onRead(availableBytes - in.readableBytes());
+                }
                 if (bytes == null) {
                     return true;
                 }
@@ -134,13 +153,27 @@ final class TcpReceiver<F> {
             }
             burst = true;
             handler.onFrame(frame);
+            cutter.releaseSpent();
+            if (allowance != null) {
+                allowance.releaseFrame();
+            }
         }
         return false;
+    }
+
+    private boolean mustWait(ByteBuf in) throws MalformedFrameException {
+        if (allowance == null || draining) {
+            return false;
+        }
+        return (in.isReadable() && !allowance.mayRead()) || !allowance.mayGather(cutter.lengthToGather(in));
     }
 
     private void releaseAll() {
         cutter.release();
         held.forEach(ByteBuf::release);
         held.clear();
+        if (allowance != null) {
+            allowance.releaseFrame();
+        }
     }
 }

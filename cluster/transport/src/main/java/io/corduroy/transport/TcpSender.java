@@ -2,6 +2,7 @@ package io.corduroy.transport;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.concurrent.Future;
 import java.util.ArrayDeque;
@@ -31,6 +32,9 @@ final class TcpSender<F> {
 
         /** All that was sent has been given to the socket. */
         void onDrained();
+
+        /** Much is queued, and the socket takes no more for now. */
+        void onBacklog();
 
         void onSendFailed(CloseReason reason);
 
@@ -70,10 +74,15 @@ final class TcpSender<F> {
     private boolean flushing;
     private boolean stopped;
 
-    TcpSender(NettyLoop loop, FrameCodec<F> codec, LinkOptions options, Listener listener) {
+    TcpSender(
+            NettyLoop loop,
+            FrameCodec<F> codec,
+            LinkOptions options,
+            @Nullable BufferBudget budget,
+            Listener listener) {
         this.loop = loop;
         this.codec = codec;
-        this.queue = new SendQueue<>(options.lowWaterMarkBytes(), options.highWaterMarkBytes());
+        this.queue = new SendQueue<>(options.lowWaterMarkBytes(), options.highWaterMarkBytes(), budget);
         this.listener = listener;
         this.authenticatesPeers = options.secret().isPresent();
     }
@@ -139,6 +148,25 @@ final class TcpSender<F> {
     /** Any thread. */
     boolean isWritable() {
         return queue.isWritable();
+    }
+
+    /** Any thread. */
+    long queuedBytes() {
+        return queue.queuedBytes();
+    }
+
+    boolean hasBacklog() {
+        return !stopped
+                && queue.queuedBytes() > BufferBudget.BACKLOG_BYTES
+                && ctx != null
+                && !ctx.channel().isWritable();
+    }
+
+    /** A number that changes when the socket takes bytes, also within a large frame. */
+    long progress() {
+        ChannelOutboundBuffer unwritten =
+                ctx == null ? null : ctx.channel().unsafe().outboundBuffer();
+        return writtenBytes + (unwritten == null ? 0 : unwritten.currentProgress());
     }
 
     /** Begins to write, also what was sent before. */
@@ -207,6 +235,9 @@ final class TcpSender<F> {
             writeBatch(socket);
         }
         flushing = false;
+        if (hasBacklog()) {
+            listener.onBacklog();
+        }
     }
 
     private void writeBatch(ChannelHandlerContext socket) {

@@ -47,6 +47,20 @@ public final class TcpTransport<F> {
      */
     public TcpListener listen(Loops loops, InetSocketAddress address, Function<Link<F>, LinkHandler<F>> acceptor)
             throws IOException {
+        return listen(loops, address, null, acceptor);
+    }
+
+    /**
+     * The same for links that share a budget.
+     *
+     * @param budget null for none
+     */
+    public TcpListener listen(
+            Loops loops,
+            InetSocketAddress address,
+            @Nullable BufferBudget budget,
+            Function<Link<F>, LinkHandler<F>> acceptor)
+            throws IOException {
         ReloadingTls tls =
                 options.tls().isPresent() ? ReloadingTls.listening(options.tls().get()) : null;
         ChannelFuture bound = new ServerBootstrap()
@@ -59,7 +73,7 @@ public final class TcpTransport<F> {
                     @Override
                     protected void initChannel(SocketChannel socket) {
                         NettyLoop loop = loops.loopOf(socket.eventLoop());
-                        TcpLink<F> link = TcpLink.accepting(loop, codec, options, acceptor);
+                        TcpLink<F> link = TcpLink.accepting(loop, codec, options, budget, acceptor);
                         prepare(socket, tls == null ? null : tls.current().newHandler(socket.alloc()), link, false);
                     }
                 })

@@ -4,6 +4,7 @@ import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Setting;
 import io.corduroy.server.config.Settings;
+import io.corduroy.transport.BufferBudget;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +44,11 @@ final class HeapShares {
     /** How much input a node keeps for paused connections that share a socket with others. */
     static long heldInputBytes(long heapBytes) {
         return Math.min(64 * MIB, heapBytes / 64);
+    }
+
+    /** The memory for unfinished frames and unsent data of all client connections. */
+    static BufferBudget clientBuffers(long heapBytes) {
+        return new BufferBudget(heapBytes / 16, heapBytes / 3);
     }
 
     /** How many partitions fit into a heap. */

@@ -505,11 +505,13 @@ public final class Node implements AutoCloseable {
         if (!socket.getAddress().isLoopbackAddress() && !Authenticators.isEnabled(config)) {
             LOG.warn("authentication is off: any client that reaches {} has full access; set login.users", address);
         }
+        long heapBytes = Runtime.getRuntime().maxMemory();
         TcpListener opened = new MultiplexedTransport<Frame>(codec, linkOptions(config))
                 .listen(
                         loops,
                         socket,
-                        HeapShares.heldInputBytes(Runtime.getRuntime().maxMemory()),
+                        HeapShares.heldInputBytes(heapBytes),
+                        HeapShares.clientBuffers(heapBytes),
                         door::acceptTcp);
         resources.onClose("the client listener", opened::close);
         listening = true;

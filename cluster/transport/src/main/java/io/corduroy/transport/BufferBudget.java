@@ -1,0 +1,64 @@
+package io.corduroy.transport;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The memory that all links of one listener may hold in unfinished frames and unwritten output. Links that have a budget
+ * also share their loop's time. See {@code decisions/0004-budgets.md}. Any thread.
+ */
+public final class BufferBudget {
+    /** An unfinished frame of up to this length is not counted, nor is less output than this. A power of two. */
+    public static final int FREE_BYTES = 16 << 10;
+
+    /** A link with more unwritten output has a backlog. */
+    static final int BACKLOG_BYTES = 64 << 10;
+
+    private static final int STALL_MS = 3_000;
+
+    final InputBudget input;
+
+    /** A link that holds scarce memory and makes no progress for this long is closed. */
+    final int stallMs;
+
+    private final long maxOutputBytes;
+    private final AtomicLong outputBytes = new AtomicLong();
+
+    /**
+     * A budget of which nothing is used.
+     *
+     * @param inputBytes for unfinished frames, besides one of any length; further frames wait
+     * @param outputBytes for unwritten output; from half of it on links become unwritable sooner, and beyond it a link
+     *     is closed when its backlog grows
+     */
+    public BufferBudget(long inputBytes, long outputBytes) {
+        this(inputBytes, outputBytes, STALL_MS);
+    }
+
+    BufferBudget(long inputBytes, long outputBytes, int stallMs) {
+        this.input = new InputBudget(inputBytes);
+        this.maxOutputBytes = outputBytes;
+        this.stallMs = stallMs;
+    }
+
+    /** Counts a handler's copy of a frame as input, or releases it if negative. */
+    public void chargeInput(long bytes) {
+        input.charge(bytes);
+    }
+
+    /** Whether a link waits for memory to read a frame. */
+    public boolean isInputAwaited() {
+        return input.hasWaiters();
+    }
+
+    void chargeOutput(long bytes) {
+        outputBytes.addAndGet(bytes);
+    }
+
+    boolean isOutputScarce() {
+        return outputBytes.get() > maxOutputBytes / 2;
+    }
+
+    boolean isOutputExhausted() {
+        return outputBytes.get() > maxOutputBytes;
+    }
+}

@@ -1,0 +1,176 @@
+package io.corduroy.transport;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one accepted link may take of its loop's time and of a {@link BufferBudget}. It holds the link's input back, and
+ * closes a link that sits on memory which others need. On the loop only.
+ */
+final class LinkAllowance {
+    /** The least input that counts as progress. */
+    private static final int PROGRESS_BYTES = 16 << 10;
+
+    /** A link that its handler has paused is not at fault, and gets this multiple of the stall time. */
+    private static final int PAUSED_PATIENCE = 10;
+
+    /** The link. */
+    interface Owner {
+        boolean isPaused();
+
+        /** Input that was held back may be offered again. */
+        void readHeld();
+
+        /** The peer is alive, although its input is held back. */
+        void onPeerActive();
+
+        void evict(String reason);
+    }
+
+    private final NettyLoop loop;
+    private final BufferBudget budget;
+    private final TcpSender<?> sender;
+    private final long maxQueuedBytes;
+    private final Owner owner;
+    private final InputTurn.Share share;
+
+    private InputBudget.@Nullable Reservation reservation;
+    private @Nullable Cancellable inputTimer;
+    private @Nullable Cancellable outputTimer;
+    private long readBytes;
+    private boolean yielded;
+    private boolean peerGone;
+
+    /** @param maxQueuedBytes with more unwritten output, the peer's requests are not read */
+    LinkAllowance(NettyLoop loop, BufferBudget budget, TcpSender<?> sender, long maxQueuedBytes, Owner owner) {
+        this.loop = loop;
+        this.budget = budget;
+        this.sender = sender;
+        this.maxQueuedBytes = maxQueuedBytes;
+        this.owner = owner;
+        this.share = loop.inputTurn().new Share();
+    }
+
+    // Input
+
+    /** Whether the link may take its next frame, or part of one. */
+    boolean mayRead() {
+        if (share.isUsedUp()) {
+            continueInNextTurn();
+            return false;
+        }
+        return peerGone || !isOutputFull();
+    }
+
+    private boolean isOutputFull() {
+        return sender.queuedBytes() > maxQueuedBytes;
+    }
+
+    /** A timer, because a queued task could run again and again within this turn. */
+    private void continueInNextTurn() {
+        if (!yielded) {
+            yielded = true;
+            loop.schedule(0, () -> {
+                yielded = false;
+                owner.readHeld();
+            });
+        }
+    }
+
+    void onRead(int bytes) {
+        readBytes += bytes;
+        share.onRead(bytes);
+    }
+
+    /** Whether the link may begin to gather a frame of this length. */
+    boolean mayGather(int frameBytes) {
+        if (frameBytes <= BufferBudget.FREE_BYTES || peerGone) {
+            return true;
+        }
+        if (reservation == null) {
+            reservation = budget.input.reserve(frameBytes, () -> loop.executeIfRunning(this::onGranted));
+            watchInput(0);
+        }
+        return reservation.isGranted();
+    }
+
+    private void onGranted() {
+        if (reservation != null) {
+            watchInput(0);
+        }
+        owner.onPeerActive();
+        owner.readHeld();
+    }
+
+    boolean awaitsMemory() {
+        return reservation != null && !reservation.isGranted();
+    }
+
+    /** The link no longer needs the memory for a frame. */
+    void releaseFrame() {
+        if (reservation != null) {
+            budget.input.release(reservation);
+            reservation = null;
+            cancel(inputTimer);
+        }
+    }
+
+    private void watchInput(int idlePeriods) {
+        cancel(inputTimer);
+        if (awaitsMemory()) {
+            return;
+        }
+        long before = readBytes;
+        inputTimer = loop.schedule(budget.stallMs, () -> {
+            int idle = readBytes - before >= PROGRESS_BYTES ? 0 : idlePeriods + 1;
+            if (idle >= (owner.isPaused() ? PAUSED_PATIENCE : 1) && budget.isInputAwaited()) {
+                owner.evict("it has stalled within a frame while other connections wait for that memory");
+            } else {
+                watchInput(idle);
+            }
+        });
+    }
+
+    /** All input has arrived, so holding it back saves no memory. */
+    void onPeerGone() {
+        peerGone = true;
+        continueInNextTurn();
+    }
+
+    // Output
+
+    /** The socket has not taken all output. */
+    void onBacklog() {
+        if (budget.isOutputExhausted()) {
+            owner.evict("the memory for unsent data is used up; the peer reads too slowly, or the heap is too small");
+        } else if (outputTimer == null) {
+            watchOutput();
+        }
+    }
+
+    private void watchOutput() {
+        long before = sender.progress();
+        outputTimer = loop.schedule(budget.stallMs, () -> {
+            outputTimer = null;
+            boolean stalled = sender.progress() == before;
+            if (!stalled && isOutputFull()) {
+                owner.onPeerActive();
+            }
+            if (sender.hasBacklog() && stalled && budget.isOutputScarce()) {
+                owner.evict("it has stopped reading while the memory for unsent data is scarce");
+            } else if (sender.hasBacklog()) {
+                watchOutput();
+            }
+        });
+    }
+
+    void stop() {
+        releaseFrame();
+        cancel(outputTimer);
+    }
+
+    private static void cancel(@Nullable Cancellable timer) {
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+}
