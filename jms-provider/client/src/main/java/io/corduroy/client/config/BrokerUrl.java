@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -38,6 +39,10 @@ public record BrokerUrl(
     private static final String TLS_PREFIX = "corduroy+ssl://";
     private static final String EMBEDDED_PREFIX = "corduroy:embedded:";
     private static final String NODE_PREFIX = "node.";
+    private static final Pattern BEFORE_HOST = Pattern.compile("^(?!corduroy:embedded:)[^?]*@");
+    private static final Pattern HOST = Pattern.compile("[^@=&;]+");
+    private static final Pattern SECRET_OPTION = Pattern.compile("(?i)(?:password|secret|discovery)$");
+    private static final Pattern PASSWORD_INSIDE = Pattern.compile("(?i)(?:password|secret)=");
     private static final List<String> TLS_FILES =
             List.of("tls.trustStore", "tls.trustedCertificates", "tls.keyStore", "tls.certificates");
 
@@ -56,7 +61,33 @@ public record BrokerUrl(
      *
      * @throws IllegalArgumentException saying what is wrong with it
      */
+    @SuppressWarnings("UnusedException") // its message may quote a part of a password
     public static BrokerUrl parse(String written) {
+        try {
+            return read(written);
+        } catch (IllegalArgumentException e) {
+            if (!UrlText.maySplitPassword(written)) {
+                throw e;
+            }
+            String shown = UrlText.withoutPasswords(written);
+            ClientOptions.of(read(shown).options()); // reports a fault outside the password
+            throw new IllegalArgumentException("the broker URL \"" + shown
+                    + "\" has an unknown option after a password, or a password with an unescaped character;"
+                    + " write & as %26 and ; as %3B");
+        }
+    }
+
+    /** Omits the values of the options, which may be passwords. */
+    @Override
+    public String toString() {
+        return "BrokerUrl[" + scheme + " " + addresses + ", options " + options.keySet() + "]";
+    }
+
+    private static BrokerUrl read(String written) {
+        if (BEFORE_HOST.matcher(written).find()) {
+            throw new IllegalArgumentException("the broker URL \"" + UrlText.withoutPasswords(written)
+                    + "\" has credentials before the host; append ?user=NAME&password=PASSWORD instead");
+        }
         Optional<String> translated = ForeignUrls.toOurs(written);
         String url = translated.orElse(written);
         int question = url.indexOf('?');
@@ -68,6 +99,7 @@ public record BrokerUrl(
         }
         for (Map.Entry<String, String> option :
                 query(question < 0 ? "" : url.substring(question + 1)).entrySet()) {
+            requireNoPasswordInside(option.getKey(), option.getValue());
             if (option.getKey().startsWith(NODE_PREFIX) && place.startsWith(EMBEDDED_PREFIX)) {
                 nodeOptions.put(option.getKey().substring(NODE_PREFIX.length()), option.getValue());
             } else {
@@ -94,6 +126,15 @@ public record BrokerUrl(
         throw new IllegalArgumentException(
                 "the broker URL \"" + UrlText.withoutPasswords(url) + "\" begins with none of " + TCP_PREFIX
                         + "host:port, " + TLS_PREFIX + "host:port and " + EMBEDDED_PREFIX + "directory");
+    }
+
+    /** After a wrong separator a password is part of another value, which errors and the server's log would show. */
+    private static void requireNoPasswordInside(String name, String value) {
+        if (!SECRET_OPTION.matcher(name).find()
+                && PASSWORD_INSIDE.matcher(value).find()) {
+            throw new IllegalArgumentException("the value of option " + UrlText.withoutPasswords(name)
+                    + " in the broker URL contains a password option; separate options with &");
+        }
     }
 
     /** A URL that asks for TLS never connects in plaintext. Naming a store does not ask for it, as in Artemis. */
@@ -125,8 +166,8 @@ public record BrokerUrl(
             int equals = part.indexOf('=');
             if (!part.isEmpty()) {
                 if (equals < 1) {
-                    throw new IllegalArgumentException(
-                            "\"" + part + "\" in the broker URL is not an option, expected name=value");
+                    throw new IllegalArgumentException("\"" + UrlText.withoutPasswords(part)
+                            + "\" in the broker URL is not an option, expected name=value");
                 }
                 options.put(UrlText.decode(part.substring(0, equals)), UrlText.decode(part.substring(equals + 1)));
             }
@@ -150,7 +191,7 @@ public record BrokerUrl(
         String port = hasPort ? text.substring(colon + 1) : Integer.toString(defaultPort);
         boolean portIsNumber =
                 port.matches("\\d{1,5}") && Integer.parseInt(port) >= 1 && Integer.parseInt(port) <= 65_535;
-        if (host.isEmpty() || !portIsNumber || (host.indexOf(':') >= 0 && !host.startsWith("["))) {
+        if (!HOST.matcher(host).matches() || !portIsNumber || (host.indexOf(':') >= 0 && !host.startsWith("["))) {
             throw new IllegalArgumentException(
                     "\"" + UrlText.withoutPasswords(text) + "\" in the broker URL is not an address, expected host:port"
                             + " (an IPv6 address in square brackets)");

@@ -4,6 +4,7 @@ import io.corduroy.client.compression.Algorithm;
 import io.corduroy.client.compression.BodyCompression;
 import io.corduroy.client.url.ForeignOptions;
 import io.corduroy.client.url.UrlOption;
+import io.corduroy.client.url.UrlText;
 import io.corduroy.protocol.BooleanText;
 import io.corduroy.protocol.NearestName;
 import java.util.LinkedHashMap;
@@ -110,8 +111,8 @@ public record ClientOptions(
             String origin = isForeign
                     ? " (Artemis and Classic options need a URL in their syntax, such as tcp://; see docs/migration.md)"
                     : "";
-            throw new IllegalArgumentException(
-                    "unknown option \"" + name + "\"" + origin + NearestName.hint(name, DEFAULTS.keySet()));
+            throw new IllegalArgumentException("unknown option \"" + UrlText.withoutPasswords(name) + "\"" + origin
+                    + NearestName.hint(name, DEFAULTS.keySet()));
         }
     }
 
@@ -151,5 +152,11 @@ public record ClientOptions(
 
     private static boolean flag(Map<String, String> all, String name) {
         return BooleanText.require("option " + name, value(all, name));
+    }
+
+    /** Omits the values, among which are the passwords of key stores. */
+    @Override
+    public String toString() {
+        return "ClientOptions[tls=" + tls.keySet() + "]";
     }
 }

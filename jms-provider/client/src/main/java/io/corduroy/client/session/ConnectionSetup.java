@@ -96,6 +96,9 @@ public record ConnectionSetup(
         if (reason.contains("certificate is not trusted")) {
             return "check that the URL option tls.trustedCertificates names the server's certificate or its CA, and that the certificate is valid for this host";
         }
+        if (reason.contains("client certificate")) {
+            return "set the URL options tls.certificates and tls.privateKey, or tls.keyStore, to a valid certificate from a CA in the server's tls.trusted";
+        }
         return switch (url.scheme()) {
             // A port that expects TLS closes a plaintext connection without giving a reason.
             case TCP -> "is the broker running there? If the port requires TLS, use corduroy+ssl://";

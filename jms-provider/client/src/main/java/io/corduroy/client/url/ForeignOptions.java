@@ -77,7 +77,7 @@ public final class ForeignOptions {
         } catch (NumberFormatException e) {
             rejected.add(shown + " (expected a number)");
         } catch (IllegalArgumentException e) {
-            rejected.add(shown + " (" + e.getMessage() + ")");
+            rejected.add(shown + " (" + UrlText.withoutPasswords(String.valueOf(e.getMessage())) + ")");
         }
     }
 
