@@ -15,13 +15,17 @@ import javax.naming.AuthenticationException;
 import javax.naming.Context;
 import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;
+import javax.naming.NoPermissionException;
+import javax.naming.OperationNotSupportedException;
 import javax.naming.PartialResultException;
 import javax.naming.directory.Attribute;
 import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
+import javax.naming.directory.InvalidAttributeValueException;
 import javax.naming.directory.SearchControls;
 import javax.naming.directory.SearchResult;
 import javax.naming.ldap.LdapName;
+import javax.security.auth.login.FailedLoginException;
 
 /** The options and queries of {@link LdapLoginModule}. */
 @SuppressWarnings("BanJNDI") // reads attributes only: no object is looked up and no referral is followed
@@ -75,8 +79,12 @@ final class LdapDirectory {
         }
     }
 
-    /** Empty if the password is wrong, or if the name does not match exactly one entry. */
-    Optional<Identity> authenticate(String user, String password) throws NamingException {
+    /**
+     * Empty if the password is wrong, or if the name does not match exactly one entry.
+     *
+     * @throws FailedLoginException if the directory refuses the account
+     */
+    Optional<Identity> authenticate(String user, String password) throws NamingException, FailedLoginException {
         DirContext directory = bind(option("bindDn", ""), bindPassword());
         try {
             String attribute = option("userAttribute", "uid");
@@ -111,7 +119,7 @@ final class LdapDirectory {
         return groups;
     }
 
-    private boolean accepts(String dn, String password) throws NamingException {
+    private boolean accepts(String dn, String password) throws NamingException, FailedLoginException {
         if (dn.isEmpty() || password.isEmpty()) {
             return false; // the bind would be anonymous
         }
@@ -120,6 +128,11 @@ final class LdapDirectory {
             return true;
         } catch (AuthenticationException e) {
             return false;
+        } catch (InvalidAttributeValueException | NoPermissionException | OperationNotSupportedException e) {
+            // Results 19, 50 and 53. The search has just succeeded, so they concern this account, not the directory.
+            FailedLoginException refusal = new FailedLoginException("the account is locked or disabled");
+            refusal.initCause(e);
+            throw refusal;
         }
     }
 

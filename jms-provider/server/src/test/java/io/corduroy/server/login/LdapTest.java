@@ -6,7 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
+import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSimpleBindRequest;
+import com.unboundid.ldap.listener.interceptor.InMemoryOperationInterceptor;
+import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.OperationType;
+import com.unboundid.ldap.sdk.ResultCode;
 import io.corduroy.server.config.NodeConfig;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -14,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,6 +35,7 @@ class LdapTest {
     private final Path directory;
     private final InMemoryDirectoryServer ldap;
     private final String url;
+    private final Map<String, Integer> bindResults = new ConcurrentHashMap<>();
 
     LdapTest(@TempDir Path directory) throws Exception {
         this.directory = directory;
@@ -37,6 +44,15 @@ class LdapTest {
                 InMemoryListenerConfig.createLDAPConfig("ldap", InetAddress.getLoopbackAddress(), 0, null));
         config.addAdditionalBindCredentials("cn=broker", "lookup");
         config.setAuthenticationRequiredOperationTypes(OperationType.SEARCH);
+        config.addInMemoryOperationInterceptor(new InMemoryOperationInterceptor() {
+            @Override
+            public void processSimpleBindRequest(InMemoryInterceptedSimpleBindRequest bind) throws LDAPException {
+                Integer result = bindResults.get(bind.getRequest().getBindDN());
+                if (result != null) {
+                    throw new LDAPException(ResultCode.valueOf(result));
+                }
+            }
+        });
         ldap = new InMemoryDirectoryServer(config);
         ldap.add("dn: dc=test", "objectClass: domain", "dc: test");
         addUser("alice", "alice");
@@ -107,6 +123,31 @@ class LdapTest {
         }
         assertThat(login(authenticator, "alice", "wrong")).isEqualTo(Authentication.REJECTED);
         assertThat(login(authenticator, "alice", "")).isEqualTo(Authentication.REJECTED);
+    }
+
+    @Test
+    void aLockedOrDisabledUserIsRejectedButABusyDirectoryIsAnOutage() throws Exception {
+        Authenticator authenticator = Authenticators.of(ownModule(""));
+
+        for (int result : List.of(19, 49, 50, 53)) {
+            bindResults.put("cn=alice,dc=test", result);
+            assertThat(login(authenticator, "alice", "right"))
+                    .as("result " + result)
+                    .isEqualTo(Authentication.REJECTED);
+        }
+        for (int result : List.of(51, 52, 80)) {
+            bindResults.put("cn=alice,dc=test", result);
+            assertThat(login(authenticator, "alice", "right"))
+                    .as("result " + result)
+                    .isEqualTo(Authentication.BUSY);
+        }
+    }
+
+    @Test
+    void aLockedSearchAccountIsAnOutage() throws Exception {
+        bindResults.put("cn=broker", 53);
+
+        assertThat(login(Authenticators.of(ownModule("")), "alice", "right")).isEqualTo(Authentication.BUSY);
     }
 
     @Test
