@@ -6,8 +6,10 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Applies the {@code acl} commands to a policy. */
 public final class PolicyEdits {
@@ -26,6 +28,7 @@ public final class PolicyEdits {
             require(value.chars().noneMatch(Character::isISOControl), "arguments must not contain control characters");
         }
         List<Entry> entries = new ArrayList<>(policy.entries());
+        Set<Entry> stored = new HashSet<>(entries);
         boolean enforced = policy.enforced();
         switch (request.verb()) {
             case ACL_ENABLE -> enforced = true;
@@ -41,7 +44,21 @@ public final class PolicyEdits {
             }
             default -> throw new InvalidArgumentException(request.verb().key() + " does not change the access policy");
         }
+        for (Entry entry : entries) {
+            if (!stored.contains(entry)) {
+                checkNames(entry);
+            }
+        }
         return new AccessPolicy(Math.max(policy.version() + 1, nowMs), enforced, entries);
+    }
+
+    private static void checkNames(Entry added) throws InvalidArgumentException {
+        RuleNames.checkPrincipal(added.principal());
+        if (added.rule().equals(AccessPolicy.ROLE)) {
+            RuleNames.checkRole(added.value());
+        } else if (Right.named(added.rule()).isPresent()) {
+            RuleNames.checkPattern(added.value());
+        }
     }
 
     private static List<Entry> grants(AdminRequest request) throws InvalidArgumentException {

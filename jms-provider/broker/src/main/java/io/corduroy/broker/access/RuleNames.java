@@ -1,0 +1,59 @@
+package io.corduroy.broker.access;
+
+import io.corduroy.protocol.InvalidArgumentException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Rejects names that are valid but almost certainly mistyped, because their rule would silently match nothing. Only new
+ * rules are checked: stored ones stay in effect and can be removed.
+ */
+final class RuleNames {
+
+    private static final Pattern KIND = Pattern.compile("(?i)(queue|topic|stream|temporary)s?\\s*:");
+
+    /** A comma also occurs in one name: in a distinguished name, and before a space as in "Smith, John". */
+    private static final Pattern LIST = Pattern.compile(",\\s*+(?:user|group|role):|^(?=[^=]*+$).*,[^ ]");
+
+    private RuleNames() {}
+
+    static void checkPattern(String pattern) throws InvalidArgumentException {
+        Matcher kind = KIND.matcher(pattern);
+        String prefix = kind.lookingAt() ? kind.group() : "";
+        if (!prefix.matches("(?:queue:|topic:|temporary:)?")) {
+            throw invalid(
+                    "pattern",
+                    pattern,
+                    "the prefix is queue:, topic: (also for a stream) or temporary:, in lower case");
+        }
+        if (pattern.contains(",")) {
+            throw invalid("pattern", pattern, "grant one pattern per command; * matches a comma in a name");
+        }
+        requireNoPadding("pattern", pattern, pattern.substring(prefix.length()));
+    }
+
+    static void checkPrincipal(String principal) throws InvalidArgumentException {
+        checkName("principal", principal, principal.substring(principal.indexOf(':') + 1));
+    }
+
+    static void checkRole(String role) throws InvalidArgumentException {
+        checkName("role", role, role);
+    }
+
+    private static void checkName(String what, String text, String name) throws InvalidArgumentException {
+        if (LIST.matcher(name).find()) {
+            throw invalid(what, text, "name one " + what + " per command");
+        }
+        requireNoPadding(what, text, name);
+    }
+
+    private static void requireNoPadding(String what, String text, String name) throws InvalidArgumentException {
+        if (!name.equals(name.strip())) {
+            throw invalid(what, text, "remove the spaces around the name");
+        }
+    }
+
+    private static InvalidArgumentException invalid(String what, String text, String advice) {
+        return new InvalidArgumentException("invalid " + what + " \"" + text + "\"; " + advice);
+    }
+}
