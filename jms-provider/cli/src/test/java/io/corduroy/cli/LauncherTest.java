@@ -1,0 +1,48 @@
+package io.corduroy.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisabledOnOs(OS.WINDOWS)
+class LauncherTest {
+
+    /** With one processor the JVM would choose the serial collector. With a class path, -version needs no jar. */
+    private static final String PROBE = " -XX:ActiveProcessorCount=1 -XX:+PrintCommandLineFlags -version";
+
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_OPTS, -Xmx64m, G1",
+        "JAVA_OPTS, -XX:+UseContainerSupport -XX:MaxGCPauseMillis=50 -Downer=a@b, G1",
+        "JAVA_OPTS, -XX:+UseSerialGC, Serial",
+        "JAVA_OPTS, -XX:+UseZGC -Xmx256m, Z",
+        "JAVA_OPTS, @src/test/resources/parallel-gc.options, Parallel",
+        "JAVA_TOOL_OPTIONS, -XX:+UseParallelGC, Parallel",
+        "JDK_JAVA_OPTIONS, -XX:+UseZGC -Xmx256m, Z",
+        "_JAVA_OPTIONS, -XX:+UseSerialGC, Serial"
+    })
+    void selectsG1UnlessTheUserChoosesAndUsesNoDeprecatedFlag(String variable, String options, String collector)
+            throws Exception {
+        ProcessBuilder launcher = new ProcessBuilder("sh", "src/main/launcher/corduroy").redirectErrorStream(true);
+        launcher.environment()
+                .keySet()
+                .removeAll(List.of("JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        launcher.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        launcher.environment().put("CORDUROY_CLASSPATH", "unused");
+        launcher.environment().put(variable, options);
+        launcher.environment().merge("JAVA_OPTS", PROBE, String::concat);
+
+        Process process = launcher.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output)
+                .contains("-XX:+Use" + collector + "GC")
+                .doesNotContain("ServerClassMachine", "deprecated", "Ignoring option");
+    }
+}
