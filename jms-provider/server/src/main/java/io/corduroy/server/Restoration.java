@@ -3,6 +3,7 @@ package io.corduroy.server;
 import io.corduroy.broker.storage.RestoredLog;
 import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
+import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.server.config.NodeConfig;
 import java.io.IOException;
@@ -64,8 +65,20 @@ final class Restoration {
             }
             NodeLogs.transients(storage, partition); // no longer looks like a backup
         }
+        if (storage.list().contains(MARKER)) {
+            config.dataDirectory().ifPresent(Restoration::restrictToOwner);
+        }
         storage.delete(MARKER);
         storage.forceDirectory();
         LOG.info("restore recorded; earlier connections will be refused: directory={}", storage.location());
+    }
+
+    /** A copy has whatever mode the tool that made it chose. */
+    private static void restrictToOwner(Path directory) {
+        try {
+            FileStorage.restrictToOwner(directory);
+        } catch (IOException e) {
+            LOG.warn("other accounts may be able to read the restored directory {}: {}", directory, e.toString());
+        }
     }
 }

@@ -8,13 +8,18 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A directory of a real file system, reached through file channels. */
 public final class FileStorage implements Storage {
+    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
+
     private final Path directory;
     private final boolean writable;
     private final @Nullable DirectoryLock lock;
@@ -26,14 +31,14 @@ public final class FileStorage implements Storage {
     }
 
     /**
-     * Takes a directory for this process alone, creating it if it is absent.
+     * Takes a directory for this process alone. If it is absent, it is created with access for its owner only.
      *
      * <p>The lock is the operating system's, on the file {@code lock} in the directory: it ends with the process, however that ends.
      *
      * @throws DirectoryLockedException if another process, or another storage of this process, has it
      */
     public static FileStorage open(Path directory) throws IOException {
-        createDurably(directory.toAbsolutePath().normalize());
+        createDurably(directory.toAbsolutePath().normalize(), true);
         return new FileStorage(directory, true, DirectoryLock.acquire(directory));
     }
 
@@ -52,6 +57,18 @@ public final class FileStorage implements Storage {
     /** Whether a process holds the lock that {@link #open} takes on this directory. */
     public static boolean isLocked(Path directory) throws IOException {
         return DirectoryLock.isHeld(directory);
+    }
+
+    /** Denies other accounts access to an existing directory. No effect on a file system without POSIX modes. */
+    public static void restrictToOwner(Path directory) throws IOException {
+        if (hasModes(directory)) {
+            Files.setPosixFilePermissions(directory, OWNER_ONLY);
+        }
+    }
+
+    /** False on Windows, where Java cannot open a directory: a power loss may undo a rename or a new file there. */
+    public static boolean canForceDirectories() {
+        return !System.getProperty("os.name", "").startsWith("Windows");
     }
 
     @Override
@@ -78,7 +95,7 @@ public final class FileStorage implements Storage {
     public Storage directory(String name) throws IOException {
         Path child = directory.resolve(name);
         if (writable) {
-            createDurably(child.toAbsolutePath().normalize());
+            createDurably(child.toAbsolutePath().normalize(), true);
             return new FileStorage(child, true, null);
         }
         return readOnly(child);
@@ -143,23 +160,31 @@ public final class FileStorage implements Storage {
         }
     }
 
-    private static void createDurably(Path directory) throws IOException {
+    private static void createDurably(Path directory, boolean ownerOnly) throws IOException {
         if (Files.isDirectory(directory)) {
             return;
         }
         Path parent = directory.getParent();
         if (parent != null) {
-            createDurably(parent);
+            createDurably(parent, false);
         }
-        Files.createDirectory(directory);
+        if (ownerOnly && hasModes(directory)) {
+            Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+        } else {
+            Files.createDirectory(directory);
+        }
         if (parent != null) {
             forceDirectory(parent);
         }
     }
 
+    private static boolean hasModes(Path directory) {
+        return directory.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
     private static void forceDirectory(Path directory) throws IOException {
-        if (System.getProperty("os.name", "").startsWith("Windows")) {
-            return; // a directory cannot be opened there, and NTFS journals its entries by itself
+        if (!canForceDirectories()) {
+            return;
         }
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
