@@ -90,3 +90,11 @@ groups:
         annotations:
           summary: 'Messages were dead-lettered in the last 10 minutes.'
           description: 'Run "corduroy message retry DLQ --dry-run" to see their queues.'
+      - alert: CorduroyCertificateExpiring
+        expr: (corduroy_certificate_expiry_timestamp_seconds - time()) / 86400 < 14
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The {{ $labels.listener }} certificate of {{ $labels.instance }} expires in {{ $value | printf "%.0f" }} days.'
+          description: 'Replace its files; no restart is needed. If you have, look for "cannot reload" in the log.'

@@ -131,7 +131,7 @@ final class HandlerCalls<F> {
         }
         LinkHandler<F> known = handler;
         if (known == null) {
-            LOG.info("connection closed during the handshake: peer={} reason={}", link.peer(), reason);
+            LOG.debug("connection closed during the handshake: peer={} reason={}", link.peer(), reason);
             return;
         }
         try {

@@ -9,7 +9,9 @@ import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -35,6 +37,7 @@ public final class ReloadingTls {
     private final List<Path> files;
 
     private SslContext current;
+    private Optional<Instant> expiry = Optional.empty();
     private List<Long> checksums;
     private long checkedNs;
 
@@ -74,7 +77,18 @@ public final class ReloadingTls {
         return ((JdkSslContext) current()).context();
     }
 
+    /** The earliest expiry in the chain that a listener presents. */
+    public synchronized Optional<Instant> expiry() {
+        reloadIfChanged();
+        return expiry;
+    }
+
     synchronized SslContext current() {
+        reloadIfChanged();
+        return current;
+    }
+
+    private void reloadIfChanged() {
         long nowNs = clockNs.getAsLong();
         if (nowNs - checkedNs >= CHECK_INTERVAL_NS) {
             checkedNs = nowNs;
@@ -84,7 +98,6 @@ public final class ReloadingTls {
                 reload();
             }
         }
-        return current;
     }
 
     private void reload() {
@@ -97,7 +110,12 @@ public final class ReloadingTls {
     }
 
     private SslContext load() throws IOException {
-        return listens ? TlsContexts.listening(options) : TlsContexts.connecting(options);
+        if (!listens) {
+            return TlsContexts.connecting(options);
+        }
+        SslContext loaded = TlsContexts.listening(options);
+        expiry = TlsContexts.expiry(options.identity().orElseThrow());
+        return loaded;
     }
 
     private List<Long> readChecksums() {

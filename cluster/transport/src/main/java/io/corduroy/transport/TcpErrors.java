@@ -9,6 +9,7 @@ import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ final class TcpErrors {
     private static final Pattern SYSTEM_CALL =
             Pattern.compile("^\\w+\\(\\.\\.\\) failed(?: with error\\(-?\\d+\\))?: ");
 
+    private static final Pattern CERTIFICATE_ALERT =
+            Pattern.compile("Received fatal alert: (\\w*certificate\\w*|unknown_ca)");
+
     private TcpErrors() {}
 
     static CloseReason reasonOf(@Nullable Throwable thrown) {
@@ -28,6 +32,11 @@ final class TcpErrors {
         }
         if (cause instanceof NotSslRecordException) {
             return new CloseReason(Kind.TLS_FAILED, "expected TLS, but the peer sent plaintext");
+        }
+        if (cause instanceof SSLException && messageOf(cause).contains("Empty client certificate chain")) {
+            return new CloseReason(
+                    Kind.TLS_FAILED,
+                    "the peer sent no client certificate from a trusted CA, and this port requires one");
         }
         if (cause instanceof SSLException && isAboutCertificate(cause)) {
             return new CloseReason(Kind.TLS_FAILED, "the peer's certificate is not trusted: " + messageOf(cause));
@@ -42,6 +51,19 @@ final class TcpErrors {
             return new CloseReason(Kind.IO_ERROR, "the connection failed: " + messageOf(cause));
         }
         return new CloseReason(Kind.HANDLER_ERROR, "the transport failed: " + cause);
+    }
+
+    /** The same for the side that connects. Java 17 sends the same alert for a missing and for a bad certificate. */
+    static CloseReason reasonOfConnector(Throwable thrown, LinkOptions options) {
+        CloseReason reason = reasonOf(thrown);
+        Matcher alert = CERTIFICATE_ALERT.matcher(reason.text());
+        if (reason.kind() != Kind.TLS_FAILED || !alert.find()) {
+            return reason;
+        }
+        String problem = options.tls().flatMap(TlsOptions::identity).isPresent()
+                ? "the server did not accept the client certificate"
+                : "the server requires a client certificate, and none is configured";
+        return new CloseReason(Kind.TLS_FAILED, problem + " (TLS alert " + alert.group(1) + ")");
     }
 
     private static boolean isAboutCertificate(Throwable thrown) {

@@ -10,6 +10,7 @@ import io.netty.util.concurrent.Future;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,8 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
 
     private static final Logger LOG = LoggerFactory.getLogger(TcpLink.class);
 
+    private static final Set<Kind> REFUSALS = Set.of(Kind.TLS_FAILED, Kind.STRANGER, Kind.HANDSHAKE_TIMEOUT);
+
     private enum State {
         OPENING,
         OPEN,
@@ -44,6 +47,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private final HandlerCalls<F> handler;
     private final TcpSender<F> sender;
     private final @Nullable LinkAllowance allowance;
+    private final @Nullable RefusalLog refusals; // only an accepted link has one
     private volatile String peer;
     private volatile boolean opened;
     private volatile boolean ending; // somebody closed it: what is sent from now on is dropped
@@ -68,11 +72,13 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
             LinkOptions options,
             @Nullable BufferBudget budget,
             String peer,
+            @Nullable RefusalLog refusals,
             Function<TcpLink<F>, HandlerCalls<F>> handler) {
         this.loop = loop;
         this.codec = codec;
         this.options = options;
         this.peer = peer;
+        this.refusals = refusals;
         this.sender = new TcpSender<>(loop, codec, options, budget, this);
         // A sender that heeds isWritable stays below this.
         long maxQueuedBytes = 2L * options.highWaterMarkBytes() + codec.maxFrameBytes();
@@ -85,7 +91,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     static <F> TcpLink<F> connecting(
             NettyLoop loop, FrameCodec<F> codec, LinkOptions options, String peer, LinkHandler<F> handler) {
         return new TcpLink<>(
-                loop, codec, options, null, peer, link -> HandlerCalls.connecting(link, handler, link::end));
+                loop, codec, options, null, peer, null, link -> HandlerCalls.connecting(link, handler, link::end));
     }
 
     static <F> TcpLink<F> accepting(
@@ -93,9 +99,10 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
             FrameCodec<F> codec,
             LinkOptions options,
             @Nullable BufferBudget budget,
-            Function<Link<F>, LinkHandler<F>> acceptor) {
+            Function<Link<F>, LinkHandler<F>> acceptor,
+            RefusalLog refusals) {
         return new TcpLink<>(
-                loop, codec, options, budget, "", link -> HandlerCalls.accepting(link, acceptor, link::end));
+                loop, codec, options, budget, "", refusals, link -> HandlerCalls.accepting(link, acceptor, link::end));
     }
 
     // What the owner asks, from any thread.
@@ -297,7 +304,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
 
     @Override
     public void onSocketFailed(Throwable cause) {
-        CloseReason reason = TcpErrors.reasonOf(cause);
+        CloseReason reason = refusals == null ? TcpErrors.reasonOfConnector(cause, options) : TcpErrors.reasonOf(cause);
         if (cause instanceof ChannelOutputShutdownException && state == State.OPEN) {
             readToEnd(reason);
             return;
@@ -526,6 +533,9 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         loop.remove(this);
         if (ctx != null) {
             closeSocket(ctx);
+        }
+        if (refusals != null && !opened && REFUSALS.contains(told.kind())) { // it has no handler to report it
+            refusals.refused(peer, told.kind(), told.text().replaceAll("\\p{Cc}", "?"));
         }
         handler.onClosed(told);
     }

@@ -63,6 +63,7 @@ public final class TcpTransport<F> {
             throws IOException {
         ReloadingTls tls =
                 options.tls().isPresent() ? ReloadingTls.listening(options.tls().get()) : null;
+        RefusalLog refusals = new RefusalLog();
         ChannelFuture bound = new ServerBootstrap()
                 .group(loops.group())
                 .channel(loops.sockets().listening)
@@ -73,7 +74,7 @@ public final class TcpTransport<F> {
                     @Override
                     protected void initChannel(SocketChannel socket) {
                         NettyLoop loop = loops.loopOf(socket.eventLoop());
-                        TcpLink<F> link = TcpLink.accepting(loop, codec, options, budget, acceptor);
+                        TcpLink<F> link = TcpLink.accepting(loop, codec, options, budget, acceptor, refusals);
                         prepare(socket, tls == null ? null : tls.current().newHandler(socket.alloc()), link, false);
                     }
                 })

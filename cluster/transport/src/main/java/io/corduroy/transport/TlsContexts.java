@@ -15,9 +15,12 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +106,32 @@ final class TlsContexts {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw unusable(trusted, e);
         }
+    }
+
+    /** The earliest expiry in the certificate chains of an identity. */
+    static Optional<Instant> expiry(Material identity) throws IOException {
+        try {
+            return chains(identity).stream()
+                    .map(certificate ->
+                            ((X509Certificate) certificate).getNotAfter().toInstant())
+                    .min(Comparator.naturalOrder());
+        } catch (GeneralSecurityException e) {
+            throw unusable(identity, e);
+        }
+    }
+
+    private static List<Certificate> chains(Material identity) throws IOException, GeneralSecurityException {
+        if (identity instanceof PemFiles pem) {
+            return List.of(certificates(pem));
+        }
+        KeyStore store = load((KeyStoreFile) identity);
+        List<Certificate> chains = new ArrayList<>();
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
+                chains.addAll(List.of(store.getCertificateChain(alias)));
+            }
+        }
+        return chains;
     }
 
     private static List<Certificate> leaves(Material identity) throws IOException, GeneralSecurityException {

@@ -75,6 +75,7 @@ class ReferenceTest {
         addMetrics(page, "Subscription", "`partition`, `topic`, `name`, `client_id`, `durable`");
         addMetrics(page, "Replica", "`partition`, `replica` (a node ID)");
         addMetrics(page, "Group", "`partition` (the coordinating log partition), `group`, `topic`");
+        addMetrics(page, "Certificate", "`listener` (`client`, which includes Kafka and HTTP, or `cluster`)");
         page.block("## Histograms")
                 .block("Label: `partition`. Micrometer gets the count and the sum, without buckets.");
         page.table("Prometheus", "Micrometer", "Description");

@@ -1,5 +1,6 @@
 package io.corduroy.server;
 
+import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.codec.ProtocolCodec;
@@ -45,7 +46,9 @@ import io.corduroy.transport.MultiplexedTransport;
 import io.corduroy.transport.TcpListener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -424,10 +427,18 @@ public final class Node implements AutoCloseable {
     }
 
     private void startMetrics() throws IOException {
+        NodeCertificates certificates = new NodeCertificates(config);
         Optional<String> jmxPlace =
                 config.get(Settings.METRICS_JMX) ? Optional.of(storage.location()) : Optional.empty();
         metrics = resources.own(
-                "the metrics", NodeMetrics.start(this::snapshot, jmxPlace, config.get(Settings.METRICS_HTTP_PORT)));
+                "the metrics",
+                NodeMetrics.start(
+                        () -> {
+                            Map<String, Instant> expiry = certificates.expiry(); // reads files, so not on a loop
+                            return snapshot().thenApply(own -> own.withCertificates(expiry));
+                        },
+                        jmxPlace,
+                        config.get(Settings.METRICS_HTTP_PORT)));
     }
 
     private CompletableFuture<NodeSnapshot> snapshot() {
@@ -625,6 +636,10 @@ public final class Node implements AutoCloseable {
         }
         if (config.dataDirectory().isEmpty()) {
             LOG.info("no data directory: messages are kept in memory and lost on shutdown");
+        } else if (!FileStorage.canForceDirectories()) {
+            LOG.warn(
+                    "this operating system cannot fsync a directory: confirmed messages survive a process crash, but may be"
+                            + " lost if the machine loses power; use Linux in production");
         }
     }
 }

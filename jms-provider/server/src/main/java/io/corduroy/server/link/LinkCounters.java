@@ -1,5 +1,6 @@
 package io.corduroy.server.link;
 
+import io.corduroy.transport.RefusalLog;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts what happens at the door. Any thread. */
@@ -8,6 +9,7 @@ public final class LinkCounters {
     final LongAdder accepted = new LongAdder();
     final LongAdder refused = new LongAdder();
     final LongAdder lost = new LongAdder();
+    final RefusalLog refusals = new RefusalLog();
 
     /** Links whose client was let in. */
     public long accepted() {

@@ -171,6 +171,8 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         // A refusal is final. A peer that was only slow or cut off sees its link close, and reconnects.
         if (reason.kind() != CloseReason.Kind.READ_IDLE && reason.kind() != CloseReason.Kind.HANDSHAKE_TIMEOUT) {
             refuseNow(ErrorCode.PROTOCOL, reason.text());
+        } else if (reason.kind() == CloseReason.Kind.HANDSHAKE_TIMEOUT) {
+            counters.refusals.refused(from.peer(), reason.kind(), reason.text());
         }
     }
 
@@ -247,7 +249,11 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
         if (!result.isAccepted()) {
             audit(AuditLog.Outcome.DENIED, hello.user(), "authentication failed");
-            refuseNow(ErrorCode.AUTHENTICATION_FAILED, "wrong user name or password, or anonymous access is disabled");
+            refuseNow(
+                    ErrorCode.AUTHENTICATION_FAILED,
+                    hello.user().isEmpty() && link().peerCertificate().isEmpty()
+                            ? "the client gave no user name and no client certificate, and anonymous access is disabled"
+                            : "wrong user name or password, or anonymous access is disabled");
             return;
         }
         if (version < ProtocolVersion.V3) { // it keeps its own interval, whatever Welcome says
@@ -604,12 +610,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         if (code == ErrorCode.NOT_AUTHORIZED) {
             audit(AuditLog.Outcome.DENIED, login().map(ClientLogin::vouchedUser).orElse(""), reason);
         }
-        LOG.debug(
-                "connection rejected: client={} peer={} code={} reason={}",
-                describe(),
-                link().peer(),
-                code,
-                Printable.line(reason));
+        logRefusal(code, reason);
         if (state == State.OPEN) {
             counters.refused.increment();
         }
@@ -617,6 +618,16 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         state = state == State.OPEN ? State.LEAVING : state;
         pauses().add(ReadingPauses.FAREWELL);
         link().closeAfter(new ServerFrame.Refused(code, reason), reason);
+    }
+
+    /** A shutdown or a missing leader is the node's state, which has log lines of its own. */
+    private void logRefusal(ErrorCode code, String reason) {
+        if (kind == Kind.INTERNAL || code == ErrorCode.SHUTTING_DOWN || code == ErrorCode.NOT_LEADER) {
+            LOG.debug("connection ended: peer={} code={} reason={}", link().peer(), code, Printable.line(reason));
+        } else {
+            String client = login == null ? "" : " (client " + describe() + ")";
+            counters.refusals.refused(link().peer(), code, Printable.line(reason) + client);
+        }
     }
 
     /** Tells each partition, once. */

@@ -1,6 +1,8 @@
 package io.corduroy.server.metrics;
 
+import io.corduroy.server.text.Printable;
 import io.micrometer.core.instrument.Tags;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +20,8 @@ record Family<S>(String type, List<Figure<S>> figures, Function<NodeSnapshot, Ma
             new Family<>("Destination", Figures.OF_DESTINATION, Family::destinations),
             new Family<>("Subscription", Figures.OF_SUBSCRIPTION, Family::subscriptions),
             new Family<>("Replica", Figures.OF_REPLICA, Family::replicas),
-            new Family<>("Group", Figures.OF_GROUP, Family::groups));
+            new Family<>("Group", Figures.OF_GROUP, Family::groups),
+            new Family<>("Certificate", Figures.OF_CERTIFICATE, Family::certificates));
 
     String prefix() {
         return "corduroy." + type.toLowerCase(Locale.ROOT) + ".";
@@ -28,7 +31,7 @@ record Family<S>(String type, List<Figure<S>> figures, Function<NodeSnapshot, Ma
         Map<Tags, DestinationSnapshot> all = new LinkedHashMap<>();
         for (PartitionSnapshot partition : node.partitions()) {
             for (DestinationSnapshot each : partition.destinations()) {
-                all.put(on(partition.partition()).and("kind", each.kind(), "name", each.name()), each);
+                all.put(on(partition.partition()).and("kind", each.kind(), "name", label(each.name())), each);
             }
         }
         return all;
@@ -39,8 +42,8 @@ record Family<S>(String type, List<Figure<S>> figures, Function<NodeSnapshot, Ma
         for (PartitionSnapshot partition : node.partitions()) {
             for (SubscriptionSnapshot each : partition.subscriptions()) {
                 Tags tags = on(partition.partition())
-                        .and("topic", each.topic(), "name", each.name())
-                        .and("client_id", each.clientId(), "durable", String.valueOf(each.durable()));
+                        .and("topic", label(each.topic()), "name", label(each.name()))
+                        .and("client_id", label(each.clientId()), "durable", String.valueOf(each.durable()));
                 all.put(tags, each);
             }
         }
@@ -58,8 +61,20 @@ record Family<S>(String type, List<Figure<S>> figures, Function<NodeSnapshot, Ma
     private static Map<Tags, GroupSnapshot> groups(NodeSnapshot node) {
         Map<Tags, GroupSnapshot> all = new LinkedHashMap<>();
         node.groups()
-                .forEach(each -> all.put(on(each.partition()).and("group", each.group(), "topic", each.topic()), each));
+                .forEach(each -> all.put(
+                        on(each.partition()).and("group", label(each.group()), "topic", label(each.topic())), each));
         return all;
+    }
+
+    private static Map<Tags, Instant> certificates(NodeSnapshot node) {
+        Map<Tags, Instant> all = new LinkedHashMap<>();
+        node.certificates().forEach((listener, expiry) -> all.put(Tags.of("listener", listener), expiry));
+        return all;
+    }
+
+    /** Clients choose these names, and operators read them in terminals and alerts. */
+    private static String label(String name) {
+        return Printable.line(name);
     }
 
     private static Tags on(int partition) {

@@ -3,6 +3,7 @@ package io.corduroy.server.metrics;
 import static io.corduroy.server.metrics.Figure.counter;
 import static io.corduroy.server.metrics.Figure.gauge;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 
@@ -175,6 +176,11 @@ final class Figures {
     static final List<Figure<GroupSnapshot>> OF_GROUP = List.of(
             gauge("lag", "Messages of the stream from the consumer group's committed offsets on.", GroupSnapshot::lag),
             gauge("members", "Members of the consumer group.", GroupSnapshot::members));
+
+    static final List<Figure<Instant>> OF_CERTIFICATE = List.of(gauge(
+            "expiry.timestamp.seconds",
+            "Earliest expiry in the certificate chain that the node presents, in seconds since 1970.",
+            Instant::getEpochSecond));
 
     static final List<Latency> LATENCIES = List.of(
             new Latency(

@@ -1,6 +1,8 @@
 package io.corduroy.server.metrics;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param partitions in order
  * @param availability of all partitions, as this node sees it
  * @param groups the consumer groups that this node coordinates
+ * @param certificates when the certificate chain of each TLS listener expires
  */
 public record NodeSnapshot(
         int connections,
@@ -25,7 +28,22 @@ public record NodeSnapshot(
         long uptimeMs,
         List<PartitionSnapshot> partitions,
         Availability availability,
-        List<GroupSnapshot> groups) {
+        List<GroupSnapshot> groups,
+        Map<String, Instant> certificates) {
+
+    /** A node without TLS. */
+    public NodeSnapshot(
+            int connections,
+            long accepted,
+            long refused,
+            long lost,
+            long diskFreeBytes,
+            long uptimeMs,
+            List<PartitionSnapshot> partitions,
+            Availability availability,
+            List<GroupSnapshot> groups) {
+        this(connections, accepted, refused, lost, diskFreeBytes, uptimeMs, partitions, availability, groups, Map.of());
+    }
 
     /** A node without consumer groups. */
     public NodeSnapshot(
@@ -64,6 +82,7 @@ public record NodeSnapshot(
     public NodeSnapshot {
         partitions = List.copyOf(partitions);
         groups = List.copyOf(groups);
+        certificates = Map.copyOf(certificates);
     }
 
     /** One partition; empty if this node has no copy of it at the moment. */
@@ -76,12 +95,45 @@ public record NodeSnapshot(
     /** The same as a member of a cluster. */
     public NodeSnapshot withAvailability(Availability ofCluster) {
         return new NodeSnapshot(
-                connections, accepted, refused, lost, diskFreeBytes, uptimeMs, partitions, ofCluster, groups);
+                connections,
+                accepted,
+                refused,
+                lost,
+                diskFreeBytes,
+                uptimeMs,
+                partitions,
+                ofCluster,
+                groups,
+                certificates);
     }
 
     /** The same with consumer groups. */
     public NodeSnapshot withGroups(List<GroupSnapshot> measured) {
         return new NodeSnapshot(
-                connections, accepted, refused, lost, diskFreeBytes, uptimeMs, partitions, availability, measured);
+                connections,
+                accepted,
+                refused,
+                lost,
+                diskFreeBytes,
+                uptimeMs,
+                partitions,
+                availability,
+                measured,
+                certificates);
+    }
+
+    /** The same with certificates. */
+    public NodeSnapshot withCertificates(Map<String, Instant> expiry) {
+        return new NodeSnapshot(
+                connections,
+                accepted,
+                refused,
+                lost,
+                diskFreeBytes,
+                uptimeMs,
+                partitions,
+                availability,
+                groups,
+                expiry);
     }
 }

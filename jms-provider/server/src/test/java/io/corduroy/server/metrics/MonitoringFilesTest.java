@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +45,8 @@ class MonitoringFilesTest {
                 List.of(new SubscriptionSnapshot("news", "archive", "", true, 0, DispatchSnapshot.NONE)));
         Availability cluster = new Availability(0, 0, List.of(new Availability.Replica(1, 1, true, 0)));
 
-        String page = PrometheusText.page(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of(partition), cluster));
+        String page = PrometheusText.page(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of(partition), cluster)
+                .withCertificates(Map.of("client", Instant.EPOCH)));
 
         assertThat(namesIn(Files.readString(Path.of(file)))).isNotEmpty().isSubsetOf(namesIn(page));
     }

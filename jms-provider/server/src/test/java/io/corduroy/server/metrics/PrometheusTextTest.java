@@ -34,7 +34,7 @@ class PrometheusTextTest {
 
         assertThat(text.lines().filter(line -> !line.startsWith("#")))
                 .contains(
-                        "corduroy_destination_sent_total{partition=\"2\",kind=\"queue\",name=\"a \\\\\\n$1}\"} 12345678901")
+                        "corduroy_destination_sent_total{partition=\"2\",kind=\"queue\",name=\"a \\\\\\\\n$1}\"} 12345678901")
                 .allMatch(line -> line.matches(".* -?\\d+"))
                 .map(line -> line.split("[ {]", 2)[0])
                 .containsExactlyInAnyOrderElementsOf(names);

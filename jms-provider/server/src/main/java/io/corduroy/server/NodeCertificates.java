@@ -1,0 +1,37 @@
+package io.corduroy.server;
+
+import io.corduroy.server.config.HttpSettings;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
+import io.corduroy.transport.ReloadingTls;
+import io.corduroy.transport.TlsOptions;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Follows the node's certificates by the listeners' own rule, so a failed renewal still shows the previous expiry. */
+final class NodeCertificates {
+
+    private final Map<String, ReloadingTls> byListener = new TreeMap<>();
+
+    NodeCertificates(NodeConfig config) throws IOException {
+        if (config.get(Settings.TLS_ENABLED)
+                || (config.get(HttpSettings.ADDRESS).isPresent()
+                        && NodeHttp.tls(config).isPresent())) {
+            byListener.put("client", ReloadingTls.listening(TlsSettings.of(config)));
+        }
+        if (config.get(Settings.CLUSTER_TLS.enabled())
+                && !config.get(Settings.CLUSTER_NODES).isEmpty()) {
+            byListener.put(
+                    "cluster", ReloadingTls.listening(TlsOptions.listening(Settings.CLUSTER_TLS.identity(config))));
+        }
+    }
+
+    /** When each listener's certificate chain expires. Reads files. */
+    Map<String, Instant> expiry() {
+        Map<String, Instant> expiry = new TreeMap<>();
+        byListener.forEach((listener, tls) -> tls.expiry().ifPresent(time -> expiry.put(listener, time)));
+        return expiry;
+    }
+}
