@@ -24,7 +24,7 @@ import picocli.CommandLine.ParameterException;
 /** Runs one administrative verb with what was typed. */
 final class AdminCall implements Callable<Integer> {
 
-    private static final Set<String> READ_ONLY =
+    static final Set<String> READ_ONLY =
             Set.of("list", "stat", "status", "partitions", "moves", "diagnose", "describe", "lag", "trace");
 
     final ConnectionOptions server = new ConnectionOptions();
@@ -65,8 +65,10 @@ final class AdminCall implements Callable<Integer> {
             return ExitCode.OK;
         }
         if (rows.isEmpty() && verb.required().contains(AdminArgument.BRANCH)) {
-            throw new JMSException("unknown XA branch " + arguments.get(AdminArgument.BRANCH.key())
-                    + "; see \"corduroy transaction list\"");
+            throw new CommandFailure(
+                    ExitCode.NOT_FOUND,
+                    "unknown XA branch " + arguments.get(AdminArgument.BRANCH.key())
+                            + "; see \"corduroy transaction list\"");
         }
         if (verb.destinationArgument().isEmpty() && verb != AdminVerb.MESSAGE_TRACE) {
             // the rows of several partitions, each sorted and limited by itself

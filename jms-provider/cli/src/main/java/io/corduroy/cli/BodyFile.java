@@ -10,6 +10,7 @@ import jakarta.jms.StreamMessage;
 import jakarta.jms.TextMessage;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
@@ -24,16 +25,26 @@ final class BodyFile {
                     ExitCode.FAILED,
                     "--output-file requires a TextMessage or BytesMessage; the message was not acknowledged");
         }
-        try (FileOutputStream out = new FileOutputStream(file.toFile())) {
-            if (message instanceof BytesMessage bytes) {
-                bytes.setObjectProperty(CorduroyBytesMessage.SAVE_STREAM, out);
-            } else if (message instanceof TextMessage text && text.getText() != null) {
-                out.write(text.getText().getBytes(StandardCharsets.UTF_8));
+        try {
+            if (FileArgument.isStandard(file)) {
+                write(message, FileArgument.standardOutput());
+                return;
             }
-            out.getFD().sync();
+            try (FileOutputStream out = new FileOutputStream(file.toFile())) {
+                write(message, out);
+                out.getFD().sync();
+            }
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.FAILED, file + " cannot be written: " + e + "; the message was not acknowledged", e);
+        }
+    }
+
+    private static void write(Message message, OutputStream out) throws JMSException, IOException {
+        if (message instanceof BytesMessage bytes) {
+            bytes.setObjectProperty(CorduroyBytesMessage.SAVE_STREAM, out);
+        } else if (message instanceof TextMessage text && text.getText() != null) {
+            out.write(text.getText().getBytes(StandardCharsets.UTF_8));
         }
     }
 }

@@ -3,9 +3,12 @@ package io.corduroy.cli;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.server.config.Settings;
+import io.corduroy.server.text.TextLines;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 
 /**
  * Where the configuration of a command comes from, beside the environment.
@@ -23,8 +26,9 @@ record ConfigSources(Optional<Path> file, Optional<String> data, Optional<String
      * @throws ConfigException if something is unknown or out of range
      */
     NodeConfig read() {
-        NodeConfig config =
-                file.map(NodeConfig::read).orElseGet(NodeConfig::defaults).withEnvironment(System.getenv());
+        NodeConfig config = file.map(ConfigSources::readFile)
+                .orElseGet(NodeConfig::defaults)
+                .withEnvironment(System.getenv());
         for (String assignment : assignments) {
             config = config.withAssignment(assignment);
         }
@@ -35,5 +39,25 @@ record ConfigSources(Optional<Path> file, Optional<String> data, Optional<String
             config = config.with(Settings.LISTEN_ADDRESS.key(), listen.get(), "--listen");
         }
         return config;
+    }
+
+    /** Standard input is not copied to a file, because a configuration may contain secrets. */
+    static NodeConfig readFile(Path file) {
+        if (!FileArgument.isStandard(file)) {
+            return NodeConfig.read(file);
+        }
+        TextLines in = new TextLines(System.in, FileArgument.STANDARD_INPUT);
+        StringJoiner yaml = new StringJoiner("\n");
+        try {
+            for (Optional<String> line = in.next(); line.isPresent(); line = in.next()) {
+                yaml.add(line.get());
+            }
+        } catch (IOException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()), e);
+        }
+        if (yaml.toString().isBlank()) { // the command that feeds the pipe has probably failed
+            throw new ConfigException("--config -: standard input is empty");
+        }
+        return NodeConfig.parse(FileArgument.STANDARD_INPUT, yaml.toString());
     }
 }

@@ -17,6 +17,9 @@ import picocli.CommandLine.Option;
 final class ConnectionOptions {
 
     private static final String DEFAULT_URL = "corduroy://127.0.0.1:9750";
+    /** Servers report every failed backup with the same error code. */
+    private static final String BACKUP_EXISTS = " is not empty; choose another name";
+
     private static final Pattern EMBEDDED_DIRECTORY = Pattern.compile("corduroy:embedded:([^?%]+)(\\?.*)?");
 
     @Option(
@@ -91,12 +94,27 @@ final class ConnectionOptions {
             throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (JMSException e) {
             String elsewhere = said().isPresent() ? "" : "\nto use another server, set --url or CORDUROY_URL";
-            throw new CommandFailure(ExitCode.UNREACHABLE, e.getMessage() + elsewhere, e);
+            throw new CommandFailure(connectExitCode(e), e.getMessage() + elsewhere, e);
         }
+    }
+
+    /** Not every failure to connect is the server's: the URL may name an unusable file or directory. */
+    private static int connectExitCode(JMSException e) {
+        return switch (String.valueOf(e.getErrorCode())) {
+            case "CONFIGURATION", "TLS" -> ExitCode.USAGE;
+            case "CLIENT_ID_IN_USE" -> ExitCode.CONFLICT;
+            case "EMBEDDED_BROKER" ->
+                ExitCode.ofDirectoryFailure(e)
+                        .orElse(e.getCause() instanceof IllegalArgumentException ? ExitCode.USAGE : ExitCode.FAILED);
+            default -> ExitCode.UNREACHABLE;
+        };
     }
 
     /** By the protocol's error code, which every exception of the client carries. */
     private static int exitCode(JMSException e) {
+        if (String.valueOf(e.getMessage()).endsWith(BACKUP_EXISTS)) {
+            return ExitCode.CONFLICT;
+        }
         return switch (String.valueOf(e.getErrorCode())) {
             case "DESTINATION_UNKNOWN", "SUBSCRIPTION_UNKNOWN" -> ExitCode.NOT_FOUND;
             case "DESTINATION_CONFLICT", "SUBSCRIPTION_CONFLICT", "IN_USE", "CLIENT_ID_IN_USE" -> ExitCode.CONFLICT;

@@ -1,5 +1,10 @@
 package io.corduroy.cli;
 
+import io.corduroy.log.CorruptLogException;
+import io.corduroy.log.LaterFormatException;
+import io.corduroy.log.storage.DirectoryLockedException;
+import java.util.OptionalInt;
+
 /** What the command's exit status means; documented in its help, so scripts may rely on it. */
 final class ExitCode {
 
@@ -12,4 +17,18 @@ final class ExitCode {
     static final int DAMAGED = 6;
 
     private ExitCode() {}
+
+    /** The status for a data directory that is locked, corrupted or of a later release; empty for any other failure. */
+    static OptionalInt ofDirectoryFailure(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof DirectoryLockedException) {
+                return OptionalInt.of(CONFLICT);
+            } else if (cause instanceof CorruptLogException) {
+                return OptionalInt.of(DAMAGED);
+            } else if (cause instanceof LaterFormatException) {
+                return OptionalInt.of(USAGE);
+            }
+        }
+        return OptionalInt.empty();
+    }
 }

@@ -10,9 +10,14 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Writes rows as single-line JSON objects. */
 final class Json {
+
+    /** The column whose cell is a JSON object already. */
+    static final String PROPERTY_MAP = "property-map";
 
     // Up to 15 digits: what every reader keeps exactly, also one that has nothing but doubles.
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,14})(\\.\\d{1,6})?");
@@ -62,7 +67,7 @@ final class Json {
                 String text = cell.getValue();
                 boolean isBare = isNumber(text) || text.equals("true") || text.equals("false");
                 json.writeFieldName(cell.getKey());
-                if (isBare && !TEXT_COLUMNS.contains(cell.getKey())) {
+                if (cell.getKey().equals(PROPERTY_MAP) || (isBare && !TEXT_COLUMNS.contains(cell.getKey()))) {
                     json.writeRawValue(text);
                 } else {
                     json.writeString(text);
@@ -70,6 +75,21 @@ final class Json {
             }
             json.writeEndObject();
         });
+    }
+
+    /** Keeps the JSON type of each value. Integers of more than 15 digits, NaN and infinities become strings. */
+    static String typedObject(Map<String, @Nullable Object> values) {
+        return values.entrySet().stream()
+                .map(entry -> string(entry.getKey()) + ": " + typed(entry.getValue()))
+                .collect(Collectors.joining(", ", "{", "}"));
+    }
+
+    private static String typed(@Nullable Object value) {
+        String text = String.valueOf(value);
+        boolean isBare = value instanceof Float || value instanceof Double
+                ? Double.isFinite(((Number) value).doubleValue())
+                : value == null || value instanceof Boolean || (value instanceof Number && isNumber(text));
+        return isBare ? text : string(text);
     }
 
     static String string(String text) {

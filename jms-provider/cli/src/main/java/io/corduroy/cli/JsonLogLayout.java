@@ -18,9 +18,9 @@ final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
         fields.put("level", event.getLevel().toString());
         fields.put("logger_name", event.getLoggerName());
         fields.put("thread_name", event.getThreadName());
-        fields.put("message", String.valueOf(event.getFormattedMessage()));
+        fields.put("message", LogLayout.masked(event, String.valueOf(event.getFormattedMessage())));
         if (event.getThrowableProxy() != null) {
-            fields.put("stack_trace", ThrowableProxyUtil.asString(event.getThrowableProxy()));
+            fields.put("stack_trace", LogLayout.masked(event, ThrowableProxyUtil.asString(event.getThrowableProxy())));
         }
         return fields.entrySet().stream()
                 .map(field -> Json.string(field.getKey()) + ":" + Json.string(field.getValue()))

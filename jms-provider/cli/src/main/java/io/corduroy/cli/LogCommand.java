@@ -176,6 +176,9 @@ final class LogCommand implements Runnable {
                     .forEach(entry -> logs.put(String.valueOf(entry.getFileName()), entry));
         }
         if (logs.isEmpty()) {
+            if (FileStorage.readOnly(directory).list().isEmpty()) {
+                throw new CommandFailure(ExitCode.NOT_FOUND, directory + " contains no log");
+            }
             logs.put(String.valueOf(directory.getFileName()), directory);
         }
         return logs;

@@ -3,6 +3,7 @@ package io.corduroy.cli;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
+import io.corduroy.client.url.UrlText;
 import io.corduroy.server.text.Printable;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -26,11 +27,16 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
                 time.format(event.getInstant()),
                 event.getLevel(),
                 logger.substring(logger.lastIndexOf('.') + 1),
-                Printable.line(String.valueOf(event.getFormattedMessage())));
+                Printable.line(masked(event, String.valueOf(event.getFormattedMessage()))));
         return event.getThrowableProxy() == null
                 ? line
                 : line
-                        + Printable.lines(ThrowableProxyUtil.asString(event.getThrowableProxy()))
+                        + Printable.lines(masked(event, ThrowableProxyUtil.asString(event.getThrowableProxy())))
                                 .indent(2);
+    }
+
+    /** Other libraries log URLs with their passwords, as the client that {@code migrate} loads does. */
+    static String masked(ILoggingEvent event, String text) {
+        return event.getLoggerName().startsWith("io.corduroy") ? text : UrlText.withoutPasswordsInText(text);
     }
 }

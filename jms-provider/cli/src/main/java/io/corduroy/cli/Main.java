@@ -1,7 +1,9 @@
 package io.corduroy.cli;
 
+import io.corduroy.client.url.UrlText;
 import io.corduroy.server.config.ConfigException;
 import io.corduroy.server.text.Printable;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.OptionalInt;
@@ -36,7 +38,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "0:Success.",
             "1:Failure; see the error message.",
             "2:Invalid usage or configuration; nothing was changed.",
-            "3:The destination, subscription, user or directory was not found.",
+            "3:The destination, subscription, group, XA branch, user, input file or directory was not found.",
             "4:Conflict: already exists, in use, or locked by another process.",
             "5:The server is unreachable, authentication failed, or a right is missing.",
             "6:A log is corrupted."
@@ -83,7 +85,7 @@ public final class Main implements Runnable {
                             .execute(arguments));
         } catch (RuntimeException e) {
             PrintWriter err = Terminal.err();
-            OptionalInt status = statusOf(e, err);
+            OptionalInt status = statusOf(e, List.of(typed), err);
             if (status.isEmpty()) {
                 e.printStackTrace(err);
             }
@@ -101,14 +103,16 @@ public final class Main implements Runnable {
         AdminCommands.addTo(commandLine);
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setUsageHelpAutoWidth(true);
-        commandLine.setExecutionExceptionHandler((failure, where, parsed) -> report(failure, where.getErr()));
-        commandLine.setParameterExceptionHandler((wrong, typed) -> misunderstood(wrong));
+        commandLine.setExecutionExceptionHandler(
+                (failure, where, parsed) -> report(failure, parsed.expandedArgs(), where.getErr()));
+        commandLine.setParameterExceptionHandler((wrong, typed) -> misunderstood(wrong, List.of(typed)));
         commandLine.setExecutionStrategy(Main::runAndCheckOutput);
         return commandLine;
     }
 
     /** A command whose output was lost has not succeeded. */
     private static int runAndCheckOutput(ParseResult parsed) {
+        EmptyArguments.check(parsed);
         int status = new CommandLine.RunLast().execute(parsed);
         CommandLine command = parsed.commandSpec().commandLine();
         if (command.getOut().checkError() && status == ExitCode.OK) {
@@ -118,15 +122,22 @@ public final class Main implements Runnable {
         return status;
     }
 
-    private static void printError(Exception failure, PrintWriter err) {
-        err.println("corduroy: " + Printable.lines(String.valueOf(failure.getMessage())));
+    /** Picocli and other libraries quote arguments, which may be URLs with passwords. */
+    private static void printError(String message, List<String> typed, PrintWriter err) {
+        String shown = message;
+        for (String argument : typed) {
+            if (argument.contains(":/") || argument.contains("?")) {
+                shown = shown.replace(argument, UrlText.withoutPasswords(argument));
+            }
+        }
+        err.println("corduroy: " + Printable.lines(UrlText.withoutPasswordsInText(shown)));
     }
 
     /** A line on what is wrong, one on what may have been meant, one on where to read on: a page of help would hide them. */
-    private static int misunderstood(ParameterException wrong) {
+    private static int misunderstood(ParameterException wrong, List<String> typed) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
-        printError(wrong, err);
+        printError(String.valueOf(wrong.getMessage()), typed, err);
         UnmatchedArgumentException.printSuggestions(wrong, err);
         if (command.getSubcommands().isEmpty()) {
             err.println("see \"" + command.getCommandSpec().qualifiedName() + " --help\"");
@@ -141,8 +152,8 @@ public final class Main implements Runnable {
         throw new ParameterException(spec.commandLine(), "a command is missing");
     }
 
-    private static int report(Exception failure, PrintWriter err) throws Exception {
-        OptionalInt status = statusOf(failure, err);
+    private static int report(Exception failure, List<String> typed, PrintWriter err) throws Exception {
+        OptionalInt status = statusOf(failure, typed, err);
         if (status.isPresent()) {
             return status.getAsInt();
         }
@@ -150,14 +161,18 @@ public final class Main implements Runnable {
     }
 
     /** Says what is wrong; empty if that is for a developer to find out. */
-    private static OptionalInt statusOf(Exception failure, PrintWriter err) {
+    private static OptionalInt statusOf(Exception failure, List<String> typed, PrintWriter err) {
         if (failure instanceof CommandFailure expected) {
-            printError(expected, err);
+            printError(String.valueOf(expected.getMessage()), typed, err);
             return OptionalInt.of(expected.exitCode());
         }
         if (failure instanceof ConfigException) {
-            printError(failure, err);
+            printError(String.valueOf(failure.getMessage()), typed, err);
             return OptionalInt.of(ExitCode.USAGE);
+        }
+        if (failure instanceof IOException) {
+            printError(failure.toString(), typed, err);
+            return OptionalInt.of(ExitCode.ofDirectoryFailure(failure).orElse(ExitCode.FAILED));
         }
         return OptionalInt.empty();
     }

@@ -57,6 +57,7 @@ final class MessageConsume implements Callable<Integer> {
 
     @Option(
             names = "--count",
+            converter = CountConverter.class,
             paramLabel = "N",
             description = "Maximum number of messages. Default: unlimited.",
             defaultValue = "" + Integer.MAX_VALUE,
@@ -89,7 +90,8 @@ final class MessageConsume implements Callable<Integer> {
     @Option(
             names = "--output-file",
             paramLabel = "FILE",
-            description = "Consume one text or bytes message; write its body to FILE and fsync it.")
+            description =
+                    "Consume one text or bytes message; write its body to FILE and fsync it. - is standard output.")
     private Optional<Path> outputFile = Optional.empty();
 
     @Override
@@ -117,8 +119,9 @@ final class MessageConsume implements Callable<Integer> {
                 if (outputFile.isPresent()) {
                     BodyFile.write(message, outputFile.get());
                 } else {
-                    print(message, out);
+                    write(message, out, output.isJson(), bodyOnly);
                 }
+                awaitWritten(message, out);
                 message.acknowledge();
                 progress.add(1);
             }
@@ -130,7 +133,7 @@ final class MessageConsume implements Callable<Integer> {
     /** Prints a line of JSON, or a header line and the body. Returns only if all of it was written. */
     static void write(Message message, PrintWriter out, boolean json, boolean bodyOnly) throws JMSException {
         if (json && !bodyOnly) {
-            String headers = Json.object(MessageRow.headers(message));
+            String headers = Json.object(MessageRow.jsonHeaders(message));
             out.append(headers, 0, headers.length() - 1).print(", \"body\": \"");
             MessageBody.write(message, part -> out.print(Json.stringPart(part)));
             out.println("\"}");
@@ -144,8 +147,10 @@ final class MessageConsume implements Callable<Integer> {
         }
     }
 
-    private void print(Message message, PrintWriter out) throws JMSException {
-        write(message, out, output.isJson(), bodyOnly);
+    private void awaitWritten(Message message, PrintWriter out) throws JMSException {
+        if (outputFile.isPresent() && !FileArgument.isStandard(outputFile.get())) {
+            return;
+        }
         // checkError flushes first
         if (out.checkError() || (out instanceof StandardOutput standard && !standard.awaitRead())) {
             throw new CommandFailure(

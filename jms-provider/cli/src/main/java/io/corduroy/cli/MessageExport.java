@@ -11,6 +11,7 @@ import jakarta.jms.Message;
 import jakarta.jms.Session;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,10 @@ final class MessageExport implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument queue;
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "File to create; it must not exist.")
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            description = "File to create; it must not exist. - is standard output.")
     @SuppressWarnings("NullAway.Init") // required
     private Path file;
 
@@ -64,51 +68,56 @@ final class MessageExport implements Callable<Integer> {
         if (!queue.isQueue()) {
             throw new CommandFailure(ExitCode.USAGE, "only a queue can be exported");
         }
-        if (Files.exists(file)) {
+        if (!FileArgument.isStandard(file) && Files.exists(file)) {
             throw new CommandFailure(ExitCode.CONFLICT, file + " already exists");
         }
         return server.read(connection -> {
             try {
-                return export(connection);
+                export(connection);
+                return ExitCode.OK;
             } catch (IOException | JMSRuntimeException e) {
                 throw new CommandFailure(ExitCode.FAILED, "cannot export to " + file + ": " + e, e);
             }
         });
     }
 
-    private int export(AdminConnection connection) throws JMSException, IOException {
-        Depth before = depth(connection);
-        requireComplete(before.unavailable());
+    private void export(AdminConnection connection) throws JMSException, IOException {
+        if (FileArgument.isStandard(file)) {
+            long count = write(connection, FileArgument.standardOutput());
+            spec.commandLine().getErr().println("exported " + count + " messages");
+            return;
+        }
         Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        if (!Files.isDirectory(directory)) {
+            throw new CommandFailure(ExitCode.NOT_FOUND, directory + ": no such directory");
+        }
         Path partial = Files.createTempFile(directory, "export-", ".partial");
         try {
-            long count = write(connection, partial);
-            Depth after = depth(connection);
-            long missed = selector.isPresent() ? 0 : Math.min(before.messages(), after.messages()) - count;
-            long leftOut = Math.max(missed, Math.max(before.unavailable(), after.unavailable()));
-            requireComplete(leftOut);
+            long count;
+            try (FileOutputStream out = new FileOutputStream(partial.toFile())) {
+                count = write(connection, out);
+                out.getFD().sync();
+            }
             Files.move(partial, file);
             if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 try (FileChannel entries = FileChannel.open(directory)) {
                     entries.force(true);
                 }
             }
-            if (leftOut > 0) {
-                spec.commandLine().getErr().println("left out " + leftOut + " delayed or in-flight messages");
-            }
             spec.commandLine().getOut().println("exported " + count + " messages");
-            return ExitCode.OK;
         } finally {
             Files.deleteIfExists(partial);
         }
     }
 
-    private long write(AdminConnection connection, Path partial) throws JMSException, IOException {
+    /** Writes the end line only if the export is complete, so that an import refuses the output of a failed one. */
+    private long write(AdminConnection connection, OutputStream out) throws JMSException, IOException {
+        Depth before = depth(connection);
+        requireComplete(before.unavailable());
         Progress progress = new Progress(spec.commandLine().getErr(), "exported", "messages");
+        ExportWriter writer = new ExportWriter(out);
         connection.start();
-        try (Session session = connection.createSession();
-                FileOutputStream out = new FileOutputStream(partial.toFile())) {
-            ExportWriter writer = new ExportWriter(out);
+        try (Session session = connection.createSession()) {
             Enumeration<?> messages = session.createBrowser(queue.queueIn(session), selector.orElse(""))
                     .getEnumeration();
             while (messages.hasMoreElements()) {
@@ -117,8 +126,14 @@ final class MessageExport implements Callable<Integer> {
                 }
                 progress.add(1);
             }
-            writer.finish();
-            out.getFD().sync();
+        }
+        Depth after = depth(connection);
+        long missed = selector.isPresent() ? 0 : Math.min(before.messages(), after.messages()) - progress.done();
+        long leftOut = Math.max(missed, Math.max(before.unavailable(), after.unavailable()));
+        requireComplete(leftOut);
+        writer.finish();
+        if (leftOut > 0) {
+            spec.commandLine().getErr().println("left out " + leftOut + " delayed or in-flight messages");
         }
         return progress.done();
     }

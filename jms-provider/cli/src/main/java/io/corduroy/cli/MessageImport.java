@@ -44,7 +44,10 @@ final class MessageImport implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // required
     private DestinationArgument destination;
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "File written by \"message export\".")
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            description = "File written by \"message export\"; - is standard input.")
     @SuppressWarnings("NullAway.Init") // required
     private Path file;
 
@@ -53,22 +56,28 @@ final class MessageImport implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (!Files.isRegularFile(file)) {
+        return FileArgument.withInput(file, this::importFrom);
+    }
+
+    private int importFrom(Path input) {
+        if (!Files.isRegularFile(input)) {
             throw new CommandFailure(ExitCode.NOT_FOUND, file + " does not exist or is not a regular file");
         }
         CRC32C checksum = new CRC32C();
-        long count = validate(checksum);
+        long count = validate(input, checksum);
         if (dryRun) {
             spec.commandLine().getOut().println("would import " + count + " messages");
             return ExitCode.OK;
         }
-        return server.run(connection -> send(transfer.open(
-                connection, "import " + count + " " + checksum.getValue() + " " + destination, destination)));
+        return server.run(connection -> send(
+                input,
+                transfer.open(
+                        connection, "import " + count + " " + checksum.getValue() + " " + destination, destination)));
     }
 
-    private long validate(CRC32C checksum) {
+    private long validate(Path input, CRC32C checksum) {
         Progress progress = new Progress(spec.commandLine().getErr(), "validated", "messages");
-        try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
+        try (InputStream in = new CheckedInputStream(Files.newInputStream(input), checksum)) {
             ExportReader reader = new ExportReader(in);
             for (var next = reader.next(); next.isPresent(); next = reader.next()) {
                 next.get().close();
@@ -81,13 +90,13 @@ final class MessageImport implements Callable<Integer> {
         }
     }
 
-    private int send(ResumableSender sender) {
+    private int send(Path input, ResumableSender sender) {
         long skip = sender.progress().isEmpty() ? 0 : Long.parseLong(sender.progress());
         if (skip > 0) {
             spec.commandLine().getErr().println("resuming after message " + skip);
         }
         Progress progress = new Progress(spec.commandLine().getErr(), "imported", "messages");
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = Files.newInputStream(input)) {
             ExportReader reader = new ExportReader(in);
             long read = 0;
             for (var next = reader.next(); next.isPresent(); next = reader.next()) {

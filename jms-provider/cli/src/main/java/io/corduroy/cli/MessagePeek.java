@@ -53,6 +53,7 @@ final class MessagePeek implements Callable<Integer> {
 
     @Option(
             names = "--count",
+            converter = CountConverter.class,
             paramLabel = "N",
             description = "Maximum number of messages. Default: ${DEFAULT-VALUE}.",
             defaultValue = "10")

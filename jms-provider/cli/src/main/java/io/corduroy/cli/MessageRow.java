@@ -10,6 +10,7 @@ import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A message as a row: headers that are set, properties, and the body as far as it is text. */
@@ -31,10 +32,10 @@ final class MessageRow {
 
     private MessageRow() {}
 
-    static Map<String, String> of(Message message, boolean whole) throws JMSException {
-        Map<String, String> row = headers(message);
+    static Map<String, String> of(Message message, boolean json) throws JMSException {
+        Map<String, String> row = json ? jsonHeaders(message) : headers(message);
         String body = MessageBody.preview(message);
-        row.put("body", whole ? body : excerpt(body));
+        row.put("body", json ? body : excerpt(body));
         return row;
     }
 
@@ -53,13 +54,25 @@ final class MessageRow {
         return row;
     }
 
+    /** The same with the properties also as an object, which a program can read whatever their values contain. */
+    static Map<String, String> jsonHeaders(Message message) throws JMSException {
+        Map<String, String> row = headers(message);
+        row.put(Json.PROPERTY_MAP, Json.typedObject(propertyValues(message)));
+        return row;
+    }
+
+    private static Map<String, @Nullable Object> propertyValues(Message message) throws JMSException {
+        Map<String, @Nullable Object> values = new TreeMap<>();
+        for (Object name : list(message.getPropertyNames())) {
+            values.put(name.toString(), message.getObjectProperty(name.toString()));
+        }
+        values.remove("JMSXDeliveryCount");
+        return values;
+    }
+
     private static String properties(Message message) throws JMSException {
         List<String> properties = new ArrayList<>();
-        for (Object name : list(message.getPropertyNames())) {
-            if (!name.equals("JMSXDeliveryCount")) {
-                properties.add(name + "=" + message.getObjectProperty(name.toString()));
-            }
-        }
+        propertyValues(message).forEach((name, value) -> properties.add(name + "=" + value));
         Collections.sort(properties);
         return String.join(", ", properties);
     }

@@ -17,11 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -65,7 +67,10 @@ final class MessageSend implements Callable<Integer> {
         @Option(names = "--text", paramLabel = "TEXT", description = "Send a TextMessage.")
         private Optional<String> text = Optional.empty();
 
-        @Option(names = "--file", paramLabel = "FILE", description = "Send a file as a BytesMessage.")
+        @Option(
+                names = "--file",
+                paramLabel = "FILE",
+                description = "Send a file as a BytesMessage; - is standard input.")
         private Optional<Path> file = Optional.empty();
 
         @Option(names = "--lines", description = "Send each line of standard input (UTF-8) as a TextMessage.")
@@ -74,6 +79,7 @@ final class MessageSend implements Callable<Integer> {
 
     @Option(
             names = "--count",
+            converter = CountConverter.class,
             paramLabel = "N",
             description = "Number of times to send --text or --file. Default: ${DEFAULT-VALUE}.",
             defaultValue = "1")
@@ -126,10 +132,21 @@ final class MessageSend implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return server.run(this::send);
+        if (priority < 0 || priority > 9) {
+            throw new ParameterException(spec.commandLine(), "--priority is " + priority + "; allowed: 0 to 9");
+        }
+        if (body.file.isEmpty()) {
+            return server.run(connection -> send(connection, null));
+        }
+        return FileArgument.withInput(body.file.get(), file -> {
+            if (Files.notExists(file)) {
+                throw new CommandFailure(ExitCode.NOT_FOUND, file + " cannot be read: it does not exist");
+            }
+            return server.run(connection -> send(connection, file));
+        });
     }
 
-    private int send(Connection connection) throws JMSException {
+    private int send(Connection connection, @Nullable Path file) throws JMSException {
         try (Session session = connection.createSession(Session.SESSION_TRANSACTED);
                 MessageProducer producer = session.createProducer(destination.in(session))) {
             producer.setPriority(priority);
@@ -139,9 +156,9 @@ final class MessageSend implements Callable<Integer> {
             Progress progress = new Progress(spec.commandLine().getErr(), "sent", "messages");
             if (body.lines) {
                 sendLines(session, producer, progress);
-            } else if (body.file.isPresent()) {
+            } else if (file != null) {
                 for (int i = 0; i < count; i++) {
-                    sendFile(session, producer, body.file.get());
+                    sendFile(session, producer, file);
                     commitNowAndThen(session, progress, 1);
                 }
             } else {
@@ -195,7 +212,11 @@ final class MessageSend implements Callable<Integer> {
 
     private Message withHeaders(Message message) throws JMSException {
         for (PropertyArgument property : properties) {
-            message.setObjectProperty(property.name(), property.value());
+            try {
+                message.setObjectProperty(property.name(), property.value());
+            } catch (JMSException | IllegalArgumentException e) {
+                throw new CommandFailure(ExitCode.USAGE, "--property: " + e.getMessage(), e);
+            }
         }
         if (group.isPresent()) {
             message.setStringProperty("JMSXGroupID", group.get());

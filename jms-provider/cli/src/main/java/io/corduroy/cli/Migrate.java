@@ -4,6 +4,7 @@ import io.corduroy.cli.transfer.ClientLibrary;
 import io.corduroy.cli.transfer.Migration;
 import io.corduroy.cli.transfer.SourceBroker;
 import io.corduroy.client.AdminConnection;
+import io.corduroy.client.url.UrlText;
 import io.corduroy.server.text.Printable;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
@@ -138,7 +139,7 @@ final class Migrate implements Callable<Integer> {
             Migration migration = new Migration(
                     broker.open(from, queue.name().name(), statedAttempts),
                     transfer.open(connection, "migrate " + queue, target),
-                    url.replaceAll("\\?[^,)]*", "") + " " + target,
+                    UrlText.withoutPasswords(url.replaceAll("\\?[^,)]*", "")) + " " + target,
                     warning -> err.println(Printable.line(warning)));
             empty = migration.run(Math.max(1, idle.ms()), ignoreDelayed, progress::add);
         } catch (IOException | TransactionRolledBackException e) {

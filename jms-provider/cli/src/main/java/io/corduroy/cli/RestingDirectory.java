@@ -1,9 +1,13 @@
 package io.corduroy.cli;
 
 import io.corduroy.log.CorruptLogException;
+import io.corduroy.log.LaterFormatException;
 import io.corduroy.log.storage.DirectoryLockedException;
 import io.corduroy.server.NodeAtRest;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,29 +40,37 @@ final class RestingDirectory {
 
     /** Takes others as well. */
     void with(List<String> others, Steps steps) {
-        try (NodeAtRest node = open(data)) {
-            open(new ArrayList<>(List.of(node)), others, steps);
+        NodeConfig config = new ConfigSources(file, data, Optional.empty(), List.of()).read();
+        try (NodeAtRest node = open(config)) {
+            open(config, new ArrayList<>(List.of(node)), others, steps);
         } catch (DirectoryLockedException e) {
             throw new CommandFailure(ExitCode.CONFLICT, e.getMessage() + "\nStop that server first.", e);
         } catch (CorruptLogException e) {
             throw new CommandFailure(ExitCode.DAMAGED, String.valueOf(e.getMessage()), e);
+        } catch (LaterFormatException e) {
+            throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, e + "\nRun the command again before the server is started.", e);
         }
     }
 
-    private void open(List<NodeAtRest> opened, List<String> others, Steps steps) throws IOException {
+    private static void open(NodeConfig config, List<NodeAtRest> opened, List<String> others, Steps steps)
+            throws IOException {
         if (others.isEmpty()) {
             steps.run(opened);
             return;
         }
-        try (NodeAtRest next = open(Optional.of(others.get(0)))) {
+        try (NodeAtRest next = open(config.with(Settings.NODE_DATA.key(), others.get(0), "--also"))) {
             opened.add(next);
-            open(opened, others.subList(1, others.size()), steps);
+            open(config, opened, others.subList(1, others.size()), steps);
         }
     }
 
-    private NodeAtRest open(Optional<String> directory) throws IOException {
-        return NodeAtRest.open(new ConfigSources(file, directory, Optional.empty(), List.of()).read());
+    private static NodeAtRest open(NodeConfig config) throws IOException {
+        Optional<Path> directory = config.dataDirectory();
+        if (directory.isPresent() && Files.notExists(directory.get().resolve("node"))) {
+            throw new CommandFailure(ExitCode.NOT_FOUND, directory.get() + ": not a Corduroy data directory");
+        }
+        return NodeAtRest.open(config);
     }
 }

@@ -36,7 +36,7 @@ final class ServerCommand implements Runnable {
         @Option(
                 names = "--config",
                 paramLabel = "FILE",
-                description = "Configuration file; \"corduroy server config\" prints one.")
+                description = "Configuration file, or - for standard input; \"corduroy server config\" prints one.")
         private Optional<Path> file = Optional.empty();
 
         @Option(names = "--data", paramLabel = "DIR", description = "Data directory, created if missing (node.data).")

@@ -1,8 +1,5 @@
 package io.corduroy.cli;
 
-import io.corduroy.log.CorruptLogException;
-import io.corduroy.log.LaterFormatException;
-import io.corduroy.log.storage.DirectoryLockedException;
 import io.corduroy.server.Node;
 import io.corduroy.server.cluster.NodeExcludedException;
 import io.corduroy.server.config.NodeConfig;
@@ -16,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -131,16 +129,13 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
     private static Node start(NodeConfig config) {
         try {
             return Node.start(config);
-        } catch (DirectoryLockedException e) {
-            throw new CommandFailure(ExitCode.CONFLICT, String.valueOf(e.getMessage()), e);
-        } catch (CorruptLogException e) {
-            throw new CommandFailure(ExitCode.DAMAGED, String.valueOf(e.getMessage()), e);
         } catch (OutOfMemoryError e) {
             throw new CommandFailure(ExitCode.FAILED, outOfMemory(e), e);
-        } catch (LaterFormatException e) {
-            throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "cannot start: " + reason(e), e);
+            OptionalInt status = ExitCode.ofDirectoryFailure(e);
+            throw status.isPresent()
+                    ? new CommandFailure(status.getAsInt(), String.valueOf(e.getMessage()), e)
+                    : new CommandFailure(ExitCode.FAILED, "cannot start: " + reason(e), e);
         }
     }
 

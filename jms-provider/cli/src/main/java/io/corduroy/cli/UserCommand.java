@@ -9,6 +9,7 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -65,10 +66,14 @@ final class UserCommand implements Runnable {
         private Optional<Path> config = Optional.empty();
 
         Path path(CommandSpec spec) {
-            if (file.isPresent()) {
-                return file.get();
+            if (file.isEmpty()) {
+                file = Optional.of(configured(spec)); // once: the configuration may come from standard input
             }
-            return config.map(NodeConfig::read)
+            return file.get();
+        }
+
+        private Path configured(CommandSpec spec) {
+            return config.map(ConfigSources::readFile)
                     .orElseGet(NodeConfig::defaults)
                     .withEnvironment(System.getenv())
                     .get(Settings.LOGIN_USERS)
@@ -76,10 +81,24 @@ final class UserCommand implements Runnable {
                             spec.commandLine(), "--users FILE is missing, and no configuration names login.users"));
         }
 
-        Users read(CommandSpec spec, boolean mayBeNew) {
-            Path path = path(spec);
+        Users read(CommandSpec spec) {
+            return FileArgument.withInput(path(spec), path -> read(path, false));
+        }
+
+        /** Reads a file that the command writes afterwards. */
+        Users edit(CommandSpec spec, boolean mayBeNew) {
+            if (FileArgument.isStandard(path(spec))) {
+                throw new ParameterException(spec.commandLine(), "--users -: standard input cannot be edited");
+            }
+            return read(path(spec), mayBeNew);
+        }
+
+        private static Users read(Path path, boolean mayBeNew) {
             try {
                 return mayBeNew && !Files.exists(path) ? Users.none() : Users.read(path);
+            } catch (NoSuchFileException e) {
+                throw new CommandFailure(
+                        ExitCode.NOT_FOUND, "cannot read the users file: " + path + " does not exist", e);
             } catch (IOException e) {
                 throw new CommandFailure(ExitCode.FAILED, "cannot read the users file: " + e.getMessage(), e);
             }
@@ -166,7 +185,7 @@ final class UserCommand implements Runnable {
 
         @Override
         public void run() {
-            Users users = file.read(spec, true);
+            Users users = file.edit(spec, true);
             if (users.names().contains(name)) {
                 throw new CommandFailure(
                         ExitCode.CONFLICT,
@@ -193,7 +212,7 @@ final class UserCommand implements Runnable {
 
         @Override
         public void run() {
-            Users users = file.read(spec, false);
+            Users users = file.edit(spec, false);
             requireThere(users, name);
             file.write(spec, users.with(name, password.hash(spec)));
             say(spec, "changed the password of \"" + name + "\"");
@@ -209,7 +228,7 @@ final class UserCommand implements Runnable {
 
         @Override
         public void run() {
-            Users users = file.read(spec, false);
+            Users users = file.edit(spec, false);
             requireThere(users, name);
             file.write(spec, users.without(name));
             say(spec, "removed \"" + name + "\"");
@@ -233,7 +252,7 @@ final class UserCommand implements Runnable {
         @Override
         public void run() {
             List<Map<String, String>> rows = new ArrayList<>();
-            file.read(spec, false).names().forEach(name -> rows.add(Map.of("user", name)));
+            file.read(spec).names().forEach(name -> rows.add(Map.of("user", name)));
             output.print(List.of("user"), rows, spec);
         }
     }

@@ -42,4 +42,19 @@ class LogLayoutTest {
                 .startsWith("{\"@timestamp\":\"2030-01-02T03:04:05.006Z\",\"level\":\"WARN\"")
                 .contains("\"message\":\"\\\"a\\\"\\nb\",\"stack_trace\":\"java.io.IOException: c");
     }
+
+    @Test
+    void anotherLibrarysLinesShowNoPasswordFromAUrl() {
+        LoggingEvent event = new LoggingEvent();
+        event.setInstant(Instant.EPOCH);
+        event.setLevel(Level.WARN);
+        event.setLoggerName("org.apache.activemq.Transport");
+        event.setMessage("cannot reach tcp://old?jms.password=s3cret after 3 attempts");
+        event.setThrowableProxy(new ThrowableProxy(new IOException("invalid: tcp://ada:s3cret@old")));
+
+        assertThat(List.of(new LogLayout(ZoneOffset.UTC).doLayout(event), new JsonLogLayout().doLayout(event)))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("password=*** after 3 attempts")
+                        .doesNotContain("s3cret"));
+    }
 }

@@ -135,7 +135,7 @@ class MessageFidelityTest {
                 .extracting(CommandRun::status)
                 .containsOnly(ExitCode.NOT_FOUND);
         assertThat(CommandRun.of("cluster", "recover", "--data", missing).status())
-                .isEqualTo(ExitCode.USAGE);
+                .isEqualTo(ExitCode.NOT_FOUND);
         assertThat(directory).isEmptyDirectory();
     }
 

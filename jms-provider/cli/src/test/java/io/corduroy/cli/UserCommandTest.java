@@ -43,7 +43,7 @@ class UserCommandTest {
 
     @Test
     void saysWhatIsWrong() {
-        assertThat(user("list").status()).isEqualTo(ExitCode.FAILED);
+        assertThat(user("list").status()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(user("add", "bob", "--password", "builder").status()).isEqualTo(ExitCode.OK);
         assertThat(user("add", "bob", "--password", "other").status()).isEqualTo(ExitCode.CONFLICT);
         assertThat(user("password", "alice", "--password", "other").status()).isEqualTo(ExitCode.NOT_FOUND);

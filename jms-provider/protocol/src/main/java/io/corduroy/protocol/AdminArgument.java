@@ -21,7 +21,7 @@ public enum AdminArgument {
     /** Kind of a subscription. */
     NO_LOCAL("no-local", Type.FLAG, "Exclude messages sent with the same client ID."),
     /** Which messages. */
-    SELECTOR("selector", Type.TEXT, "Only messages that match this JMS selector."),
+    SELECTOR("selector", Type.RESTRICTION, "Only messages that match this JMS selector."),
     /** How many messages. */
     LIMIT("limit", Type.COUNT, "Maximum number of rows or messages."),
     /** Where messages come from. */
@@ -65,11 +65,11 @@ public enum AdminArgument {
     /** A consumer group. */
     GROUP("group", Type.TEXT, "ID of the consumer group."),
     /** Where a group continues. */
-    POSITION("position", Type.TEXT, "earliest, latest, an offset or an ISO-8601 time."),
+    POSITION("position", Type.RESTRICTION, "earliest, latest, an offset or an ISO-8601 time."),
     /** Which offsets. */
     ONLY_TOPIC("topic", Type.DESTINATION, "Only this stream, which may be new to the group."),
     /** Which offsets. */
-    ONLY_STREAM_PARTITION("stream-partition", Type.TEXT, "Only this partition of each stream, from 0."),
+    ONLY_STREAM_PARTITION("stream-partition", Type.RESTRICTION, "Only this partition of each stream, from 0."),
     /** Which connections to list. */
     CLIENT("client", Type.TEXT, "Only connections whose ID, client ID, user or address contains this text."),
     /** Count only. */
@@ -88,7 +88,7 @@ public enum AdminArgument {
     /** Where a rewind goes back to. */
     REWIND_TO("to", Type.POINT, "Required: " + ReplayPoint.FORMS + "."),
     /** Which partition of a stream is rewound. */
-    REWIND_PARTITION("stream-partition", Type.TEXT, "Only this partition of the stream, counted from 0."),
+    REWIND_PARTITION("stream-partition", Type.RESTRICTION, "Only this partition of the stream, counted from 0."),
     /** What a fork is called. */
     FORK_NAME("new", Type.DESTINATION, "Name of the queue to create."),
     /** Where a fork starts. */
@@ -105,6 +105,8 @@ public enum AdminArgument {
         POINT,
         MESSAGE_ID,
         TEXT,
+        /** Text that limits a change. A blank one, as from an unset shell variable, must not mean "all". */
+        RESTRICTION,
         DESTINATION,
         FLAG,
         COUNT,
@@ -149,6 +151,11 @@ public enum AdminArgument {
     void check(String value) throws InvalidArgumentException {
         switch (type) {
             case TEXT -> {}
+            case RESTRICTION -> {
+                if (value.isBlank()) {
+                    throw new InvalidArgumentException("argument \"" + key + "\" is empty; give it a value or omit it");
+                }
+            }
             case POINT -> require(ReplayPoint.parse(value).isPresent(), value, ReplayPoint.FORMS);
             case MESSAGE_ID ->
                 require(
