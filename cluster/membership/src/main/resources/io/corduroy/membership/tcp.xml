@@ -4,7 +4,8 @@
     TLS and the shared secret are not JGroups' but its sockets': they cover TCP, and neither TCP_NIO2 nor FD_SOCK2.
 -->
 <config xmlns="urn:org:jgroups">
-    <TCP bind_addr="@host@" bind_port="@port@" port_range="0" diag.enabled="false" sock_conn_timeout="300ms"
+    <io.corduroy.membership.MemberTcp
+         bind_addr="@host@" bind_port="@port@" port_range="0" diag.enabled="false" sock_conn_timeout="300ms"
          enable_suspect_events="true" log_details="false"/>
     @discovery@
     <MERGE3 min_interval="1s" max_interval="3s"/>

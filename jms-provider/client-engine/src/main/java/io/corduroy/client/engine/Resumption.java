@@ -81,9 +81,13 @@ final class Resumption {
             dropOvertaken(attachment.partition);
         }
         if (forgotten) {
-            LOG.warn(
-                    "the disconnect exceeded the grace period; non-durable subscriptions may have missed messages: partition={}",
-                    attachment.partition);
+            if (registry.consumersOn(attachment.partition).isEmpty()) {
+                LOG.debug("attached as a new client: partition={}", attachment.partition);
+            } else {
+                LOG.warn(
+                        "the disconnect exceeded the grace period; non-durable subscriptions may have missed messages: partition={}",
+                        attachment.partition);
+            }
             forgetWithIt(attachment);
         }
         for (ProducerState producer : registry.producersOn(attachment.partition)) {

@@ -51,6 +51,8 @@ public final class ConnectionCore implements EngineOutbox {
 
     private static final long GOODBYE_TIMEOUT_MS = 3_000;
     private static final String LEAVING_SHARED_SOCKET = "moving from a congested shared socket to its own";
+    /** What a server of any release tells its clients when it is stopped on purpose. */
+    private static final String PLANNED_STOP = "the server is shutting down";
 
     /** What the connection is told, on the loop. */
     public interface Observer {
@@ -554,7 +556,7 @@ public final class ConnectionCore implements EngineOutbox {
     @Override
     public void onInterrupted(String why) {
         status.onInterrupted();
-        if (why.endsWith(LEAVING_SHARED_SOCKET)) {
+        if (why.endsWith(LEAVING_SHARED_SOCKET) || why.endsWith(PLANNED_STOP)) {
             LOG.info("reconnecting: {}", why);
         } else {
             LOG.warn("lost the connection to the broker, reconnecting: {}", why);

@@ -69,6 +69,7 @@ public final class Cluster implements AutoCloseable {
     private final Peers peers;
     private final ReplicaMonitor monitor;
     private final PartitionZero zero;
+    private final FormerMembership formerMembership;
     private final ClusterDesk desk;
     private final ClusterGrowth growth;
     private final DistantLogs distantLogs;
@@ -163,6 +164,7 @@ public final class Cluster implements AutoCloseable {
                 this::report,
                 this::onImage);
         ClusterImage found = zero.found();
+        formerMembership = new FormerMembership(node, incarnation, found);
         growth = new ClusterGrowth(runners, neighbours, disks, host, zero::propose);
         desk = new ClusterDesk(
                 () -> image,
@@ -261,6 +263,11 @@ public final class Cluster implements AutoCloseable {
         }
 
         @Override
+        public void onDecommissioned() {
+            zero.onDecommissioned();
+        }
+
+        @Override
         public void onDuplicateId(String refusal) {
             standDown("another process is running with node.id " + node + " (" + refusal + ")");
         }
@@ -326,6 +333,7 @@ public final class Cluster implements AutoCloseable {
         peers.onImage(newer);
         replicas.onImage(newer);
         noteLevels(before, newer);
+        formerMembership.warningOn(newer).ifPresent(LOG::warn);
         MetadataImage forClients = forClients(newer);
         if (!forClients.partitions().equals(told.partitions())) {
             whenChanged.accept(forClients);

@@ -10,6 +10,10 @@ import java.util.Optional;
 
 /** Knows who belongs here of those that introduce themselves: nodes of this cluster, and whoever wants to be one and belongs to no other. Any thread. */
 final class Doorkeeper {
+    /** The refusal of a decommissioned node. Every release sends these words, and the node recognizes them. */
+    static final String HAS_LEFT =
+            "it has left the cluster and can be shut down; after a restart it joins as a new node";
+
     private static final String DUPLICATE_ID = "duplicate node.id: ";
     /** How releases of level 1 word that refusal. */
     private static final String DUPLICATE_ID_AT_LEVEL_1 = " is at work already, at ";
@@ -59,6 +63,20 @@ final class Doorkeeper {
         return objection;
     }
 
+    /** Whether a node that was let in on a link has been decommissioned since. */
+    boolean hasLeft(Object link, int node) {
+        return image.left().containsKey(node)
+                && admitted(link).filter(this::hasLeft).isPresent();
+    }
+
+    private synchronized Optional<Hello> admitted(Object link) {
+        return Optional.ofNullable(inside.get(link));
+    }
+
+    private boolean hasLeft(Hello other) {
+        return Objects.equals(image.left().get(other.node()), other.incarnation());
+    }
+
     /** Its link has ended. */
     synchronized void onGone(Object link) {
         inside.remove(link);
@@ -95,8 +113,8 @@ final class Doorkeeper {
         if (misfit.isPresent()) {
             return misfit;
         }
-        if (Objects.equals(image.left().get(other.node()), other.incarnation())) {
-            return Optional.of("it has left the cluster and can be shut down; after a restart it joins as a new node");
+        if (hasLeft(other)) {
+            return Optional.of(HAS_LEFT);
         }
         return other.node() == own.node() ? twin(other, own) : twin(other);
     }

@@ -80,6 +80,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
     private int ticks;
     private long complaintNs;
     private boolean reportAsked;
+    private boolean decommissioned;
     private @Nullable Throwable failure;
     private volatile int leader = ClusterImage.NOBODY;
 
@@ -204,12 +205,22 @@ final class PartitionZero implements MetadataReplica.Outbox {
 
     private void complain(MetadataReplica mine) {
         long nowNs = loop.nowNs();
-        if (leader >= 0) {
+        if (leader >= 0 || decommissioned) {
             complaintNs = nowNs + PATIENCE_NS;
         } else if (nowNs - complaintNs >= 0) {
             LOG.warn("no known leader for metadata partition 0; rejecting client connections: {}", mine.obstacle());
             complaintNs = nowNs + SAID_AGAIN_NS;
         }
+    }
+
+    /** The cluster has removed this process, which therefore hears no leader any more. Any thread. */
+    void onDecommissioned() {
+        disk.onLoop(() -> {
+            if (!decommissioned) {
+                decommissioned = true;
+                LOG.info("this node has been decommissioned and holds no data that the cluster needs: shut it down");
+            }
+        });
     }
 
     /** Who leads partition 0 as far as is known here; {@link ClusterImage#NOBODY} if this node hears nobody. Any thread. */

@@ -254,7 +254,9 @@ final class PeerLinks implements Peers {
         }
 
         private void onRefused(String why) {
-            if (!why.equals(refusal) && !why.equals(lastObjection)) { // it tries again and again, and so does the other
+            if (why.equals(Doorkeeper.HAS_LEFT)) {
+                listener.onDecommissioned();
+            } else if (!why.equals(refusal) && !why.equals(lastObjection)) { // both nodes try again and again
                 LOG.error("node {} at {} rejects this node: {}", node, address, why);
             }
             refusal = why;
@@ -349,7 +351,11 @@ final class PeerLinks implements Peers {
             } else if (frame instanceof Said said && node >= 0) {
                 listener.onMessage(node, said.partition(), said.message());
             } else if (frame instanceof Note note && node >= 0) {
-                onNote(link, note);
+                if (doorkeeper.hasLeft(this, node)) { // the metadata no longer reaches it, so only this tells it
+                    link.closeAfter(new Refused(Doorkeeper.HAS_LEFT), Doorkeeper.HAS_LEFT);
+                } else {
+                    onNote(link, note);
+                }
             } else {
                 link.close("the first frame on a peer link must be HELLO");
             }
@@ -366,7 +372,7 @@ final class PeerLinks implements Peers {
                 String why = objection.get();
                 Outgoing back = outgoing.get(other.node());
                 boolean isKnown = why.equals(lastObjection) || (back != null && why.equals(back.refusal));
-                if (!isKnown) { // it tries again and again
+                if (!isKnown && !why.equals(Doorkeeper.HAS_LEFT)) { // it tries again and again
                     LOG.warn("rejected node {} from {}: {}", other.node(), link.peer(), why);
                 }
                 lastObjection = why;

@@ -44,6 +44,9 @@ public interface Peers extends AutoCloseable {
         /** The cluster goes on without this node, as an operator has decided; another node says so. Said more than once. */
         default void onLeftBehind(int by) {}
 
+        /** Another node says that this process has left the cluster. Said more than once. */
+        default void onDecommissioned() {}
+
         /** The other nodes keep rejecting this process because another one runs with its node id. It connects no more. */
         default void onDuplicateId(String refusal) {}
     }

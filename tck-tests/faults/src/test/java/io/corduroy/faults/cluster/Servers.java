@@ -116,6 +116,11 @@ public final class Servers implements AutoCloseable {
         return nodes.get(node - 1).start();
     }
 
+    /** Where a node's output goes. */
+    Path log(int node) {
+        return nodes.get(node - 1).log();
+    }
+
     /** Allows a node to exit by itself until its next start. */
     void expectExit(int node) {
         nodes.get(node - 1).expectExit();
