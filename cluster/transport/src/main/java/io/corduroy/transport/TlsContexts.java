@@ -109,6 +109,7 @@ final class TlsContexts {
     }
 
     /** The earliest expiry in the certificate chains of an identity. */
+    @SuppressWarnings("JavaUtilDate") // certificates have no other type for it
     static Optional<Instant> expiry(Material identity) throws IOException {
         try {
             return chains(identity).stream()

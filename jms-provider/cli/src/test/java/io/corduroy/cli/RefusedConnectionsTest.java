@@ -133,6 +133,7 @@ class RefusedConnectionsTest {
         }
     }
 
+    @SuppressWarnings("JavaUtilDate") // certificates have no other type for it
     private static String expiry(String listener, String file) throws Exception {
         try (InputStream in = Files.newInputStream(KEYS.resolve(file))) {
             X509Certificate certificate =

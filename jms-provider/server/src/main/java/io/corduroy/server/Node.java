@@ -1,11 +1,9 @@
 package io.corduroy.server;
 
-import io.corduroy.log.storage.FileStorage;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.codec.ProtocolCodec;
 import io.corduroy.protocol.frame.Frame;
-import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.replication.Release;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.admin.AdminService;
@@ -39,7 +37,6 @@ import io.corduroy.server.partition.PartitionRunner;
 import io.corduroy.transport.InVmTransport;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
-import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loop;
 import io.corduroy.transport.Loops;
 import io.corduroy.transport.MultiplexedTransport;
@@ -73,8 +70,6 @@ public final class Node implements AutoCloseable {
     private static final String IN_VM_NAME = "node";
     private static final int MAX_LOOPS = 16;
     private static final int FEW_PROCESSORS = 2;
-    private static final int HEARTBEAT_IN_CLUSTER_MS = 1_000;
-    private static final int STRANGERS_FRAME_BYTES = 16 * 1024;
     private static final AtomicInteger NODES_SO_FAR = new AtomicInteger();
 
     private final Closeables resources;
@@ -135,7 +130,7 @@ public final class Node implements AutoCloseable {
         this.loops = loops;
         this.partitions = host.runners();
         this.codec = ProtocolCodec.ofServer(NodeLogs.maxFrameBytes(config));
-        this.inVm = new InVmTransport<>(codec, linkOptions(config));
+        this.inVm = new InVmTransport<>(codec, ClientLinks.options(config));
         LinkContext context = new LinkContext(
                 identity.node(),
                 codec,
@@ -148,7 +143,7 @@ public final class Node implements AutoCloseable {
                 config.get(Settings.MESSAGE_MAX_SIZE),
                 Math.toIntExact(config.get(Settings.MESSAGE_WHOLE_SIZE)),
                 Math.toIntExact(config.get(Settings.MESSAGE_PIECE_SIZE)),
-                heartbeatMs(config));
+                ClientLinks.heartbeatMs(config));
         this.door = new FrontDoor(context, config.get(Settings.LISTEN_MAX_CONNECTIONS));
         cluster.ifPresent(others -> others.whenImageChanges(door::tell));
         Loop loop = partitions.get(0).loop();
@@ -242,7 +237,7 @@ public final class Node implements AutoCloseable {
         Closeables resources = new Closeables();
         try {
             resources.onClose("the data directory " + storage.location(), storage);
-            warnOfWeakDurability(given);
+            NodeLogs.warnOfWeakDurability(given);
             Closeables afterLastWrite = resources.own("the power-loss marker", new Closeables());
             DiskThreads disks = resources.own("the disk threads", DiskThreads.start("corduroy"));
             Loops loops = resources.own("the event loops", Loops.start("corduroy", loopCount(given)));
@@ -383,7 +378,7 @@ public final class Node implements AutoCloseable {
 
     private void startListeners() throws IOException {
         resources.onClose("the protocol listeners", listeners::close);
-        listeners.start(loops, linkOptions(config), door, authenticator);
+        listeners.start(loops, ClientLinks.options(config), door, authenticator);
         Optional<HttpService> service = NodeHttp.service(config);
         if (service.isPresent()) {
             HttpService.Context context = new HttpService.Context(
@@ -517,7 +512,7 @@ public final class Node implements AutoCloseable {
             LOG.warn("authentication is off: any client that reaches {} has full access; set login.users", address);
         }
         long heapBytes = Runtime.getRuntime().maxMemory();
-        TcpListener opened = new MultiplexedTransport<Frame>(codec, linkOptions(config))
+        TcpListener opened = new MultiplexedTransport<Frame>(codec, ClientLinks.options(config))
                 .listen(
                         loops,
                         socket,
@@ -601,45 +596,5 @@ public final class Node implements AutoCloseable {
         int wanted = config.get(Settings.NODE_LOOPS);
         int processors = Runtime.getRuntime().availableProcessors();
         return wanted > 0 ? wanted : processors <= FEW_PROCESSORS ? 1 : Math.min(processors, MAX_LOOPS);
-    }
-
-    /**
-     * In a cluster there is another node to go to, if clients notice soon that this one is silent. Clients adopt the
-     * interval, so it also has to fit the idle timeout.
-     */
-    private static int heartbeatMs(NodeConfig config) {
-        boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
-        long wantedMs = alone || config.isSet(Settings.LISTEN_HEARTBEAT)
-                ? config.get(Settings.LISTEN_HEARTBEAT)
-                : HEARTBEAT_IN_CLUSTER_MS;
-        return Math.toIntExact(Math.min(wantedMs, config.get(Settings.LISTEN_IDLE_TIMEOUT) / Heartbeat.MISSED_AT_MOST));
-    }
-
-    private static LinkOptions linkOptions(NodeConfig config) {
-        int high = Math.toIntExact(config.get(Settings.LISTEN_WRITE_BUFFER));
-        LinkOptions options = LinkOptions.defaults()
-                .withHandshake(Math.toIntExact(config.get(Settings.LISTEN_HANDSHAKE_TIMEOUT)), STRANGERS_FRAME_BYTES)
-                .withIdle(Math.toIntExact(config.get(Settings.LISTEN_IDLE_TIMEOUT)), heartbeatMs(config))
-                .withWaterMarks(high / 4, high);
-        return config.get(Settings.TLS_ENABLED) ? options.withTls(TlsSettings.of(config)) : options;
-    }
-
-    private static void warnOfWeakDurability(NodeConfig config) {
-        Durability durability = config.get(Settings.LOG_DURABILITY);
-        if (durability != Durability.FSYNC && config.dataDirectory().isPresent()) {
-            boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
-            LOG.warn(
-                    "log.durability is {}: confirmed messages survive a process crash, but those of the last two seconds may be"
-                            + " lost if {}; use fsync to prevent that",
-                    Settings.LOG_DURABILITY.type().format(durability),
-                    alone ? "the machine loses power" : "a majority of the machines loses power at once");
-        }
-        if (config.dataDirectory().isEmpty()) {
-            LOG.info("no data directory: messages are kept in memory and lost on shutdown");
-        } else if (!FileStorage.canForceDirectories()) {
-            LOG.warn(
-                    "this operating system cannot fsync a directory: confirmed messages survive a process crash, but may be"
-                            + " lost if the machine loses power; use Linux in production");
-        }
     }
 }

@@ -15,10 +15,13 @@ import io.corduroy.server.partition.Backups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Translates a node's configuration into the words of the log and of the broker. */
 final class NodeLogs {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
     private static final long MIB = 1L << 20;
     private static final long FIRST_SEGMENT_BYTES = 8 * MIB;
     private static final long MEMORY_SEGMENT_BYTES = 8 * MIB;
@@ -141,5 +144,25 @@ final class NodeLogs {
             case FSYNC -> Durability.FORCED;
             case REPLICATED, OS -> Durability.WRITTEN;
         };
+    }
+
+    static void warnOfWeakDurability(NodeConfig config) {
+        var durability = config.get(Settings.LOG_DURABILITY);
+        if (durability != io.corduroy.server.config.Durability.FSYNC
+                && config.dataDirectory().isPresent()) {
+            boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
+            LOG.warn(
+                    "log.durability is {}: confirmed messages survive a process crash, but those of the last two seconds may be"
+                            + " lost if {}; use fsync to prevent that",
+                    Settings.LOG_DURABILITY.type().format(durability),
+                    alone ? "the machine loses power" : "a majority of the machines loses power at once");
+        }
+        if (config.dataDirectory().isEmpty()) {
+            LOG.info("no data directory: messages are kept in memory and lost on shutdown");
+        } else if (!FileStorage.canForceDirectories()) {
+            LOG.warn(
+                    "this operating system cannot fsync a directory: confirmed messages survive a process crash, but may be"
+                            + " lost if the machine loses power; use Linux in production");
+        }
     }
 }

@@ -11,6 +11,8 @@ import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSContext;
 import jakarta.jms.XAConnectionFactory;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +95,16 @@ class CorduroyAutoConfigurationTest {
                                             .containsExactly("alice", "secret", "7", "true"));
                     assertThat(context.getBean(CorduroyProperties.class).toString())
                             .doesNotContain("secret");
+                });
+    }
+
+    @Test
+    void aFailedStartShowsNoPasswordFromTheUrl() {
+        runner.withPropertyValues("corduroy.url=corduroy://ada:s3cret@127.0.0.1")
+                .run(context -> {
+                    StringWriter trace = new StringWriter();
+                    context.getStartupFailure().printStackTrace(new PrintWriter(trace));
+                    assertThat(trace.toString()).contains("ada:***@").doesNotContain("s3cret");
                 });
     }
 

@@ -1,0 +1,36 @@
+package io.corduroy.server;
+
+import io.corduroy.protocol.frame.Heartbeat;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
+import io.corduroy.transport.LinkOptions;
+
+/** Translates the section {@code listen} into the options of client links. */
+final class ClientLinks {
+
+    private static final int HEARTBEAT_IN_CLUSTER_MS = 1_000;
+    private static final int STRANGERS_FRAME_BYTES = 16 * 1024;
+
+    private ClientLinks() {}
+
+    /**
+     * In a cluster there is another node to go to, if clients notice soon that this one is silent. Clients adopt the
+     * interval, so it also has to fit the idle timeout.
+     */
+    static int heartbeatMs(NodeConfig config) {
+        boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
+        long wantedMs = alone || config.isSet(Settings.LISTEN_HEARTBEAT)
+                ? config.get(Settings.LISTEN_HEARTBEAT)
+                : HEARTBEAT_IN_CLUSTER_MS;
+        return Math.toIntExact(Math.min(wantedMs, config.get(Settings.LISTEN_IDLE_TIMEOUT) / Heartbeat.MISSED_AT_MOST));
+    }
+
+    static LinkOptions options(NodeConfig config) {
+        int high = Math.toIntExact(config.get(Settings.LISTEN_WRITE_BUFFER));
+        LinkOptions options = LinkOptions.defaults()
+                .withHandshake(Math.toIntExact(config.get(Settings.LISTEN_HANDSHAKE_TIMEOUT)), STRANGERS_FRAME_BYTES)
+                .withIdle(Math.toIntExact(config.get(Settings.LISTEN_IDLE_TIMEOUT)), heartbeatMs(config))
+                .withWaterMarks(high / 4, high);
+        return config.get(Settings.TLS_ENABLED) ? options.withTls(TlsSettings.of(config)) : options;
+    }
+}
