@@ -86,9 +86,9 @@ final class Json {
 
     private static String typed(@Nullable Object value) {
         String text = String.valueOf(value);
-        boolean isBare = value instanceof Float || value instanceof Double
+        boolean isBare = (value instanceof Float || value instanceof Double)
                 ? Double.isFinite(((Number) value).doubleValue())
-                : value == null || value instanceof Boolean || (value instanceof Number && isNumber(text));
+                : (value == null || value instanceof Boolean || (value instanceof Number && isNumber(text)));
         return isBare ? text : string(text);
     }
 

@@ -389,7 +389,7 @@ public final class Node implements AutoCloseable {
                     internalClients::openBlocking,
                     () -> stall().or(this::notReady));
             HttpService.Listener started = service.get().start(context);
-            resources.onClose("the HTTP listener", started::close);
+            resources.onClose("the HTTP listener", started);
             http = Optional.of(started);
         }
     }
@@ -519,7 +519,7 @@ public final class Node implements AutoCloseable {
                         HeapShares.heldInputBytes(heapBytes),
                         HeapShares.clientBuffers(heapBytes),
                         door::acceptTcp);
-        resources.onClose("the client listener", opened::close);
+        resources.onClose("the client listener", opened);
         listening = true;
         String scheme = config.get(Settings.TLS_ENABLED) ? "corduroy+ssl" : "corduroy";
         String url = scheme + "://" + new ListenAddress(address.host(), opened.port());
