@@ -26,6 +26,7 @@ import io.corduroy.broker.destination.Deletions;
 import io.corduroy.broker.destination.LayoutFence;
 import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.destination.VirtualTopics;
 import io.corduroy.broker.destination.WildcardReplication;
 import io.corduroy.broker.destination.WildcardTopics;
@@ -46,6 +47,7 @@ import io.corduroy.broker.storage.FollowerApplier;
 import io.corduroy.broker.storage.LogMaintenance;
 import io.corduroy.broker.storage.StateRecovery;
 import io.corduroy.broker.stream.StreamReads;
+import io.corduroy.broker.timer.DropOldest;
 import io.corduroy.broker.timer.Expiry;
 import io.corduroy.broker.timer.PartitionTimers;
 import io.corduroy.broker.timer.Redelivery;
@@ -192,8 +194,9 @@ public final class PartitionEngine {
         XABranches branches = new XABranches(partition, state, journal, clients, transactions, inDoubt, decider);
         agreement = new Agreement(partition, state, journal, clients, transactions, inDoubt, decider);
         limits = new RequestLimits(partition, config, state, journal, clients);
+        Quotas quotas = new Quotas(state, journal, depths);
         sends = new Sends(
-                partition, config, state, journal, deletions, placement, depths, transactions, clients, limits.memory);
+                partition, config, state, journal, deletions, placement, quotas, transactions, clients, limits.memory);
         SelectorSweep selectors = new SelectorSweep(state, journal, port, dispatcher);
         Expiry expiry = new Expiry(state, journal, dispatcher, removals, selectors);
         port.use(expiry);
@@ -201,7 +204,8 @@ public final class PartitionEngine {
         Subscriptions subscriptions = new Subscriptions(state, journal, deliveries, transactions);
         RetentionSweep retention = new RetentionSweep(partition, state, journal);
         RetentionMeasure measure = new RetentionMeasure(state, journal, port, dispatcher);
-        clockwork = new PartitionTimers(state, journal, redelivery, selectors, expiry, retention, measure);
+        DropOldest dropOldest = new DropOldest(state, journal, dispatcher, quotas, removals, selectors);
+        clockwork = new PartitionTimers(state, journal, redelivery, selectors, expiry, dropOldest, retention, measure);
         replays = new ReplayService(state, journal, dispatcher, port, log);
         tables = new AdminTables(partition, state, dispatcher, log);
         TransactionTable transactionTable = new TransactionTable(partition, state, inDoubt);
@@ -475,6 +479,7 @@ public final class PartitionEngine {
             wildcards.sweep();
             boolean more = clockwork.run();
             more |= virtualTopics.run();
+            sends.unblock();
             more |= chores.run();
             more |= replays.run(maintenance.isPagingBehind());
             more |= copies.run();
@@ -511,7 +516,7 @@ public final class PartitionEngine {
         long dueMs = Math.min(nextDueMs(), streams.nextDueMs());
         if (started && !journal.isStuck()) {
             dueMs = Math.min(Math.min(dueMs, clockwork.nextDueMs()), dispatcher.nextDueMs());
-            dueMs = Math.min(dueMs, groups.nextDueMs());
+            dueMs = Math.min(dueMs, Math.min(groups.nextDueMs(), sends.nextDueMs()));
         }
         dueMs = Math.min(dueMs, journal.flushDueMs());
         if (dueMs < wakeAskedForMs) {

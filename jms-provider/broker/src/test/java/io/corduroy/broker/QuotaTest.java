@@ -83,6 +83,15 @@ class QuotaTest {
     }
 
     @Test
+    void countsNonPersistentMessagesOfOneTurn() {
+        int queue = queue("three");
+
+        client.sendAt(4, false, producer, queue, "1", "2", "3", "4", "5");
+
+        assertThat(partition.depth(queue)).isEqualTo(3);
+    }
+
+    @Test
     void refusesWhatIsBeyondMaxBytes() {
         int queue = queue("kilobytes");
 

@@ -65,6 +65,7 @@ final class MessageSending {
         try (BlockingClient client = context.clients().get()) {
             Route route = PendingResult.call(client, (engine, done) -> {
                 engine.openSession(SESSION);
+                engine.failBlockedSends(SESSION); // a waiting request would occupy a worker
                 engine.route(SESSION, destination, false, done);
             });
             Route.Target target = route.targetFor(destination, group, message);

@@ -38,6 +38,10 @@ public enum AdminColumn {
     EXPIRED("expired", "Messages expired since the node started."),
     /** Rate base. */
     DEAD_LETTERED("dead-lettered", "Messages moved to a dead-letter queue since the node started."),
+    /** {@code dropped}. */
+    DROPPED("dropped", "Messages discarded by the overflow policy drop-oldest since the node started."),
+    /** {@code blocked-producers}. */
+    BLOCKED_PRODUCERS("blocked-producers", "Sessions that wait for room because of the overflow policy block."),
     /** A subscription's topic. */
     TOPIC("topic", "Name of the topic."),
     /** A subscription. */

@@ -638,7 +638,9 @@ public enum AdminVerb {
                 AdminColumn.ACKNOWLEDGED,
                 AdminColumn.REDELIVERED,
                 AdminColumn.EXPIRED,
-                AdminColumn.DEAD_LETTERED);
+                AdminColumn.DEAD_LETTERED,
+                AdminColumn.DROPPED,
+                AdminColumn.BLOCKED_PRODUCERS);
         static final List<AdminColumn> OF_TOPIC = List.of(
                 AdminColumn.NAME,
                 AdminColumn.KIND,
@@ -652,7 +654,9 @@ public enum AdminVerb {
                 AdminColumn.SENT,
                 AdminColumn.EXPIRED,
                 AdminColumn.DEAD_LETTERED,
-                AdminColumn.DELAYED);
+                AdminColumn.DELAYED,
+                AdminColumn.DROPPED,
+                AdminColumn.BLOCKED_PRODUCERS);
         static final List<AdminColumn> OF_SUBSCRIPTION = List.of(
                 AdminColumn.TOPIC,
                 AdminColumn.SUBSCRIPTION,

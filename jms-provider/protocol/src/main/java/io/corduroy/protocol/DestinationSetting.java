@@ -111,7 +111,7 @@ public enum DestinationSetting {
     MAX_MESSAGES(
             "max-messages",
             "unlimited, or a number from 1",
-            "Maximum number of queued messages. Sends are rejected at the limit.",
+            "Maximum number of queued messages. See overflow.",
             settings -> orUnlimited(settings.maxMessages(), String::valueOf),
             (text, draft) -> {
                 OptionalLong number = unlimitedOr(text, SettingText.parseNumber(text));
@@ -123,7 +123,7 @@ public enum DestinationSetting {
     MAX_BYTES(
             "max-bytes",
             "unlimited, or a size such as 10GiB",
-            "Maximum queued bytes, estimated from the recent average message size. Sends are rejected at the limit.",
+            "Maximum queued bytes, estimated from the recent average message size. See overflow.",
             settings -> orUnlimited(settings.maxBytes(), SettingText::formatSizeBytes),
             (text, draft) -> {
                 OptionalLong bytes = unlimitedOr(text, SettingText.parseSizeBytes(text));
@@ -222,6 +222,29 @@ public enum DestinationSetting {
             (text, draft) -> {
                 draft.redeliveryBlocking = text.equals("true");
                 return draft.redeliveryBlocking || text.equals("false");
+            }),
+    /** {@link DestinationSettings#overflow()}. */
+    OVERFLOW(
+            "overflow",
+            "reject, block or drop-oldest",
+            "What happens at max-messages or max-bytes: the send fails, the producer waits, or the oldest message is discarded."
+                    + " Requires cluster level 3.",
+            settings -> settings.overflow().key(),
+            (text, draft) -> {
+                Optional<OverflowPolicy> policy = OverflowPolicy.named(text);
+                policy.ifPresent(known -> draft.overflow = known);
+                return policy.isPresent();
+            }),
+    /** {@link DestinationSettings#subscriptionLimits()}. */
+    SUBSCRIPTION_LIMITS(
+            "subscription-limits",
+            "a list such as audit=100000:block,non-durable=1000:drop-oldest, or empty",
+            "Maximum number of messages and overflow policy for single subscriptions of a topic, by name. durable and non-durable"
+                    + " stand for all others of that kind. Requires cluster level 3.",
+            DestinationSettings::subscriptionLimits,
+            (text, draft) -> {
+                draft.subscriptionLimits = text;
+                return SubscriptionLimits.parse(text).isPresent();
             });
 
     /** Puts the value of a text into a draft, or answers false if it is not allowed. */

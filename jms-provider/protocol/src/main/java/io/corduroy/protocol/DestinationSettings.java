@@ -16,8 +16,8 @@ import java.util.Map;
  * @param expiryQueue name of the queue that expired messages go to; empty: they are dropped
  * @param exclusive whether only one consumer of a subscription is active and the others stand by
  * @param durability what a confirmation waits for
- * @param maxMessages sends are refused while so many messages wait; 0: unlimited
- * @param maxBytes sends are refused while about so many bytes wait; 0: unlimited
+ * @param maxMessages {@code overflow} applies while so many messages wait; 0: unlimited
+ * @param maxBytes {@code overflow} applies while about so many bytes wait; 0: unlimited
  * @param retentionMs how long persistent messages are kept for replay after they came; 0: no bound by time
  * @param retentionBytes how many bytes of acknowledged ones are kept at most; 0: no bound by size. Nothing is kept if
  *     both are 0; if both are not, whichever is exceeded first lets the oldest go
@@ -27,6 +27,8 @@ import java.util.Map;
  * @param layout the log partition of each share, see {@link ShareLayout}; empty if the name decides
  * @param stream whether a topic is a stream; fixed at creation
  * @param redeliveryBlocking whether a consumer gets no later message while one that it returned waits for its redelivery delay
+ * @param overflow what happens to a send at {@code maxMessages} or {@code maxBytes}
+ * @param subscriptionLimits limits of a topic's single subscriptions, see {@link SubscriptionLimits}; empty for none
  */
 public record DestinationSettings(
         int maxDeliveries,
@@ -46,9 +48,11 @@ public record DestinationSettings(
         boolean paused,
         String layout,
         boolean stream,
-        boolean redeliveryBlocking) {
+        boolean redeliveryBlocking,
+        OverflowPolicy overflow,
+        String subscriptionLimits) {
 
-    /** Settings whose redelivery delay does not block. */
+    /** Settings with the defaults for those of cluster level 3. */
     public DestinationSettings(
             int maxDeliveries,
             long redeliveryDelayMs,
@@ -85,7 +89,9 @@ public record DestinationSettings(
                 paused,
                 layout,
                 stream,
-                false);
+                false,
+                OverflowPolicy.REJECT,
+                "");
     }
 
     /** Settings of a destination that is not paused. */
@@ -220,6 +226,8 @@ public record DestinationSettings(
         String layout;
         boolean stream;
         boolean redeliveryBlocking;
+        OverflowPolicy overflow;
+        String subscriptionLimits;
 
         Draft(DestinationSettings from) {
             maxDeliveries = from.maxDeliveries;
@@ -240,6 +248,8 @@ public record DestinationSettings(
             layout = from.layout;
             stream = from.stream;
             redeliveryBlocking = from.redeliveryBlocking;
+            overflow = from.overflow;
+            subscriptionLimits = from.subscriptionLimits;
         }
 
         DestinationSettings toSettings() {
@@ -261,7 +271,9 @@ public record DestinationSettings(
                     paused,
                     layout,
                     stream,
-                    redeliveryBlocking);
+                    redeliveryBlocking,
+                    overflow,
+                    subscriptionLimits);
         }
     }
 }

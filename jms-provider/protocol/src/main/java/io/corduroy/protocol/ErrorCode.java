@@ -50,7 +50,9 @@ public enum ErrorCode {
     /** The partition does not know this producer; the client must reopen it. */
     PRODUCER_UNKNOWN(22),
     /** The data was restored from a backup, or the cluster recovered, after this connection used it; open a new one. */
-    RESTORED(23);
+    RESTORED(23),
+    /** The destination is full and its policy is {@code block}; the client waits for room and sends again. */
+    SEND_BLOCKED(24);
 
     private static final ErrorCode[] BY_NUMBER = byNumber();
 

@@ -2,6 +2,7 @@ package io.corduroy.simulation;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.OverflowPolicy;
 import io.corduroy.simulation.application.Population;
 import io.corduroy.simulation.application.Scenario;
 import io.corduroy.simulation.cluster.Administrator;
@@ -72,7 +73,7 @@ public final class ClusterSimulation implements Run {
         if (partitions > 1 && world.chance("dead letters").oneIn(3)) {
             settings = RandomSettings.withManyDeadLetters(settings);
         }
-        settings = BlockingDelays.among(world, settings);
+        settings = LimitedQueue.among(world, BlockingDelays.among(world, settings));
         settings = Layouts.among(world, StreamTopics.among(world, settings)).withCachedDestinations();
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
@@ -86,7 +87,8 @@ public final class ClusterSimulation implements Run {
                 .withBranches(world.chance("branches"))
                 .withWildcards(world.chance("wildcards"), Feature.ROUTING.isIn(seed))
                 .withReaders(topic -> newDestinations.apply(topic).stream())
-                .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"));
+                .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"))
+                .withLimitedQueue(newDestinations.apply(Scenario.LIMITED).overflow() == OverflowPolicy.BLOCK);
         population = new Population(world, network, ledger, cluster, scenario);
         streams = scenario.topicsWithoutKeys().stream()
                 .filter(topic -> newDestinations.apply(topic).stream())

@@ -2,6 +2,7 @@ package io.corduroy.simulation;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.OverflowPolicy;
 import io.corduroy.simulation.application.Population;
 import io.corduroy.simulation.application.Scenario;
 import io.corduroy.simulation.history.FinalJudgment;
@@ -58,7 +59,7 @@ public final class Simulation implements Run {
         Spreads spreads = new Spreads(world.chance("spreads"), partitions);
         NodeSettings settings =
                 RandomSettings.of(chance, retention, spreads, world.chance("backlogs"), partitions, longestRecord);
-        settings = BlockingDelays.among(world, settings);
+        settings = LimitedQueue.among(world, BlockingDelays.among(world, settings));
         settings = Layouts.among(world, StreamTopics.among(world, settings)).withCachedDestinations();
         newDestinations = settings.broker().newDestinations();
         ledger.useSettings(newDestinations);
@@ -70,7 +71,8 @@ public final class Simulation implements Run {
                 .withBranches(world.chance("branches"))
                 .withWildcards(world.chance("wildcards"), Feature.ROUTING.isIn(seed))
                 .withReaders(topic -> newDestinations.apply(topic).stream())
-                .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"));
+                .withBurst(Sizes.thresholdOf(seed), world.chance("bursts"))
+                .withLimitedQueue(newDestinations.apply(Scenario.LIMITED).overflow() == OverflowPolicy.BLOCK);
         population = new Population(world, network, ledger, node, scenario);
         weather = new Weather(world);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.jms.BytesMessage;
+import jakarta.jms.Connection;
 import jakarta.jms.JMSContext;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -17,6 +18,9 @@ import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 /** The features of Artemis's JMS client. Those in destination names are in the routing tests. */
@@ -98,6 +102,42 @@ abstract class ArtemisFeatures extends CommonFeatures {
         producer.send(session.createTextMessage("1"));
 
         assertThat(next(expired).getJMSExpiration()).isZero();
+    }
+
+    @Test
+    void aRingQueueKeepsTheNewestBesideThoseInDelivery() throws Exception {
+        Queue ring = session.createQueue("ring." + name);
+        Session holding = session("consumerWindowSize=0", Session.CLIENT_ACKNOWLEDGE);
+        MessageConsumer consumer = holding.createConsumer(ring);
+        send(ring, "held");
+        expect(consumer, "held");
+
+        send(ring, "1", "2", "3", "4", "5");
+
+        expect(consumer, "3", "4", "5");
+    }
+
+    @Test
+    void aFullQueueBlocksItsProducerButNotTheConsumerOnItsConnection() throws Exception {
+        Connection shared = connect(url(""));
+        Session sending = shared.createSession();
+        Queue blocking = sending.createQueue("blocking." + name);
+        MessageProducer producer = sending.createProducer(blocking);
+        String padding = "x".repeat(10_000);
+        FutureTask<Void> sends = new FutureTask<>(() -> {
+            for (int i = 0; i < 100; i++) {
+                producer.send(sending.createTextMessage(i + padding));
+            }
+            return null;
+        });
+        new Thread(sends).start();
+
+        assertThatThrownBy(() -> sends.get(500, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+        MessageConsumer consumer = shared.createSession().createConsumer(blocking);
+        for (int i = 0; i < 100; i++) {
+            expect(consumer, i + padding);
+        }
+        sends.get();
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.apache.activemq.artemis.api.core.SimpleString;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
+import org.apache.activemq.artemis.core.settings.impl.AddressFullMessagePolicy;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.activemq.broker.BrokerService;
@@ -51,6 +52,12 @@ final class Brokers {
                       redelivery-delay: 100ms
                       dead-letter-queue: dead
                       expiry-queue: expired
+                    - match: "queue:ring.*"
+                      max-messages: 3
+                      overflow: drop-oldest
+                    - match: "queue:blocking.*"
+                      max-bytes: 100KiB
+                      overflow: block
                 """)
                 .withAssignment("listen.address=127.0.0.1:" + port)
                 .withAssignment("log.segment-size=8MiB")
@@ -94,6 +101,12 @@ final class Brokers {
                 .setJMXManagementEnabled(false)
                 .setMessageExpiryScanPeriod(100)
                 .addAcceptorConfiguration("tcp", "tcp://127.0.0.1:" + port)
+                .addAddressSetting("ring.*", new AddressSettings().setDefaultRingSize(3))
+                .addAddressSetting(
+                        "blocking.*",
+                        new AddressSettings()
+                                .setMaxSizeBytes(100 << 10)
+                                .setAddressFullMessagePolicy(AddressFullMessagePolicy.BLOCK))
                 .addAddressSetting(
                         "limited.*",
                         new AddressSettings()

@@ -83,6 +83,8 @@ public final class AdminTables {
         cells.put(AdminColumn.REDELIVERED, Long.toString(traffic.redelivered()));
         cells.put(AdminColumn.EXPIRED, Long.toString(traffic.expired()));
         cells.put(AdminColumn.DEAD_LETTERED, Long.toString(traffic.deadLettered()));
+        cells.put(AdminColumn.DROPPED, Long.toString(traffic.dropped()));
+        cells.put(AdminColumn.BLOCKED_PRODUCERS, Integer.toString(destination.blockedProducerCount()));
         Map<String, String> row = row(verb, cells);
         destination.settings().toMap().forEach(row::replace);
         return row;

@@ -95,6 +95,14 @@ final class DestinationVerbs {
         if (problem.isPresent()) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, problem.get());
         }
+        String limits = settings.getOrDefault(DestinationSetting.SUBSCRIPTION_LIMITS.key(), "");
+        if (name.kind().isQueue()
+                && !limits.isEmpty()
+                && !limits.equals(journal.configured(name).subscriptionLimits())) {
+            throw new Refused(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "subscription-limits applies to topics; limit " + name + " with max-messages and overflow");
+        }
         boolean spread =
                 !settings.getOrDefault(DestinationSetting.PARTITIONS.key(), "1").equals("1");
         boolean stream = Boolean.parseBoolean(settings.getOrDefault(

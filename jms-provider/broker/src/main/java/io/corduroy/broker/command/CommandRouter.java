@@ -332,7 +332,23 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
 
     @Override
     public void onCommit(ClientFrame.Commit command) {
-        transactions.onCommit(client(), command);
+        if (!awaitsBlockedSends(command.requestId(), command.sessionId(), command.transaction())) {
+            transactions.onCommit(client(), command);
+        }
+    }
+
+    /** Tells the client to ask again after the sends of the transaction that were blocked, if there are any. */
+    private boolean awaitsBlockedSends(long requestId, int session, long transaction) {
+        boolean blocked = sends.hasBlocked(client(), session, transaction);
+        if (blocked) {
+            client().link.failed(requestId, ErrorCode.SEND_BLOCKED, "a send of the transaction is blocked");
+        }
+        return blocked;
+    }
+
+    @Override
+    public void onAwaitRoom(ClientFrame.AwaitRoom command) {
+        sends.onAwaitRoom(client(), command);
     }
 
     @Override
@@ -343,12 +359,16 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
 
     @Override
     public void onPrepare(ClientFrame.Prepare command) {
-        transactions.onPrepare(client(), command);
+        if (!awaitsBlockedSends(command.requestId(), command.sessionId(), command.transaction())) {
+            transactions.onPrepare(client(), command);
+        }
     }
 
     @Override
     public void onPrepareBranch(ClientFrame.PrepareBranch command) {
-        branches.onPrepare(client(), command);
+        if (!awaitsBlockedSends(command.requestId(), command.sessionId(), command.transaction())) {
+            branches.onPrepare(client(), command);
+        }
     }
 
     @Override

@@ -57,6 +57,7 @@ public final class FrameRules {
         allow(ClientFrame.Attach.class);
         allow(ClientFrame.Resumed.class);
         allow(ClientFrame.OpenProducer.class);
+        allow(ClientFrame.AwaitRoom.class);
         allow(ClientFrame.Credit.class);
         allow(ClientFrame.Processing.class);
         allow(ClientFrame.Suspend.class);

@@ -36,6 +36,11 @@ public final class RequestIds implements ClientFrame.CommandHandler {
     }
 
     @Override
+    public void onAwaitRoom(ClientFrame.AwaitRoom command) {
+        id = command.requestId();
+    }
+
+    @Override
     public void onSend(ClientFrame.Send command) {}
 
     @Override

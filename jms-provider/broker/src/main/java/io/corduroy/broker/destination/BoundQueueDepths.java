@@ -92,7 +92,11 @@ public final class BoundQueueDepths {
 
     private static Backlog parse(DestinationName queue, Map<String, String> row) {
         Map<String, String> limits = new LinkedHashMap<>(row);
-        limits.keySet().retainAll(List.of(DestinationSetting.MAX_MESSAGES.key(), DestinationSetting.MAX_BYTES.key()));
+        limits.keySet()
+                .retainAll(List.of(
+                        DestinationSetting.MAX_MESSAGES.key(),
+                        DestinationSetting.MAX_BYTES.key(),
+                        DestinationSetting.OVERFLOW.key()));
         try {
             return new Backlog(
                     queue,

@@ -1,16 +1,20 @@
 package io.corduroy.broker.destination;
 
 import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.TopicRoutes;
 import io.corduroy.protocol.DestinationSettings;
+import io.corduroy.protocol.OverflowPolicy;
+import io.corduroy.protocol.SubscriptionLimits.Limit;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much may wait at a destination before sends to it are refused: {@code max-messages} and {@code max-bytes}. What is
+ * How much may wait at a destination: {@code max-messages}, {@code max-bytes} and {@code subscription-limits}. What is
  * under way to the log counts, so that many producers do not run over a limit together; what an open transaction has
  * sent does not until it is committed. What is moved here, as dead letters are, is never refused.
  *
@@ -46,17 +50,20 @@ public final class Quotas {
     /** A virtual topic is also subject to the limits of its queues. */
     private static boolean isCounted(Destination destination) {
         DestinationSettings settings = destination.settings();
-        return settings.maxMessages() > 0 || settings.maxBytes() > 0 || TopicRoutes.isVirtual(destination);
+        return settings.maxMessages() > 0
+                || settings.maxBytes() > 0
+                || !destination.subscriptionLimits().isEmpty()
+                || TopicRoutes.isVirtual(destination);
     }
 
     /**
-     * Whether a destination takes one more message.
+     * The limit that keeps a destination from taking one more message; null if there is room.
      *
-     * @return why it does not, null if it does
+     * @param promised messages of other producers that come first
      */
-    public @Nullable String refusal(Destination destination, int bytes) {
+    public @Nullable Overflow overflow(Destination destination, int bytes, int promised) {
         for (Destination wildcard : state.routes().wildcardsOf(destination)) {
-            String full = refusal(wildcard, bytes);
+            Overflow full = overflow(wildcard, bytes, promised);
             if (full != null) {
                 return full;
             }
@@ -65,23 +72,71 @@ public final class Quotas {
             return null;
         }
         Use use = uses.get(destination.id());
-        long underWay = use == null ? 0 : use.underWay;
+        long arriving = promised + (use == null ? 0 : use.underWay);
         double average = use == null ? bytes : use.averageBytes;
-        String full = Backlog.of(destination).refusal(underWay, average, bytes);
-        if (TopicRoutes.isVirtual(destination)) {
-            for (Subscription binding : destination.subscriptions()) {
-                Backlog queue = full == null ? depths.ofQueueBoundBy(binding) : null;
-                full = queue == null ? full : queue.refusal(underWay + binding.depth(), average, bytes);
+        Overflow full = Backlog.of(destination).overflow(arriving, average, bytes);
+        if (full != null) {
+            return new Overflow(
+                    full.text() + destination.describeSlowestSubscription(Subscription::depth), full.blocks());
+        }
+        if (!destination.subscriptionLimits().isEmpty() || TopicRoutes.isVirtual(destination)) {
+            for (int i = 0; full == null && i < destination.subscriptions().size(); i++) {
+                Subscription each = destination.subscriptions().get(i);
+                Backlog queue = depths.ofQueueBoundBy(each);
+                full = queue == null
+                        ? overflow(each, arriving)
+                        : queue.overflow(arriving + each.depth(), average, bytes);
             }
         }
         return full;
     }
 
-    /** A message was appended, which is applied when everything is that was appended until now. */
-    public void onAppended(Destination destination, int bytes) {
+    private static @Nullable Overflow overflow(Subscription subscription, long arriving) {
+        Limit limit = limitOf(subscription).orElse(null);
+        if (limit == null
+                || limit.policy() == OverflowPolicy.DROP_OLDEST
+                || subscription.depth() + arriving < limit.maxMessages()) {
+            return null;
+        }
+        return new Overflow(
+                subscription.describe() + " on " + subscription.destination().name() + " is full: its limit is "
+                        + limit.maxMessages() + " messages; consume some, or change the topic's subscription-limits",
+                limit.policy() == OverflowPolicy.BLOCK);
+    }
+
+    /** The binding of a virtual topic only passes messages on to its queue, which has limits of its own. */
+    private static Optional<Limit> limitOf(Subscription subscription) {
+        return subscription
+                .destination()
+                .subscriptionLimits()
+                .of(subscription.spec())
+                .filter(any -> !subscription.isEnding()
+                        && VirtualTopics.boundQueue(subscription).isEmpty());
+    }
+
+    /** How many messages may wait for dispatch in a subscription before the oldest is dropped; unlimited if none ever is. */
+    public long keptAtMost(Subscription subscription) {
+        long most = limitOf(subscription)
+                .filter(limit -> limit.policy() == OverflowPolicy.DROP_OLDEST)
+                .map(Limit::maxMessages)
+                .orElse(Long.MAX_VALUE);
+        DestinationSettings settings = subscription.destination().settings();
+        if (settings.overflow() != OverflowPolicy.DROP_OLDEST
+                || VirtualTopics.boundQueue(subscription).isPresent()) {
+            return most;
+        }
+        Use use = uses.get(subscription.destination().id());
+        if (settings.maxBytes() > 0 && use != null) {
+            most = Math.min(most, Math.max(1, (long) (settings.maxBytes() / use.averageBytes)));
+        }
+        return settings.maxMessages() > 0 ? Math.min(most, settings.maxMessages()) : most;
+    }
+
+    /** A message was appended, and counts as arriving until it is applied. */
+    public void onAppended(Destination destination, int bytes, LogKind log) {
         for (Destination wildcard : state.routes().wildcardsOf(destination)) {
             if (!wildcard.subscriptions().isEmpty()) {
-                onAppended(wildcard, bytes);
+                onAppended(wildcard, bytes, log);
             }
         }
         if (!isCounted(destination)) {
@@ -96,6 +151,10 @@ public final class Quotas {
         use.learn(bytes);
         use.underWay++;
         Use counted = use;
-        journal.onceApplied(() -> counted.underWay--);
+        if (log == LogKind.DURABLE) {
+            journal.onceApplied(() -> counted.underWay--);
+        } else {
+            journal.onceTransientApplied(() -> counted.underWay--);
+        }
     }
 }

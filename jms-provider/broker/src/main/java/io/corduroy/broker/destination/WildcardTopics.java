@@ -40,7 +40,9 @@ public final class WildcardTopics {
                     DestinationSetting.EXPIRY_QUEUE,
                     DestinationSetting.DURABILITY,
                     DestinationSetting.MAX_MESSAGES,
-                    DestinationSetting.MAX_BYTES)
+                    DestinationSetting.MAX_BYTES,
+                    DestinationSetting.OVERFLOW,
+                    DestinationSetting.SUBSCRIPTION_LIMITS)
             .map(DestinationSetting::key)
             .collect(Collectors.toUnmodifiableSet());
 

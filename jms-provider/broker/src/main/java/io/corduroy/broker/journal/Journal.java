@@ -26,6 +26,7 @@ import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,7 @@ public final class Journal {
     private final Effects shell;
     private int unappliedLayouts;
     private final PendingResponses completions = new PendingResponses();
+    private final List<Runnable> afterTransient = new ArrayList<>();
     private final OverflowBuffer overflow;
     private final ReplicaView replication;
     private final LingerPolicy patience = new LingerPolicy();
@@ -437,6 +439,15 @@ public final class Journal {
             applied = batch.endPosition();
         }
         transientLog.onApplied(applied);
+        if (!afterTransient.isEmpty()) {
+            afterTransient.forEach(Runnable::run);
+            afterTransient.clear();
+        }
+    }
+
+    /** Runs an action when what is in the transient log is applied, at the end of this turn at the latest. */
+    public void onceTransientApplied(Runnable action) {
+        afterTransient.add(action);
     }
 
     /** Whether the disk takes nothing more but what frees space. */

@@ -7,7 +7,9 @@ public enum MoveReason {
     /** It was delivered as often as its destination allows. */
     DELIVERIES_USED_UP(1),
     /** It expired. */
-    EXPIRED(2);
+    EXPIRED(2),
+    /** The overflow policy {@code drop-oldest} discarded it. Cluster level 3. */
+    OVERFLOW(3);
 
     private static final MoveReason[] ALL = values();
     private final int number;

@@ -136,6 +136,7 @@ final class MessageTrace {
                             case COMMAND -> "moved";
                             case DELIVERIES_USED_UP -> "dead-lettered";
                             case EXPIRED -> "expired";
+                            case OVERFLOW -> "dropped";
                         },
                         record.target().isEmpty() ? "discarded" : "to queue " + record.target());
         };

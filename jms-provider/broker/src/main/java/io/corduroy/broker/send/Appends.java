@@ -2,6 +2,7 @@ package io.corduroy.broker.send;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.Overflow;
 import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.MemoryLimits;
@@ -190,8 +191,8 @@ final class Appends {
         if (!state.batches().producers().hasRoomFor(stream, batch, journal.nowMs())) {
             return tooManyProducers();
         }
-        String overQuota = quotas.refusal(stream, bytes);
-        return overQuota != null ? overQuota : limits.admitBatch(stream, Streams.LANE, batch.count());
+        Overflow full = quotas.overflow(stream, bytes, 0);
+        return full != null ? full.text() : limits.admitBatch(stream, Streams.LANE, batch.count());
     }
 
     private void write(Destination stream, BatchRecord batch, Append append, Contents contents) {
@@ -218,7 +219,7 @@ final class Appends {
                     0,
                     messages.message());
             journal.appendReserved(journal.write.messageHead(send, 0, false, false, baseMs), send.message());
-            quotas.onAppended(stream, send.message().remaining());
+            quotas.onAppended(stream, send.message().remaining(), LogKind.DURABLE);
         }
     }
 

@@ -28,6 +28,11 @@ final class ProducerProgress {
     @Nullable
     PartialBody openBody;
 
+    BlockedProducers.@Nullable Block block;
+
+    /** From then on a blocking limit does not apply to it, because its session is closing. */
+    long exceedsLimitsAtMs = Long.MAX_VALUE;
+
     boolean dirty;
     long firstToConfirm;
     long lastToConfirm;

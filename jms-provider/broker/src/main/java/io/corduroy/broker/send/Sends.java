@@ -3,8 +3,8 @@ package io.corduroy.broker.send;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.connection.AttachedClients;
-import io.corduroy.broker.destination.BoundQueueDepths;
 import io.corduroy.broker.destination.Deletions;
+import io.corduroy.broker.destination.Overflow;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.destination.WildcardTopics;
@@ -24,6 +24,7 @@ import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenProducer;
 import io.corduroy.protocol.frame.ClientFrame.Send;
@@ -60,6 +61,7 @@ public final class Sends {
     private final LargeSends large;
     private final Appends appends;
     private final PatternGroups patternGroups;
+    private final BlockedProducers blocked;
     private boolean warnedOfCopies;
 
     public Sends(
@@ -69,7 +71,7 @@ public final class Sends {
             Journal journal,
             Deletions deletions,
             Placement placement,
-            BoundQueueDepths depths,
+            Quotas quotas,
             Transactions transactions,
             AttachedClients clients,
             MemoryLimits limits) {
@@ -81,7 +83,8 @@ public final class Sends {
         this.deletions = deletions;
         this.placement = placement;
         this.transactions = transactions;
-        this.quotas = new Quotas(state, journal, depths);
+        this.quotas = quotas;
+        this.blocked = new BlockedProducers(journal, quotas);
         this.appends = new Appends(partition, config, state, journal, deletions, quotas, limits);
         this.patternGroups = new PatternGroups(partition, state, journal);
         this.large = new LargeSends(partition, config, journal, clients, limits);
@@ -95,6 +98,7 @@ public final class Sends {
 
     public void onOpenProducer(AttachedClient client, OpenProducer command) {
         long number = client.client().number();
+        client.session(command.sessionId()); // so that it is closed, and its producer dropped, when the client is gone
         if (client.client().producer(command.sessionId()) == null) {
             journal.append(journal.write.producerOpened(number, command.sessionId()));
         }
@@ -116,13 +120,38 @@ public final class Sends {
             journal.append(journal.write.sessionClosed(client.number(), session.id));
         }
         Producer producer = client.producer(session.id);
-        if (producer != null) {
-            sides.remove(producer.number());
+        ProducerProgress side = producer == null ? null : sides.remove(producer.number());
+        if (side != null) {
+            blocked.release(side);
         }
     }
 
-    void forget(long producer) {
-        sides.remove(producer);
+    public void onAwaitRoom(AttachedClient client, ClientFrame.AwaitRoom command) {
+        Producer producer = state.producer(command.producer());
+        ProducerProgress side =
+                producer == null || producer.client() != client.client ? null : sides.get(producer.number());
+        if (side == null) {
+            client.link.done(command.requestId());
+        } else {
+            blocked.onAwaitRoom(client, side, command);
+        }
+    }
+
+    /** Whether a transaction lacks sends that were blocked, and that its client will repeat. */
+    public boolean hasBlocked(AttachedClient client, int session, long transaction) {
+        Producer producer = client.client().producer(session);
+        ProducerProgress side = producer == null ? null : sides.get(producer.number());
+        return side != null && blocked.hasSkipped(client, side, transaction);
+    }
+
+    /** Lets the blocked producers continue for which there is room; once in each turn. */
+    public void unblock() {
+        blocked.run();
+    }
+
+    /** When {@link #unblock} is due without any other event. */
+    public long nextDueMs() {
+        return blocked.nextDueMs();
     }
 
     public void onAppend(AttachedClient client, ClientFrame.Append command) {
@@ -140,7 +169,10 @@ public final class Sends {
                     "producer " + command.producer() + " is not open here"));
             return;
         }
-        large.onPiece(client, side(producer), command);
+        ProducerProgress side = side(producer);
+        if (!blocked.skips(client, side, 0)) {
+            large.onPiece(client, side, command);
+        }
     }
 
     /** A session gives up what it has under way. */
@@ -170,13 +202,17 @@ public final class Sends {
             return;
         }
         ProducerProgress side = side(producer);
+        if (blocked.skips(client, side, send.transaction())) {
+            return;
+        }
         Destination destination = state.destination(send.destinationId());
         if (send.sequence() <= side.highestDecided && !isNewDespiteItsNumber(side, send, destination)) {
             onRepeated(client, side, send);
             return;
         }
         side.continuesSession |= side.highestDecided == 0 && send.sequence() > 1;
-        side.highestDecided = Math.max(side.highestDecided, send.sequence());
+        long decidedBefore = side.highestDecided;
+        side.highestDecided = Math.max(decidedBefore, send.sequence());
         large.onSend(side, send);
         Refusal refusal = refusal(client, side, send, destination);
         if (refusal != null || destination == null) {
@@ -191,7 +227,17 @@ public final class Sends {
             onDuplicate(client, side, send, destination, name);
             return;
         }
-        Refusal full = noRoom(side, send, destination);
+        // Like a move within the partition, a forwarded message is not subject to the queue's limits.
+        Overflow overflow = send.isForwarded() ? null : blocked.overflow(side, destination, large.bytesOf(side, send));
+        if (overflow != null && overflow.blocks() && canWait(client)) {
+            if (send.sequence() > decidedBefore) {
+                side.highestDecided = decidedBefore;
+                block(client, side, send, destination, overflow);
+                return;
+            }
+            overflow = null; // sends after this one are stored, so the client must not take them for skipped
+        }
+        Refusal full = noRoom(side, send, destination, overflow);
         if (full == null && !send.isForwarded()) {
             full = noMemory(client, side, send, destination, name != null);
         }
@@ -204,6 +250,16 @@ public final class Sends {
         } catch (LogFullException e) {
             refuse(client, side, send, ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static boolean canWait(AttachedClient client) {
+        return client.link.protocolVersion() >= ProtocolVersion.V3 && !client.instance.isInternal();
+    }
+
+    private void block(AttachedClient client, ProducerProgress side, Send send, Destination destination, Overflow why) {
+        blocked.block(client, side, destination, large.bytesOf(side, send), why);
+        blocked.skips(client, side, send.transaction());
+        reject(client, send, ErrorCode.SEND_BLOCKED, why.text());
     }
 
     /**
@@ -251,7 +307,8 @@ public final class Sends {
             return;
         }
         int bytes = large.bytesOf(side, send);
-        if (logFor(side, send, destination) == LogKind.DURABLE) {
+        LogKind log = logFor(side, send, destination);
+        if (log == LogKind.DURABLE) {
             journal.appendMessage(send, transaction, repeated, hasDuplicateId, destination);
             if (!destination.isQueue()) {
                 side.usesLogFor(destination.id(), state);
@@ -263,7 +320,7 @@ public final class Sends {
             draft.sends++;
         }
         large.onAccepted(side, send);
-        quotas.onAppended(destination, bytes);
+        quotas.onAppended(destination, bytes, log);
         patternGroups.warnIfApart(send, destination);
     }
 
@@ -375,13 +432,12 @@ public final class Sends {
         return missing == null ? null : new Refusal(ErrorCode.INVALID_ARGUMENT, missing);
     }
 
-    private @Nullable Refusal noRoom(ProducerProgress side, Send send, Destination destination) {
+    private @Nullable Refusal noRoom(
+            ProducerProgress side, Send send, Destination destination, @Nullable Overflow overflow) {
         if (journal.isFull(logFor(side, send, destination))) {
             return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, DISK_FULL);
         }
-        // Like a move within the partition, a forwarded message is not subject to the queue's limits.
-        String overQuota = send.isForwarded() ? null : quotas.refusal(destination, large.bytesOf(side, send));
-        return overQuota == null ? null : new Refusal(ErrorCode.RESOURCE_EXHAUSTED, overQuota);
+        return overflow == null ? null : new Refusal(ErrorCode.RESOURCE_EXHAUSTED, overflow.text());
     }
 
     private @Nullable Refusal noMemory(

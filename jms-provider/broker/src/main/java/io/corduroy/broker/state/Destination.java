@@ -7,11 +7,14 @@ import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.OverflowPolicy;
 import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.SubscriptionLimits;
 import io.corduroy.protocol.stream.Streams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A queue or topic: its lanes, created when the first message comes, and its subscriptions. */
@@ -25,11 +28,14 @@ public final class Destination {
     private final Traffic traffic = new Traffic();
     private final LaneMemory laneMemory;
     private DestinationSettings settings;
+    private SubscriptionLimits subscriptionLimits = SubscriptionLimits.NONE;
+    private boolean dropsOldest;
     private @Nullable StreamIndex streamIndex;
     private boolean deleted;
     private long durableDelayedCount;
     private long transientDelayedCount;
     private long discardingCount;
+    private int blockedProducerCount;
 
     Destination(int id, DestinationName name, long owner, DestinationSettings settings, LaneMemory laneMemory) {
         this.id = id;
@@ -37,6 +43,7 @@ public final class Destination {
         this.owner = owner;
         this.settings = settings;
         this.laneMemory = laneMemory;
+        alter(settings);
     }
 
     public int id() {
@@ -58,6 +65,43 @@ public final class Destination {
 
     void alter(DestinationSettings newSettings) {
         settings = newSettings;
+        subscriptionLimits = isQueue()
+                ? SubscriptionLimits.NONE
+                : SubscriptionLimits.parse(settings.subscriptionLimits()).orElseThrow();
+        dropsOldest = settings.overflow() == OverflowPolicy.DROP_OLDEST
+                || subscriptionLimits.uses(OverflowPolicy.DROP_OLDEST);
+    }
+
+    public SubscriptionLimits subscriptionLimits() {
+        return subscriptionLimits;
+    }
+
+    /** Whether it, or one of its subscriptions, has the overflow policy {@code drop-oldest}. */
+    public boolean dropsOldest() {
+        return dropsOldest;
+    }
+
+    /** Producers that wait for room to send here; leader only. */
+    public int blockedProducerCount() {
+        return blockedProducerCount;
+    }
+
+    public void setBlockedProducerCount(int count) {
+        blockedProducerCount = count;
+    }
+
+    /** For errors and logs: names the subscription of a topic that is furthest behind. Empty for a queue. */
+    public String describeSlowestSubscription(ToLongFunction<Subscription> backlog) {
+        Subscription slowest = null;
+        long most = 0;
+        for (Subscription each : isQueue() ? List.<Subscription>of() : subscriptions) {
+            long depth = backlog.applyAsLong(each);
+            if (depth > most) {
+                slowest = each;
+                most = depth;
+            }
+        }
+        return slowest == null ? "" : "; " + slowest.describe() + " is " + most + " messages behind";
     }
 
     /** What its home tells clients, so that they find the shares; empty if there can be no other. */

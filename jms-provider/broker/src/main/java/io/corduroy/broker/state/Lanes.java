@@ -8,6 +8,7 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What messages do: enter lanes, are acknowledged, come back. Keeps the logs' liveness right meanwhile. */
@@ -21,6 +22,9 @@ final class Lanes {
     private final NeededRecords transientRecords;
     private final SelectorView view = new SelectorView();
     final TopicRoutes routes = new TopicRoutes();
+    /** Told when a message enters a destination that drops its oldest ones; the leader sets it. */
+    Consumer<Destination> overflowWatcher = destination -> {};
+
     private boolean[] wanted = new boolean[8];
     private long firstTransientSequence;
     /** When the batch came that is being applied. */
@@ -173,6 +177,9 @@ final class Lanes {
             long expirationMs,
             int needers) {
         destination.traffic().onSent();
+        if (destination.dropsOldest()) {
+            overflowWatcher.accept(destination);
+        }
         Lane lane = lane(destination, laneNumber);
         List<Subscription> subscriptions = destination.subscriptions();
         boolean retains = lane.retainedFrom() != Lane.NEVER;
@@ -261,6 +268,19 @@ final class Lanes {
                 records(number).removeEntry(dead, recordIndex, destination.id(), number, sequence);
             }
         }
+    }
+
+    /** Acknowledges up to so many messages that are not taken; returns whether there may be more. */
+    boolean releaseSome(Subscription subscription, int atMost) {
+        int left = atMost;
+        for (int lane = 0; lane < LaneRange.LANES; lane++) {
+            LaneProgress progress = subscription.lane(lane);
+            while (progress != null && left > 0 && progress.nextAvailable(0) >= 0) {
+                acknowledge(subscription, progress, lane, progress.nextAvailable(0));
+                left--;
+            }
+        }
+        return left == 0;
     }
 
     /** Everything is acknowledged, for the subscription ends. */

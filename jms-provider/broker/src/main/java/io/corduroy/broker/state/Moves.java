@@ -66,7 +66,8 @@ final class Moves {
         switch (reason) {
             case EXPIRED -> traffic.onExpired();
             case DELIVERIES_USED_UP -> traffic.onDeadLettered();
-            case COMMAND -> {} // neither of these
+            case OVERFLOW -> traffic.onDropped();
+            case COMMAND -> {}
         }
     }
 

@@ -84,6 +84,14 @@ public final class Subscription {
         return spec;
     }
 
+    /** For errors and logs. A connection has the ID that {@code connection list} shows. */
+    public String describe() {
+        return (isDurable() ? "durable" : "non-durable") + " subscription"
+                + (spec.name().isEmpty() ? "" : " \"" + spec.name() + '"')
+                + (spec.clientId().isEmpty() ? "" : " of client \"" + spec.clientId() + '"')
+                + (spec.name().isEmpty() && subscriber != null ? " of connection " + subscriber : "");
+    }
+
     int slot() {
         return slot;
     }
@@ -111,7 +119,7 @@ public final class Subscription {
         return isDurable() && !Lanes.isTransient(lane);
     }
 
-    /** Whether it has lost its last consumer, and exists only until its dead letters have moved. */
+    /** Whether it has lost its last consumer, and exists only until its dead letters have moved and its backlog is released. */
     public boolean isEnding() {
         return ending;
     }

@@ -9,6 +9,7 @@ public final class Traffic {
     private long redelivered;
     private long expired;
     private long deadLettered;
+    private long dropped;
 
     private @Nullable Traffic total;
 
@@ -25,6 +26,7 @@ public final class Traffic {
         redelivered = 0;
         expired = 0;
         deadLettered = 0;
+        dropped = 0;
     }
 
     void onSent() {
@@ -61,6 +63,18 @@ public final class Traffic {
         if (total != null) {
             total.deadLettered++;
         }
+    }
+
+    void onDropped() {
+        dropped++;
+        if (total != null) {
+            total.dropped++;
+        }
+    }
+
+    /** Messages that the overflow policy discarded, once for each subscription. */
+    public long dropped() {
+        return dropped;
     }
 
     /** Messages that came, those that were moved here included. */

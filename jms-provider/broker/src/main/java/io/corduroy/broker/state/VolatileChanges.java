@@ -5,7 +5,9 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * What the leader changes without a record, for it ends with the epoch: volatile subscriptions, what happens to messages
@@ -15,6 +17,10 @@ import java.util.List;
  * entries.
  */
 public final class VolatileChanges {
+    /** Messages of an ended subscription that one turn releases. */
+    private static final int RELEASED_AT_ONCE = 8_192;
+
+    private final ArrayDeque<Subscription> releasing = new ArrayDeque<>();
     private final Lanes lanes;
     private final Destinations destinations;
     private final Consumption consumption;
@@ -36,12 +42,30 @@ public final class VolatileChanges {
         if (subscription.isDurable()) {
             throw new IllegalArgumentException("subscription " + subscription.id() + " is durable");
         }
+        if (!subscription.ending && !subscription.isDeleted() && subscription.depth() > RELEASED_AT_ONCE) {
+            beginMove(subscription);
+            releasing.add(subscription);
+        }
         if (subscription.pendingMoves > 0) {
             subscription.ending = true;
             destinations.freeName(subscription);
         } else if (!subscription.isDeleted()) {
             destinations.remove(subscription);
         }
+    }
+
+    /** Releases a slice of the large backlogs that ended subscriptions have left; returns whether more remains. */
+    public boolean releaseEnded() {
+        Subscription next = releasing.peek();
+        if (next != null && (next.isDeleted() || !lanes.releaseSome(next, RELEASED_AT_ONCE))) {
+            endMove(releasing.remove());
+        }
+        return !releasing.isEmpty();
+    }
+
+    /** Sets who is told when a message enters a destination that drops its oldest ones. */
+    public void watchOverflow(Consumer<Destination> watcher) {
+        lanes.overflowWatcher = watcher;
     }
 
     /** A subscription that {@link #subscribe} made gets no new consumers: one with its name is another subscription. */

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,8 +66,12 @@ public final class Expiry {
         foundCount++;
     }
 
-    /** Sweeps on, or begins to; returns whether there is more to do at once. */
-    boolean sweep(int atMost) {
+    /**
+     * Sweeps on, or begins to; returns whether there is more to do at once.
+     *
+     * @param visited told of each destination, about once a second
+     */
+    boolean sweep(int atMost, Consumer<Destination> visited) {
         if (swept == destinations.length) {
             if (journal.nowMs() < nextSweepMs) {
                 return false;
@@ -78,7 +83,10 @@ public final class Expiry {
         int end = Math.min(destinations.length, swept + DESTINATIONS_PER_STEP);
         while (swept < end && foundCount < atMost) {
             Destination destination = state.destination(destinations[swept]);
-            if (destination == null || destination.name().isOutbox() || sweep(destination, atMost)) {
+            if (destination == null || destination.name().isOutbox()) {
+                swept++;
+            } else if (sweep(destination, atMost)) {
+                visited.accept(destination);
                 swept++;
             }
         }

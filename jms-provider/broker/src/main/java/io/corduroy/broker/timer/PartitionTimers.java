@@ -14,6 +14,7 @@ public final class PartitionTimers {
     private final Redelivery redelivery;
     private final SelectorSweep selectors;
     private final Expiry expiry;
+    private final DropOldest dropOldest;
     private final RetentionSweep retention;
     private final RetentionMeasure measure;
     private boolean releasing;
@@ -24,6 +25,7 @@ public final class PartitionTimers {
             Redelivery redelivery,
             SelectorSweep selectors,
             Expiry expiry,
+            DropOldest dropOldest,
             RetentionSweep retention,
             RetentionMeasure measure) {
         this.state = state;
@@ -31,6 +33,7 @@ public final class PartitionTimers {
         this.redelivery = redelivery;
         this.selectors = selectors;
         this.expiry = expiry;
+        this.dropOldest = dropOldest;
         this.retention = retention;
         this.measure = measure;
     }
@@ -45,11 +48,13 @@ public final class PartitionTimers {
         boolean more = redelivery.run(AT_ONCE);
         releaseDelayed(nowMs);
         more |= selectors.run();
-        more |= expiry.sweep(AT_ONCE);
+        more |= expiry.sweep(AT_ONCE, dropOldest::check);
         expiry.removeFound();
         more |= retention.run();
         more |= measure.run();
         state.releaseTransient(nowMs, AT_ONCE);
+        more |= dropOldest.run();
+        more |= state.volatileChanges().releaseEnded();
         return more || state.nextTransientDueMs() <= nowMs;
     }
 

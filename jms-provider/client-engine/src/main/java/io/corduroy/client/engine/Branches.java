@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -123,11 +124,12 @@ final class Branches {
                         }
                         countdown.onFailed(failure);
                     });
-            Runnable send = () -> openings.submit(request(repetition, part.partition, frame, answer));
+            Consumer<Completion<Nothing>> send =
+                    told -> openings.submit(request(repetition, part.partition, frame, told));
             if (tx.hasPart(part.partition)) {
-                session.producer(part.partition).whenAllSent(send, answer::onFailed);
+                session.producer(part.partition).afterSends(send, answer);
             } else {
-                send.run();
+                send.accept(answer);
             }
         }
     }

@@ -42,6 +42,7 @@ public final class ClientEngine {
     private final Openings openings;
     private final Sessions sessions;
     private final Sends sends;
+    private final BlockedSends blockedSends;
     private final Subscriptions subscriptions;
     private final Credits credits;
     private final Acknowledgments acknowledgments;
@@ -76,7 +77,8 @@ public final class ClientEngine {
         sessions = new Sessions(outbox, wire, registry, openings, acknowledgments);
         commits = new Commits(wire, registry, acknowledgments);
         branches = new Branches(wire, registry, openings, acknowledgments);
-        reader = new FrameReader(life, wire, registry, openings, credits, releases, ends, outbox);
+        blockedSends = new BlockedSends(wire, registry);
+        reader = new FrameReader(life, wire, registry, openings, blockedSends, credits, releases, ends, outbox);
     }
 
     /** How the names of an instance's temporary destinations begin; others' it finds but never creates. */
@@ -209,6 +211,21 @@ public final class ClientEngine {
     /** Opens a session; nobody is asked. */
     public void openSession(int sessionId) {
         sessions.open(sessionId);
+    }
+
+    /**
+     * A session is about to close: sends that the overflow policy {@code block} holds back wait for a limited time, and are then
+     * stored beyond the limit.
+     *
+     * @param maxWaitMs 1 or more
+     */
+    public void limitBlocking(int sessionId, int maxWaitMs) {
+        registry.findSession(sessionId).ifPresent(session -> blockedSends.limitWait(session, maxWaitMs));
+    }
+
+    /** A session's sends fail with {@code RESOURCE_EXHAUSTED} where the overflow policy {@code block} would make them wait. */
+    public void failBlockedSends(int sessionId) {
+        registry.findSession(sessionId).ifPresent(session -> session.failsBlockedSends = true);
     }
 
     /**

@@ -6,7 +6,6 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
@@ -61,17 +60,12 @@ final class Commits {
         tx.onCommitting();
         Part first = parts.get(0);
         if (parts.size() == 1) {
-            afterSends(
-                    session,
-                    first,
-                    () -> decide(
-                            session,
-                            tx,
-                            first,
+            session.producer(first.partition)
+                    .afterSends(
+                            answer -> decide(session, tx, first, answer),
                             Completion.of(
                                     done -> onCommitted(tx, completion),
-                                    failure -> onFailed(session, tx, failure, completion))),
-                    failure -> onFailed(session, tx, failure, completion));
+                                    failure -> onFailed(session, tx, failure, completion)));
         } else {
             prepare(session, tx, parts, completion);
         }
@@ -92,23 +86,22 @@ final class Commits {
                                         failure -> onFailed(session, tx, failure, completion))),
                         failure -> onFailed(session, tx, failure, completion)));
         for (Part part : parts) {
-            afterSends(
-                    session,
-                    part,
-                    () -> wire.submit(request(
-                            Repetition.OF_TRANSACTION,
-                            part.partition,
-                            id -> new ClientFrame.Prepare(
+            session.producer(part.partition)
+                    .afterSends(
+                            answer -> wire.submit(request(
+                                    Repetition.OF_TRANSACTION,
                                     part.partition,
-                                    id,
-                                    session.id,
-                                    tx.number,
-                                    part.sends,
-                                    part.acknowledgments,
-                                    first.partition,
-                                    participants),
-                            countdown)),
-                    countdown::onFailed);
+                                    id -> new ClientFrame.Prepare(
+                                            part.partition,
+                                            id,
+                                            session.id,
+                                            tx.number,
+                                            part.sends,
+                                            part.acknowledgments,
+                                            first.partition,
+                                            participants),
+                                    answer)),
+                            countdown);
         }
     }
 
@@ -152,10 +145,6 @@ final class Commits {
 
     private static ClientFrame.Commit commitFrame(SessionState session, TransactionState tx, Part part, long id) {
         return new ClientFrame.Commit(part.partition, id, session.id, tx.number, part.sends, part.acknowledgments);
-    }
-
-    private void afterSends(SessionState session, Part part, Runnable action, Consumer<Failure> failed) {
-        session.producer(part.partition).whenAllSent(action, failed);
     }
 
     private static void onCommitted(TransactionState tx, Completion<Nothing> completion) {

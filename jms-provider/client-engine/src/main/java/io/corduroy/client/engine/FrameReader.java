@@ -13,6 +13,7 @@ final class FrameReader implements ServerFrame.Handler {
     private final Wire wire;
     private final Registry registry;
     private final Openings openings;
+    private final BlockedSends blocked;
     private final Credits credits;
     private final Releases releases;
     private final ConsumerEnds ends;
@@ -24,6 +25,7 @@ final class FrameReader implements ServerFrame.Handler {
             Wire wire,
             Registry registry,
             Openings openings,
+            BlockedSends blocked,
             Credits credits,
             Releases releases,
             ConsumerEnds ends,
@@ -32,6 +34,7 @@ final class FrameReader implements ServerFrame.Handler {
         this.wire = wire;
         this.registry = registry;
         this.openings = openings;
+        this.blocked = blocked;
         this.credits = credits;
         this.releases = releases;
         this.ends = ends;
@@ -100,7 +103,10 @@ final class FrameReader implements ServerFrame.Handler {
 
     @Override
     public void onSendConfirmed(ServerFrame.SendConfirmed frame) {
-        registry.producer(frame.partition(), frame.producer()).ifPresent(producer -> producer.onConfirmed(frame));
+        registry.producer(frame.partition(), frame.producer()).ifPresent(producer -> {
+            producer.onConfirmed(frame);
+            blocked.pump(producer);
+        });
     }
 
     @Override
@@ -110,8 +116,14 @@ final class FrameReader implements ServerFrame.Handler {
             return;
         }
         Failure failure = Failure.refused(frame.code(), frame.text());
-        registry.producer(frame.partition(), frame.producer())
-                .ifPresent(producer -> producer.onRejected(frame, failure));
+        registry.producer(frame.partition(), frame.producer()).ifPresent(producer -> {
+            if (frame.code() == ErrorCode.SEND_BLOCKED) {
+                blocked.onBlocked(producer, frame);
+            } else {
+                producer.onRejected(frame, failure);
+                blocked.pump(producer);
+            }
+        });
         if (frame.code() == ErrorCode.DESTINATION_UNKNOWN) {
             openings.openForWaitingSends();
         }
@@ -119,7 +131,10 @@ final class FrameReader implements ServerFrame.Handler {
 
     @Override
     public void onPieceConfirmed(ServerFrame.PieceConfirmed frame) {
-        registry.producer(frame.partition(), frame.producer()).ifPresent(producer -> producer.onConfirmed(frame));
+        registry.producer(frame.partition(), frame.producer()).ifPresent(producer -> {
+            producer.onConfirmed(frame);
+            blocked.pump(producer);
+        });
     }
 
     @Override

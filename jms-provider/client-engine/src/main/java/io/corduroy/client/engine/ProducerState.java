@@ -8,7 +8,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A session as a producer on one partition: its sends in order, those that wait to be sent and those that wait to be confirmed.
@@ -37,6 +39,12 @@ final class ProducerState {
     private long fleetingPieces;
 
     private long lostPieces;
+    /** The first of those that wait, while the broker has no room for it. */
+    private @Nullable Outgoing blocked;
+
+    /** How many sends may be unconfirmed. It is 1 after a block and grows with each response, so that few are sent in vain. */
+    private int allowance = Integer.MAX_VALUE;
+
     private final List<Behind> behind = new ArrayList<>();
     final List<Completion<ProducerIdentity>> opening = new ArrayList<>();
 
@@ -133,9 +141,10 @@ final class ProducerState {
                 next.onLost();
             }
             if (next.isDone() || next.isMoot()) {
+                blocked = null;
                 unconfirmed.add(waiting.remove());
                 completeInOrder();
-            } else if (live && isOpen() && next.isReady()) {
+            } else if (live && isOpen() && next.isReady() && !next.equals(blocked) && unconfirmed.size() < allowance) {
                 uplink.send(next.frame(identity.number()));
                 fleetingPieces = next.isFleeting() && next instanceof PendingPiece ? next.sequence() : 0;
                 unconfirmed.add(waiting.remove());
@@ -149,16 +158,55 @@ final class ProducerState {
     private record Behind(Runnable action, Consumer<Failure> failed) {}
 
     /**
-     * Runs an action when everything given so far has been sent: at once if it has.
-     *
-     * @param failed told instead if it never will be
+     * Makes a request when everything given so far has been sent, at once if it has. Makes it again if the broker answers that
+     * it has skipped some of that.
      */
-    void whenAllSent(Runnable action, Consumer<Failure> failed) {
+    void afterSends(Consumer<Completion<Nothing>> request, Completion<Nothing> completion) {
+        Runnable action = () -> request.accept(Completion.of(completion::onDone, failure -> {
+            if (failure.code() == ErrorCode.SEND_BLOCKED) {
+                afterSends(request, completion);
+            } else {
+                completion.onFailed(failure);
+            }
+        }));
         if (waiting.isEmpty()) {
             action.run();
         } else {
-            behind.add(new Behind(action, failed));
+            behind.add(new Behind(action, completion::onFailed));
         }
+    }
+
+    /** The broker has skipped a message and everything after it: these wait to be sent again. */
+    void onBlocked(long sequence) {
+        allowance = 1;
+        fleetingPieces = 0;
+        for (Outgoing last = unconfirmed.peekLast();
+                last != null
+                        && (last.sequence() > sequence || (last.sequence() == sequence && last instanceof PendingSend));
+                last = unconfirmed.peekLast()) {
+            waiting.addFirst(unconfirmed.removeLast());
+        }
+        if (waiting.peek() instanceof PendingSend first && first.sequence() == sequence) {
+            blocked = first;
+            fleetingPieces = first.isFleeting() && first.request.pieces() > 0 ? sequence : 0;
+        }
+    }
+
+    /** The message for which the broker has no room; null if there is none. */
+    @Nullable
+    Outgoing blocked() {
+        return blocked;
+    }
+
+    void onRoomFor(@Nullable Outgoing send) {
+        if (Objects.equals(blocked, send)) {
+            blocked = null;
+        }
+    }
+
+    /** Whether it has been blocked since it was attached, so that responses may let it send more. */
+    boolean isThrottled() {
+        return allowance != Integer.MAX_VALUE;
     }
 
     private void tellAllSent() {
@@ -173,6 +221,8 @@ final class ProducerState {
 
     /** Sends again what was not confirmed on the former link. */
     void repeat(Uplink uplink) {
+        blocked = null;
+        allowance = Integer.MAX_VALUE;
         for (Outgoing send : unconfirmed) {
             if (!send.isDone() && !send.isMoot()) {
                 uplink.send(send.frame(identity.number()));
@@ -235,6 +285,7 @@ final class ProducerState {
     void failAll(Failure failure) {
         unconfirmed.addAll(waiting);
         waiting.clear();
+        blocked = null;
         for (Outgoing send : unconfirmed) {
             if (!send.isDone()) {
                 send.onFailed(failure);
@@ -273,6 +324,7 @@ final class ProducerState {
                 head != null && (head.isDone() || head.isMoot());
                 head = unconfirmed.peek()) {
             unconfirmed.remove();
+            allowance += isThrottled() ? 1 : 0;
             head.complete(identity);
         }
     }

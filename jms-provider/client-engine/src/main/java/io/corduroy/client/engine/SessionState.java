@@ -20,6 +20,11 @@ final class SessionState {
     /** Work in branches of global transactions that the session has left, by the number that its user gave. */
     private final NavigableMap<Integer, TransactionState> branchWork = new TreeMap<>();
 
+    /** How long a blocked send waits before the broker takes it beyond the limit; 0: as long as it takes. */
+    int maxBlockMs;
+
+    boolean failsBlockedSends;
+
     private boolean inBranch;
     private long lastTransaction;
     private int unconfirmedAcknowledgments;

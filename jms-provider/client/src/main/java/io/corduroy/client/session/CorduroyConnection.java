@@ -337,6 +337,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         CloseDeadline deadline = new CloseDeadline(options.closeTimeoutMs(), core.status(), this::failCalls);
         List<CorduroySession> closing = sessions();
         try {
+            closing.forEach(session -> session.limitBlocking(deadline));
             closeParts(deadline);
         } finally {
             deadline.allowGrace();

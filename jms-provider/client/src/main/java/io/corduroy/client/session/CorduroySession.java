@@ -292,7 +292,14 @@ public class CorduroySession extends SessionOverloads {
         }
     }
 
+    /** Blocked sends get half of the time to close, so that the broker can still store them in the other half. */
+    void limitBlocking(CloseDeadline deadline) {
+        int maxWaitMs = (int) Math.min(Integer.MAX_VALUE, 1 + deadline.remainingMs() / 2);
+        core.post(engine -> engine.limitBlocking(id, maxWaitMs));
+    }
+
     private void closeFirst(CloseDeadline deadline) throws JMSException {
+        limitBlocking(deadline);
         deliveries.stop(deadline);
         boolean reachable = connection.isReachable();
         if (reachable) {

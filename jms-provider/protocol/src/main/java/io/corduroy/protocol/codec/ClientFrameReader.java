@@ -129,6 +129,11 @@ final class ClientFrameReader {
         return new ClientFrame.Suspend(in.number("partition"), in.number("consumerId"));
     }
 
+    static ClientFrame.AwaitRoom awaitRoom(FieldReader in) throws MalformedFrameException {
+        return new ClientFrame.AwaitRoom(
+                in.number("partition"), in.longNumber("requestId"), in.longNumber("producer"), in.number("maxWaitMs"));
+    }
+
     static ClientFrame.Processing processing(FieldReader in) throws MalformedFrameException {
         return new ClientFrame.Processing(in.number("partition"), in.number("consumerId"), in.ranges());
     }

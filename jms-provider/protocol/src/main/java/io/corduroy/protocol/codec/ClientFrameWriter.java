@@ -117,6 +117,13 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
     }
 
     @Override
+    public void onAwaitRoom(ClientFrame.AwaitRoom command) {
+        out.number("requestId", command.requestId())
+                .number("producer", command.producer())
+                .number("maxWaitMs", command.maxWaitMs());
+    }
+
+    @Override
     public void onProcessing(ClientFrame.Processing command) {
         out.number("consumerId", command.consumerId()).ranges(command.ranges());
     }

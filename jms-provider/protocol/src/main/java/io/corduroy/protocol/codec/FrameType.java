@@ -38,6 +38,7 @@ enum FrameType {
 
     PROCESSING(36, Sender.CLIENT, ClientFrameReader::processing),
     SUSPEND(37, Sender.CLIENT, ClientFrameReader::suspend),
+    AWAIT_ROOM(38, Sender.CLIENT, ClientFrameReader::awaitRoom),
     APPEND(44, Sender.CLIENT, ClientFrameReader::append),
     GROUP_CALL(45, Sender.CLIENT, ClientFrameReader::groupCall),
     READ(46, Sender.CLIENT, ClientFrameReader::read),

@@ -76,6 +76,12 @@ public sealed interface ClientFrame extends Frame {
         public void dispatch(Handler handler) {
             handler.onHello(this);
         }
+
+        /** Without the password. */
+        @Override
+        public String toString() {
+            return "Hello[instance=" + instance + ", clientId=" + clientId + ", user=" + user + "]";
+        }
     }
 
     /**
@@ -137,6 +143,9 @@ public sealed interface ClientFrame extends Frame {
         void onOpenConsumer(OpenConsumer command);
 
         void onCredit(Credit command);
+
+        /** Only a handler that blocks sends receives it. */
+        default void onAwaitRoom(AwaitRoom command) {}
 
         /** Needs no response, so a handler may ignore it. */
         default void onProcessing(Processing command) {}
@@ -564,6 +573,25 @@ public sealed interface ClientFrame extends Frame {
         @Override
         public void dispatch(CommandHandler handler) {
             handler.onCredit(this);
+        }
+    }
+
+    /**
+     * The client has learned that a send is blocked ({@code SEND_BLOCKED}). Until this frame the broker skips the producer's later
+     * sends and chunks, and the client sends all of them again afterwards. Answered by {@link ServerFrame.Done} when the blocked
+     * send is worth repeating. Since protocol version 3.
+     *
+     * @param maxWaitMs after this time the producer's sends are accepted beyond the limit, because its session is closing; 0: never
+     */
+    record AwaitRoom(int partition, long requestId, long producer, int maxWaitMs) implements Command {
+        @Override
+        public int typeNumber() {
+            return 38;
+        }
+
+        @Override
+        public void dispatch(CommandHandler handler) {
+            handler.onAwaitRoom(this);
         }
     }
 

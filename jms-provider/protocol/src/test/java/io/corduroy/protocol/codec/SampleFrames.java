@@ -84,6 +84,7 @@ final class SampleFrames {
                 new ClientFrame.Credit(1, 30, 128),
                 new ClientFrame.Suspend(1, 30),
                 new ClientFrame.Processing(1, 30, List.of(new LaneRange(4, 300, 300))),
+                new ClientFrame.AwaitRoom(1, 204, 300, 5_000),
                 new ClientFrame.Drain(1, 205, 30),
                 new ClientFrame.CloseConsumer(1, 206, 30, RANGES),
                 new ClientFrame.CloseSession(1, 207, 9),

@@ -18,6 +18,7 @@ import java.util.List;
  * @param redelivered messages
  * @param expired messages
  * @param deadLettered messages
+ * @param dropped messages
  * @param dispatch its consumers and what they hold
  */
 public record DestinationSnapshot(
@@ -34,7 +35,42 @@ public record DestinationSnapshot(
         long redelivered,
         long expired,
         long deadLettered,
+        long dropped,
         DispatchSnapshot dispatch) {
+
+    /** A destination that has dropped nothing. */
+    public DestinationSnapshot(
+            String kind,
+            String name,
+            long messages,
+            long subscriptions,
+            long oldestMessageAgeMs,
+            long retained,
+            long retainedBytes,
+            Rates rates,
+            long sent,
+            long acknowledged,
+            long redelivered,
+            long expired,
+            long deadLettered,
+            DispatchSnapshot dispatch) {
+        this(
+                kind,
+                name,
+                messages,
+                subscriptions,
+                oldestMessageAgeMs,
+                retained,
+                retainedBytes,
+                rates,
+                sent,
+                acknowledged,
+                redelivered,
+                expired,
+                deadLettered,
+                0,
+                dispatch);
+    }
 
     /** A destination without consumers. */
     public DestinationSnapshot(
@@ -87,6 +123,7 @@ public record DestinationSnapshot(
                     sum.redelivered + each.redelivered,
                     sum.expired + each.expired,
                     sum.deadLettered + each.deadLettered,
+                    sum.dropped + each.dropped,
                     sum.dispatch.plus(each.dispatch));
         }
         return sum;
@@ -109,6 +146,7 @@ public record DestinationSnapshot(
                 sum.redelivered,
                 sum.expired,
                 sum.deadLettered,
+                sum.dropped,
                 dispatch.plusShare(other.dispatch));
     }
 
@@ -128,6 +166,7 @@ public record DestinationSnapshot(
                 redelivered,
                 expired,
                 deadLettered,
+                dropped,
                 dispatch);
     }
 
@@ -147,6 +186,7 @@ public record DestinationSnapshot(
                 counts.redelivered(),
                 counts.expired(),
                 counts.deadLettered(),
+                counts.dropped(),
                 dispatch);
     }
 }

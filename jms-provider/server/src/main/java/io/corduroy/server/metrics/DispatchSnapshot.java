@@ -6,10 +6,11 @@ package io.corduroy.server.metrics;
  * @param inFlight messages that consumers hold
  * @param scheduled messages that wait for their delivery time
  * @param paused the number of paused destinations
+ * @param blockedProducers sessions that wait for room
  */
-public record DispatchSnapshot(long consumers, long inFlight, long scheduled, long paused) {
+public record DispatchSnapshot(long consumers, long inFlight, long scheduled, long paused, long blockedProducers) {
     /** All zero. */
-    public static final DispatchSnapshot NONE = new DispatchSnapshot(0, 0, 0, 0);
+    public static final DispatchSnapshot NONE = new DispatchSnapshot(0, 0, 0, 0, 0);
 
     /** With another share of the same destination, which has the same consumers. */
     DispatchSnapshot plusShare(DispatchSnapshot other) {
@@ -17,7 +18,8 @@ public record DispatchSnapshot(long consumers, long inFlight, long scheduled, lo
                 Math.max(consumers, other.consumers),
                 inFlight + other.inFlight,
                 scheduled + other.scheduled,
-                Math.max(paused, other.paused));
+                Math.max(paused, other.paused),
+                blockedProducers + other.blockedProducers);
     }
 
     /** The sum of both. */
@@ -26,6 +28,7 @@ public record DispatchSnapshot(long consumers, long inFlight, long scheduled, lo
                 consumers + other.consumers,
                 inFlight + other.inFlight,
                 scheduled + other.scheduled,
-                paused + other.paused);
+                paused + other.paused,
+                blockedProducers + other.blockedProducers);
     }
 }

@@ -153,7 +153,12 @@ final class Figures {
             counter("acknowledged", "Messages acknowledged.", DestinationSnapshot::acknowledged),
             counter("redelivered", "Deliveries marked as redelivered.", DestinationSnapshot::redelivered),
             counter("expired", "Messages expired.", DestinationSnapshot::expired),
-            counter("dead.lettered", "Messages moved to the dead-letter queue.", DestinationSnapshot::deadLettered));
+            counter("dead.lettered", "Messages moved to the dead-letter queue.", DestinationSnapshot::deadLettered),
+            counter("dropped", "Messages discarded by the overflow policy drop-oldest.", DestinationSnapshot::dropped),
+            gauge(
+                    "blocked.producers",
+                    "Sessions that wait for room because of the overflow policy block.",
+                    destination -> destination.dispatch().blockedProducers()));
 
     static final List<Figure<SubscriptionSnapshot>> OF_SUBSCRIPTION = List.of(
             gauge("messages", "Messages not yet acknowledged.", SubscriptionSnapshot::messages),

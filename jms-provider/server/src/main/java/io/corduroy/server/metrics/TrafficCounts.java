@@ -1,9 +1,10 @@
 package io.corduroy.server.metrics;
 
 /** Numbers of messages, by what happened to them. */
-public record TrafficCounts(long sent, long acknowledged, long redelivered, long expired, long deadLettered) {
+public record TrafficCounts(
+        long sent, long acknowledged, long redelivered, long expired, long deadLettered, long dropped) {
     /** All zero. */
-    public static final TrafficCounts NONE = new TrafficCounts(0, 0, 0, 0, 0);
+    public static final TrafficCounts NONE = new TrafficCounts(0, 0, 0, 0, 0, 0);
 
     /** The sum of both. */
     public TrafficCounts plus(TrafficCounts other) {
@@ -12,7 +13,8 @@ public record TrafficCounts(long sent, long acknowledged, long redelivered, long
                 acknowledged + other.acknowledged,
                 redelivered + other.redelivered,
                 expired + other.expired,
-                deadLettered + other.deadLettered);
+                deadLettered + other.deadLettered,
+                dropped + other.dropped);
     }
 
     /** The difference. */
@@ -22,6 +24,7 @@ public record TrafficCounts(long sent, long acknowledged, long redelivered, long
                 acknowledged - other.acknowledged,
                 redelivered - other.redelivered,
                 expired - other.expired,
-                deadLettered - other.deadLettered);
+                deadLettered - other.deadLettered,
+                dropped - other.dropped);
     }
 }

@@ -55,7 +55,11 @@ final class DestinationRanking {
     private static DestinationSnapshot snapshot(Destination destination, Rates rates) {
         long depth = 0;
         DispatchSnapshot dispatch = new DispatchSnapshot(
-                0, 0, destination.scheduledCount(), destination.settings().paused() ? 1 : 0);
+                0,
+                0,
+                destination.scheduledCount(),
+                destination.settings().paused() ? 1 : 0,
+                destination.blockedProducerCount());
         for (Subscription subscription : destination.subscriptions()) {
             depth += subscription.depth();
             dispatch = dispatch.plus(dispatchOf(subscription));
@@ -75,13 +79,14 @@ final class DestinationRanking {
                 traffic.redelivered(),
                 traffic.expired(),
                 traffic.deadLettered(),
+                traffic.dropped(),
                 dispatch);
     }
 
     private static DispatchSnapshot dispatchOf(Subscription subscription) {
         return subscription.watcher() instanceof SubscriptionDelivery delivery
                 ? new DispatchSnapshot(
-                        delivery.consumers().openCount(), delivery.consumers().heldCount(), 0, 0)
+                        delivery.consumers().openCount(), delivery.consumers().heldCount(), 0, 0, 0)
                 : DispatchSnapshot.NONE;
     }
 

@@ -86,6 +86,7 @@ final class TrafficCounters {
                         traffic.acknowledged(),
                         traffic.redelivered(),
                         traffic.expired(),
-                        traffic.deadLettered());
+                        traffic.deadLettered(),
+                        traffic.dropped());
     }
 }

@@ -18,6 +18,9 @@ public final class Scenario {
 
     public static final String DEAD_LETTERS = "DLQ";
 
+    /** The queue at which producers may block. */
+    public static final DestinationName LIMITED = new DestinationName(DestinationName.Kind.QUEUE, "limited");
+
     /**
      * What one application does, whoever plays it.
      *
@@ -59,6 +62,7 @@ public final class Scenario {
     /** One consumer of a queue in so many is an exclusive one. */
     private final int exclusive;
 
+    private boolean hasLimitedQueue;
     private int named;
 
     /** @param isSpread whether a queue is on several partitions: then it cannot have exclusive consumers */
@@ -127,6 +131,28 @@ public final class Scenario {
             queues.add(own);
             roles.addAll(bursts.on(own));
         }
+        return this;
+    }
+
+    /**
+     * Adds producers of each kind that send to {@link #LIMITED} among other destinations, and a slower consumer. They receive
+     * nothing, so that none waits for itself.
+     */
+    public Scenario withLimitedQueue(boolean blocks) {
+        hasLimitedQueue = blocks;
+        if (!blocks) {
+            return this;
+        }
+        List<DestinationName> targets = List.of(LIMITED, LIMITED, LIMITED, queues.get(0));
+        for (int kind = 0; kind < 3; kind++) {
+            SessionPlan.Mode mode = kind == 0 ? SessionPlan.Mode.AUTO : SessionPlan.Mode.TRANSACTED;
+            int unit = kind == 0 ? 1 : chance.between(1, 10);
+            SessionPlan plan = new SessionPlan(mode, targets, chance.between(1, 32), unit, 5_000, false, groups, 50);
+            Profession profession = kind == 2 ? Profession.GLOBAL : Profession.ORDINARY;
+            roles.add(new Role("", patience(), List.of(new SessionRole(plan, List.of())), kind == 2, profession, 1));
+        }
+        SessionPlan slow = new SessionPlan(SessionPlan.Mode.AUTO, List.of(), 1, 1, 15_000, false, false, 200);
+        roles.add(new Role("", patience(), List.of(new SessionRole(slow, List.of(queueConsumer(LIMITED)))), false));
         return this;
     }
 
@@ -271,6 +297,9 @@ public final class Scenario {
         List<ConsumerPlan> consumers = new ArrayList<>();
         List<DestinationName> all = new ArrayList<>(queues);
         all.addAll(deadLetters());
+        if (hasLimitedQueue) {
+            all.add(LIMITED);
+        }
         for (DestinationName queue : all) {
             consumers.add(new ConsumerPlan(
                     queue, Kind.QUEUE, "", OpenConsumer.Mode.SHARED, SubscriptionRecord.ALL_COLOURS, 100));

@@ -25,6 +25,8 @@ final class SpreadRows {
             AdminColumn.REDELIVERED,
             AdminColumn.EXPIRED,
             AdminColumn.DEAD_LETTERED,
+            AdminColumn.DROPPED,
+            AdminColumn.BLOCKED_PRODUCERS,
             AdminColumn.AFFECTED);
 
     /** What is the same for all: a consumer consumes from each, the oldest message is the oldest of all. */

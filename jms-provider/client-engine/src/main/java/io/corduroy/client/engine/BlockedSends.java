@@ -1,0 +1,67 @@
+package io.corduroy.client.engine;
+
+import io.corduroy.client.engine.Request.Repetition;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame.AwaitRoom;
+import io.corduroy.protocol.frame.ServerFrame.SendRejected;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The client's side of the overflow policy {@code block}: keeps a blocked send, and those after it, until the broker has room. */
+final class BlockedSends {
+    private static final Logger LOG = LoggerFactory.getLogger(BlockedSends.class);
+
+    private final Wire wire;
+    private final Registry registry;
+
+    BlockedSends(Wire wire, Registry registry) {
+        this.wire = wire;
+        this.registry = registry;
+    }
+
+    void onBlocked(ProducerState producer, SendRejected frame) {
+        if (!wire.isLive(producer.partition)) {
+            return; // the next attachment sends everything again
+        }
+        LOG.debug("send blocked: session={} reason={}", producer.sessionId, frame.text());
+        producer.onBlocked(frame.sequence());
+        SessionState session = registry.session(producer.sessionId);
+        awaitRoom(session, producer);
+        Outgoing blocked = producer.blocked();
+        if (blocked != null && session.failsBlockedSends) {
+            blocked.onFailed(Failure.refused(ErrorCode.RESOURCE_EXHAUSTED, frame.text()));
+        }
+        pump(producer);
+    }
+
+    void limitWait(SessionState session, int maxWaitMs) {
+        if (session.maxBlockMs == 0) {
+            session.maxBlockMs = maxWaitMs;
+            session.producers.values().stream()
+                    .filter(producer -> producer.blocked() != null && wire.isLive(producer.partition))
+                    .forEach(producer -> awaitRoom(session, producer));
+        }
+    }
+
+    private void awaitRoom(SessionState session, ProducerState producer) {
+        Outgoing blocked = producer.blocked();
+        int maxWaitMs = session.maxBlockMs;
+        Runnable resume = () -> {
+            producer.onRoomFor(blocked);
+            pump(producer);
+        };
+        wire.sendNow(new Request(
+                producer.partition,
+                Repetition.PER_LINK,
+                id -> new AwaitRoom(producer.partition, id, producer.identity().number(), maxWaitMs),
+                answer -> resume.run(),
+                failure -> resume.run()));
+    }
+
+    /** A response may have made room for more sends of a producer that was blocked. */
+    void pump(ProducerState producer) {
+        if (producer.isThrottled()) {
+            producer.pump(wire.uplink, wire.isLive(producer.partition));
+        }
+    }
+}

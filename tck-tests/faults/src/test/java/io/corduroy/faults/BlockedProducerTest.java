@@ -1,0 +1,222 @@
+package io.corduroy.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.server.Node;
+import io.corduroy.server.config.NodeConfig;
+import jakarta.jms.CompletionListener;
+import jakarta.jms.Connection;
+import jakarta.jms.DeliveryMode;
+import jakarta.jms.JMSException;
+import jakarta.jms.Message;
+import jakarta.jms.MessageConsumer;
+import jakarta.jms.MessageProducer;
+import jakarta.jms.Session;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The overflow policy {@code block} as applications see it. Producers and consumers share one connection. */
+@Timeout(120)
+@SuppressWarnings("NullAway.Init")
+class BlockedProducerTest {
+    private static final int LIMIT = 20;
+    private static final ExecutorService THREADS = Executors.newCachedThreadPool();
+
+    private static Node node;
+    private static String url;
+    private static AdminConnection connection;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = Node.start(NodeConfig.defaults()
+                .with("node.id", "7143", "test")
+                .with("node.partitions", "4", "test")
+                .with("listen.address", "127.0.0.1:0", "test"));
+        url = node.listen().replace("corduroy:", "tcp:");
+        connection = (AdminConnection) new CorduroyConnectionFactory(url).createConnection();
+        connection.start();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        THREADS.shutdownNow();
+        connection.close();
+        node.close();
+    }
+
+    private static void create(String queue) throws JMSException {
+        connection.administer(
+                AdminVerb.QUEUE_CREATE,
+                Map.of("name", queue, "max-messages", String.valueOf(LIMIT), "overflow", "block"));
+    }
+
+    private static long stat(String queue, String column) throws JMSException {
+        return Long.parseLong(connection
+                .administer(AdminVerb.QUEUE_STAT, Map.of("name", queue))
+                .get(0)
+                .get(column));
+    }
+
+    private static void awaitBlocked(String queue) throws JMSException {
+        awaitMore(queue, "blocked-producers", 0);
+    }
+
+    private static void awaitMore(String queue, String column, long than) throws JMSException {
+        while (stat(queue, column) <= than) {
+            assertThat(Thread.currentThread().isInterrupted()).as("timed out").isFalse();
+            LockSupport.parkNanos(2_000_000);
+        }
+    }
+
+    private static Message numbered(Session session, int number, int bodyChars) throws JMSException {
+        Message message = session.createTextMessage("x".repeat(bodyChars));
+        message.setIntProperty("n", number);
+        return message;
+    }
+
+    private static void assertReceives(String queue, int count, int mostWaiting) throws JMSException {
+        List<Integer> numbers = new ArrayList<>();
+        try (Session session = connection.createSession()) {
+            MessageConsumer consumer = session.createConsumer(session.createQueue(queue));
+            while (numbers.size() < count) {
+                Message message = consumer.receive(30_000);
+                assertThat(message).as("after %s", numbers).isNotNull();
+                numbers.add(message.getIntProperty("n"));
+                assertThat(stat(queue, "messages")).isLessThanOrEqualTo(mostWaiting);
+            }
+            assertThat(consumer.receiveNoWait()).isNull();
+        }
+        assertThat(numbers).isEqualTo(IntStream.range(0, count).boxed().toList());
+    }
+
+    private static Future<Void> inThread(Callable<Void> work) {
+        return THREADS.submit(work);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"persistent", "non-persistent", "asynchronous", "large", "transacted", "composite"})
+    void aFastProducerWaitsAndLosesNothing(String how) throws Exception {
+        create(how);
+        int count = how.equals("large") ? 2 * LIMIT : 300;
+        boolean transacted = how.equals("transacted");
+        AtomicInteger failures = new AtomicInteger();
+        CompletionListener listener = new CompletionListener() {
+            @Override
+            public void onCompletion(Message message) {}
+
+            @Override
+            public void onException(Message message, Exception exception) {
+                failures.incrementAndGet();
+            }
+        };
+        Session session = connection.createSession(transacted ? Session.SESSION_TRANSACTED : Session.AUTO_ACKNOWLEDGE);
+        MessageProducer producer =
+                session.createProducer(session.createQueue(how.equals("composite") ? "a,b,composite,c" : how));
+        producer.setDeliveryMode(how.equals("non-persistent") ? DeliveryMode.NON_PERSISTENT : DeliveryMode.PERSISTENT);
+
+        Future<Void> sending = inThread(() -> {
+            for (int i = 0; i < count; i++) {
+                Message message = numbered(session, i, how.equals("large") && i % 5 == 0 ? 1_500_000 : 10);
+                if (how.equals("asynchronous") || how.equals("large")) {
+                    producer.send(message, listener);
+                } else {
+                    producer.send(message);
+                }
+                if (transacted) {
+                    session.createProducer(session.createQueue("other" + i % 4)).send(message);
+                }
+                if (transacted && i % 5 == 4) {
+                    session.commit();
+                }
+            }
+            return null;
+        });
+        awaitBlocked(how);
+
+        assertThat(stat(how, "messages")).isEqualTo(LIMIT);
+        assertReceives(how, count, transacted ? LIMIT + 4 : LIMIT);
+        sending.get();
+        session.close();
+        assertThat(failures).hasValue(0);
+    }
+
+    @Test
+    void aRollbackEndsTheWait() throws Exception {
+        create("rollback");
+        try (Session session = connection.createSession(Session.SESSION_TRANSACTED)) {
+            MessageProducer producer = session.createProducer(null);
+            for (int i = 0; i < LIMIT; i++) {
+                producer.send(session.createQueue("rollback"), numbered(session, i, 1));
+            }
+            session.commit();
+            producer.send(session.createQueue("rollback"), numbered(session, -1, 1));
+            awaitBlocked("rollback");
+
+            session.rollback();
+            for (int i = 0; i < 8; i++) {
+                producer.send(session.createQueue("after-rollback" + i), numbered(session, 0, 1));
+            }
+            session.commit();
+        }
+
+        assertReceives("rollback", LIMIT, LIMIT);
+    }
+
+    @Test
+    void closingStoresWhatSendHasAccepted() throws Exception {
+        create("closing");
+
+        try (Connection leaving = new CorduroyConnectionFactory(url + "?closeTimeoutMs=6000").createConnection()) {
+            Session session = leaving.createSession();
+            MessageProducer producer = session.createProducer(session.createQueue("closing"));
+            producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+            for (int i = 0; i < 100; i++) {
+                producer.send(numbered(session, i, 1));
+            }
+            awaitBlocked("closing");
+        }
+
+        assertReceives("closing", 100, 100);
+    }
+
+    @Test
+    void raisingTheLimitOrDeletingTheQueueEndsTheWait() throws Exception {
+        create("changed");
+        try (Session session = connection.createSession()) {
+            MessageProducer producer = session.createProducer(session.createQueue("changed"));
+            Future<Void> sending = inThread(() -> {
+                for (int i = 0; i < LIMIT + 2; i++) {
+                    producer.send(numbered(session, i - LIMIT - 1, 1));
+                }
+                return null;
+            });
+            awaitBlocked("changed");
+
+            connection.administer(
+                    AdminVerb.QUEUE_ALTER, Map.of("name", "changed", "max-messages", String.valueOf(LIMIT + 1)));
+            awaitMore("changed", "messages", LIMIT);
+            awaitBlocked("changed");
+            connection.administer(AdminVerb.QUEUE_DELETE, Map.of("name", "changed", "force", "true"));
+            sending.get();
+        }
+
+        assertReceives("changed", 1, 1);
+    }
+}

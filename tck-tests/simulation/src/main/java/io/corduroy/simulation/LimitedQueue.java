@@ -1,0 +1,24 @@
+package io.corduroy.simulation;
+
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.simulation.application.Scenario;
+import io.corduroy.simulation.node.NodeSettings;
+import io.corduroy.simulation.world.Chance;
+import io.corduroy.simulation.world.World;
+import java.util.List;
+import java.util.Map;
+
+/** Gives one queue a low limit at which producers block, in one of three runs that start at a cluster level that allows it. */
+final class LimitedQueue {
+    private LimitedQueue() {}
+
+    static NodeSettings among(World world, NodeSettings settings) {
+        Chance chance = world.chance("limited queue");
+        if (world.clusterLevel() < ClusterLevel.L3 || !chance.oneIn(3)) {
+            return settings;
+        }
+        return settings.withDestinations(
+                name -> name.withShare(0).equals(Scenario.LIMITED),
+                Map.of("overflow", "block", "max-messages", chance.pick(List.of("1", "3", "10", "40"))));
+    }
+}
