@@ -133,7 +133,7 @@ class MemoryLimitsTest {
 
     @Test
     void limitsANonPersistentBacklog() {
-        int admitted = fill("the message index", i -> send(0, false));
+        int admitted = fill("non-persistent and non-durable backlogs", i -> send(0, false));
 
         assertThat(partition.depth(queue)).isEqualTo(admitted);
     }

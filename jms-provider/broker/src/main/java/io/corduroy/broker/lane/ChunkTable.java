@@ -150,8 +150,12 @@ final class ChunkTable {
     }
 
     long footprintBytes() {
-        long bytes = 176 + 4L * chunks.length;
-        for (int at = start; at < length; at++) {
+        return 176 + 4L * chunks.length + footprintBytesFrom(0);
+    }
+
+    long footprintBytesFrom(long sequence) {
+        long bytes = 0;
+        for (int at = (int) Math.max(start, (sequence >>> chunkShift) - firstChunk); at < length; at++) {
             ChunkSummary each = chunks[at];
             bytes += each == null ? 0 : each instanceof Chunk chunk ? chunk.footprintBytes() : Page.FOOTPRINT_BYTES;
         }

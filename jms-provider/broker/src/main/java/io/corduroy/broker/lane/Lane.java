@@ -508,4 +508,9 @@ public final class Lane {
     public long footprintBytes() {
         return chunks.footprintBytes();
     }
+
+    /** The part of that which the chunks from the one with a sequence on take. */
+    public long footprintBytesFrom(long sequence) {
+        return chunks.footprintBytesFrom(sequence);
+    }
 }

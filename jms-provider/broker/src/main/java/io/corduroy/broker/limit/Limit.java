@@ -5,6 +5,11 @@ enum Limit {
     DESTINATIONS(3, 1 << 20, "destinations and subscriptions", "delete unused ones"),
     SESSIONS(1, 1 << 20, "sessions and consumers", "close unused ones"),
     MESSAGE_INDEX(2, 0, "the message index", "consume or purge messages"),
+    UNPAGED_BACKLOGS(
+            2,
+            0,
+            "non-persistent and non-durable backlogs",
+            "consume them, close the subscriber, or set a limit with the overflow policy drop-oldest"),
     TRANSACTIONS(1, 0, "open transactions", "commit in smaller transactions"),
     DELAYED(
             1,

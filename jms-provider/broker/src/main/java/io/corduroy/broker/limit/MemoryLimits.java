@@ -1,14 +1,17 @@
 package io.corduroy.broker.limit;
 
 import io.corduroy.broker.lane.Lane;
+import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.limit.MemoryPool.Admits;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Footprint;
 import io.corduroy.broker.state.Footprint.Usage;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.frame.ClientFrame.Send;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +45,11 @@ public final class MemoryLimits {
     private final LongSupplier nowMs;
     private final Map<Limit, MemoryPool> pools = new EnumMap<>(Limit.class);
     private final List<MemoryPool> all;
+
+    /** By destination, as far as it was needed since the last measurement. */
+    private final Map<Destination, Long> unpagedBytes = new HashMap<>();
+
+    private final WarningRate backlogWarnings = new WarningRate();
     private long nextWarningMs = Long.MIN_VALUE;
 
     /**
@@ -61,6 +69,11 @@ public final class MemoryLimits {
                 case DESTINATIONS -> footprint::destinations;
                 case SESSIONS -> sessions;
                 case MESSAGE_INDEX -> footprint::messageIndex;
+                case UNPAGED_BACKLOGS ->
+                    () -> {
+                        unpagedBytes.clear();
+                        return footprint.unpagedBacklogs();
+                    };
                 case TRANSACTIONS -> footprint::transactions;
                 case DELAYED -> footprint::delayed;
                 case DUPLICATE_IDS -> footprint::duplicateIds;
@@ -118,6 +131,7 @@ public final class MemoryLimits {
     public @Nullable String admitBatch(Destination destination, int laneNumber, int count) {
         String refusal = admitToLane(destination, laneNumber);
         if (refusal == null) {
+            pool(Limit.UNPAGED_BACKLOGS).expect((count - 1L) * ENTRY_BYTES);
             MemoryPool index = pool(Limit.MESSAGE_INDEX);
             index.charge((count - 1L) * ENTRY_BYTES);
             index.expect(
@@ -139,11 +153,48 @@ public final class MemoryLimits {
             pool(Limit.DESTINATIONS).expect(Footprint.laneBytes(destination));
         }
         long depth = lane == null ? 0 : lane.waitingCount();
-        String refusal = admit(Limit.MESSAGE_INDEX, ENTRY_BYTES, depth < SMALL);
-        if (refusal == null) { // each subscription has two bits for it
-            pool(Limit.MESSAGE_INDEX)
-                    .expect((depth == 0 ? CHUNK_BYTES : ENTRY_BYTES)
-                            + destination.subscriptions().size() / 4L);
+        boolean transientLane = number >= LaneRange.FIRST_VOLATILE;
+        String refusal = transientLane || !destination.isQueue() ? unpagedRefusal(destination, number, depth) : null;
+        if (refusal != null) {
+            return refusal;
+        }
+        // Each subscription has two bits for it.
+        long bytes = (depth == 0 ? CHUNK_BYTES : ENTRY_BYTES)
+                + destination.subscriptions().size() / 4L;
+        if (transientLane) {
+            pool(Limit.UNPAGED_BACKLOGS).charge(ENTRY_BYTES);
+        } else {
+            refusal = admit(Limit.MESSAGE_INDEX, ENTRY_BYTES, depth < SMALL);
+            pool(Limit.MESSAGE_INDEX).expect(refusal == null ? bytes : 0);
+        }
+        pool(Limit.UNPAGED_BACKLOGS).expect(transientLane || !destination.isQueue() ? bytes : 0);
+        return refusal;
+    }
+
+    /**
+     * In the pool's reserve a destination may have as much as is still free. So the largest backlog stops growing first, and
+     * each further one leaves half of the rest to the others.
+     */
+    private @Nullable String unpagedRefusal(Destination destination, int number, long depth) {
+        MemoryPool pool = pool(Limit.UNPAGED_BACKLOGS);
+        long now = nowMs.getAsLong();
+        Admits admits = pool.admits(now);
+        if (admits == Admits.ALL || (admits == Admits.SMALL_USERS && depth < SMALL)) {
+            return null;
+        }
+        boolean transientLane = number >= LaneRange.FIRST_VOLATILE;
+        long ownBytes = unpagedBytes.computeIfAbsent(destination, Footprint::unpagedBytes);
+        if (ownBytes < pool.limitBytes() - pool.usedBytes() || (ownBytes == 0 && !transientLane)) {
+            return null;
+        }
+        String slowest = destination.describeSlowestSubscription(each -> {
+            LaneProgress progress = each.isDurable(number) ? null : each.lane(number);
+            return progress == null ? 0 : progress.pendingCount();
+        });
+        String refusal = destination.name() + " takes " + (ownBytes >> 10) + " KiB" + slowest + "; "
+                + textOf(Limit.UNPAGED_BACKLOGS, admits);
+        if (backlogWarnings.allows(destination.id(), now)) {
+            LOG.warn("rejecting sends to one destination: {}", refusal);
         }
         return refusal;
     }
@@ -165,15 +216,20 @@ public final class MemoryLimits {
             pool.charge(bytes);
             return null;
         }
-        String refusal = "partition " + partition + " has reached its memory limit for " + limit.subject + " ("
-                + (pool.usedBytes() >> 10) + " of " + (pool.limitBytes() >> 10) + " KiB used"
-                + (admits == Admits.NONE ? "" : ", the rest is reserved") + "); " + limit.remedy
-                + ", or give the broker more heap (-Xmx, node.partition-memory)";
+        String refusal = textOf(limit, admits);
         if (now >= nextWarningMs) {
             nextWarningMs = now + WARNING_INTERVAL_MS;
             LOG.warn("rejecting requests: {}", refusal);
         }
         return refusal;
+    }
+
+    private String textOf(Limit limit, Admits admits) {
+        MemoryPool pool = pool(limit);
+        return "partition " + partition + " has reached its memory limit for " + limit.subject + " ("
+                + (pool.usedBytes() >> 10) + " of " + (pool.limitBytes() >> 10) + " KiB used"
+                + (admits == Admits.NONE ? "" : ", the rest is reserved") + "); " + limit.remedy
+                + ", or give the broker more heap (-Xmx, node.partition-memory)";
     }
 
     private MemoryPool pool(Limit limit) {

@@ -2,6 +2,7 @@ package io.corduroy.broker.state;
 
 import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneMemory;
+import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.protocol.LaneRange;
@@ -21,6 +22,7 @@ public final class Footprint {
     private static final int DESTINATION_BYTES = 2_000;
 
     private static final int SUBSCRIPTION_BYTES = 1_000;
+    private static final int CHUNK_BYTES = 32 << 10;
     private static final int LANE_BYTES = 400;
     private static final int PROGRESS_BYTES = 150;
     private static final int NAME_BYTES_PER_CHAR = 4;
@@ -110,14 +112,14 @@ public final class Footprint {
         return usage;
     }
 
-    /** What is known about queued messages, beyond the chunks that the backlog memory covers. */
+    /** What is known about queued messages, beyond the chunks that the backlog memory covers and {@link #unpagedBacklogs}. */
     public Usage messageIndex() {
         Usage usage = new Usage();
         state.destinations.all.forEach(destination -> {
             for (int number = 0; number < LaneRange.LANES; number++) {
                 Lane lane = destination.laneIfPresent(number);
                 if (lane != null && lane.liveCount() > 0) {
-                    usage.add(lane.footprintBytes());
+                    usage.add(lane.footprintBytes() - unpagedBytes(destination, number));
                 }
             }
             for (Subscription each : destination.subscriptions()) {
@@ -130,6 +132,40 @@ public final class Footprint {
         state.largeMessages(false).forEach(message -> usage.add(bytesOf(message)));
         state.largeMessages(true).forEach(message -> usage.add(bytesOf(message)));
         return usage;
+    }
+
+    /** The index of messages that no checkpoint holds: non-persistent ones, and those that non-durable subscriptions need. */
+    public Usage unpagedBacklogs() {
+        Usage usage = new Usage();
+        state.destinations.all.forEach(destination -> usage.add(unpagedBytes(destination)));
+        usage.objects += usage.bytes / CHUNK_BYTES;
+        return usage;
+    }
+
+    /** One destination's part of {@link #unpagedBacklogs}. */
+    public static long unpagedBytes(Destination destination) {
+        long bytes = 0;
+        for (int number = 0; number < LaneRange.LANES; number++) {
+            bytes += unpagedBytes(destination, number);
+        }
+        return bytes;
+    }
+
+    private static long unpagedBytes(Destination destination, int number) {
+        Lane lane = destination.laneIfPresent(number);
+        if (lane == null || lane.liveCount() == 0) {
+            return 0;
+        }
+        if (Lanes.isTransient(number)) {
+            return lane.footprintBytes();
+        }
+        long oldest = Long.MAX_VALUE;
+        for (Subscription each : destination.subscriptions()) {
+            LaneProgress progress = each.isDurable() ? null : each.lane(number);
+            long waiting = progress == null ? -1 : progress.nextAvailable(0);
+            oldest = waiting < 0 ? oldest : Math.min(oldest, waiting);
+        }
+        return oldest == Long.MAX_VALUE ? 0 : lane.footprintBytesFrom(oldest);
     }
 
     private static long bytesOf(LargeMessage message) {
