@@ -56,6 +56,7 @@ final class ConfigFile {
                 .setMaxAliasesForCollections(20)
                 .build();
         try {
+            YamlNesting.check(settings, yaml);
             new Compose(settings).composeString(yaml).ifPresent(root -> file.readSection("", root));
         } catch (MarkedYamlEngineException e) {
             String line = e.getProblemMark()
