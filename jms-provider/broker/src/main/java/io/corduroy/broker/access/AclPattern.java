@@ -2,6 +2,7 @@ package io.corduroy.broker.access;
 
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.routing.NamePattern;
 
 /** {@code queue:NAME}, {@code topic:NAME} or {@code NAME} for both, where {@code *} matches any characters. */
 final class AclPattern {
@@ -11,13 +12,13 @@ final class AclPattern {
     private final boolean queues;
     private final boolean topics;
     private final boolean temporaries;
-    private final String[] literals;
+    private final NamePattern names;
 
     AclPattern(String text) {
         queues = !text.startsWith("topic:") && !text.equals(TEMPORARY);
         topics = !text.startsWith("queue:") && !text.equals(TEMPORARY);
         temporaries = text.equals(TEMPORARY) || text.equals("*");
-        literals = (queues && topics ? text : text.substring(text.indexOf(':') + 1)).split("\\*", -1);
+        names = NamePattern.of(queues && topics ? text : text.substring(text.indexOf(':') + 1));
     }
 
     static void check(String text) throws InvalidArgumentException {
@@ -36,26 +37,6 @@ final class AclPattern {
         }
         return (destination.kind().isQueue() ? queues : topics)
                 && !destination.isOutbox()
-                && matchesName(destination.name());
-    }
-
-    /** Does not backtrack, because clients choose the name. */
-    private boolean matchesName(String name) {
-        int last = literals.length - 1;
-        if (last == 0) {
-            return name.equals(literals[0]);
-        }
-        if (!name.startsWith(literals[0]) || !name.endsWith(literals[last])) {
-            return false;
-        }
-        int position = literals[0].length();
-        for (int i = 1; i < last; i++) {
-            int found = name.indexOf(literals[i], position);
-            if (found < 0) {
-                return false;
-            }
-            position = found + literals[i].length();
-        }
-        return position + literals[last].length() <= name.length();
+                && names.matches(destination.name());
     }
 }

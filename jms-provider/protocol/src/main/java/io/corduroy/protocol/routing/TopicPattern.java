@@ -5,7 +5,9 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ShareLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,13 +32,38 @@ public final class TopicPattern {
     /** A Unicode noncharacter, which grants do not contain. */
     private static final String ANY_TEXT = "\uFFFF";
 
+    private static final char ANY_WORD = '?';
+    private static final char OTHER_WORD = '@';
+    private static final char FIRST_SYMBOL = 'A';
+
     private final String text;
     private final List<List<String>> alternatives;
+
+    /** Each literal word stands for one character of the {@link #matchers}. For look-ups only. */
+    private final Map<String, Character> symbols = new HashMap<>();
+
+    private final List<NamePattern> matchers;
 
     private TopicPattern(String text) {
         this.text = text;
         this.alternatives =
                 Arrays.stream(text.split(",", -1)).map(TopicPattern::words).toList();
+        this.matchers = alternatives.stream().map(this::matcherOf).toList();
+    }
+
+    private NamePattern matcherOf(List<String> words) {
+        StringBuilder glob = new StringBuilder();
+        for (String word : words) {
+            if (isMultiWord(word)) {
+                glob.append('*');
+            } else if (word.equals("*")) {
+                glob.append(ANY_WORD);
+            } else {
+                glob.append(symbols.computeIfAbsent(word, any -> (char) (FIRST_SYMBOL + symbols.size()))
+                        .charValue());
+            }
+        }
+        return NamePattern.of(glob.toString(), ANY_WORD);
     }
 
     /**
@@ -96,32 +123,12 @@ public final class TopicPattern {
 
     /** Whether a topic's name matches. */
     public boolean matches(String name) {
-        List<String> words = words(name);
-        return alternatives.stream().anyMatch(alternative -> matches(alternative, words));
-    }
-
-    /** Backtracks only to the latest multi-word wildcard, so it takes quadratic time at worst. */
-    private static boolean matches(List<String> pattern, List<String> name) {
-        int p = 0;
-        int n = 0;
-        int retryP = -1;
-        int retryN = 0;
-        while (n < name.size()) {
-            if (p < pattern.size() && isMultiWord(pattern.get(p))) {
-                retryP = ++p;
-                retryN = n;
-            } else if (p < pattern.size()
-                    && (pattern.get(p).equals("*") || pattern.get(p).equals(name.get(n)))) {
-                p++;
-                n++;
-            } else if (retryP >= 0) {
-                p = retryP;
-                n = ++retryN;
-            } else {
-                return false;
-            }
-        }
-        return pattern.subList(p, pattern.size()).stream().allMatch(TopicPattern::isMultiWord);
+        StringBuilder encoded = new StringBuilder();
+        words(name)
+                .forEach(word ->
+                        encoded.append(symbols.getOrDefault(word, OTHER_WORD).charValue()));
+        String asSymbols = encoded.toString();
+        return matchers.stream().anyMatch(matcher -> matcher.matches(asSymbols));
     }
 
     /**

@@ -1,4 +1,4 @@
-/** The names of wildcard topics and virtual-topic queues, which client and broker read alike. Internal. */
+/** Name patterns, and the names of wildcard topics and virtual-topic queues, which client and broker read alike. Internal. */
 @NullMarked
 package io.corduroy.protocol.routing;
 

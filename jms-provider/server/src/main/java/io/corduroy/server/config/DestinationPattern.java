@@ -1,8 +1,8 @@
 package io.corduroy.server.config;
 
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.routing.NamePattern;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Which destinations a rule is for: {@code queue:NAME}, {@code topic:NAME} or {@code NAME} for both, where {@code *} stands for
@@ -14,9 +14,9 @@ public final class DestinationPattern {
 
     private final String text;
     private final Optional<Boolean> queues;
-    private final Pattern name;
+    private final NamePattern name;
 
-    private DestinationPattern(String text, Optional<Boolean> queues, Pattern name) {
+    private DestinationPattern(String text, Optional<Boolean> queues, NamePattern name) {
         this.text = text;
         this.queues = queues;
         this.name = name;
@@ -30,11 +30,7 @@ public final class DestinationPattern {
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        StringBuilder regex = new StringBuilder();
-        for (String literal : name.split("\\*", -1)) {
-            regex.append(regex.isEmpty() ? "" : ".*").append(Pattern.quote(literal));
-        }
-        return Optional.of(new DestinationPattern(text, queues, Pattern.compile(regex.toString(), Pattern.DOTALL)));
+        return Optional.of(new DestinationPattern(text, queues, NamePattern.of(name)));
     }
 
     /** Whether it contains a wildcard of Artemis or ActiveMQ Classic, which is an ordinary character here. */
@@ -44,7 +40,7 @@ public final class DestinationPattern {
 
     boolean matches(DestinationName destination) {
         return queues.map(queue -> queue == destination.kind().isQueue()).orElse(true)
-                && name.matcher(destination.name()).matches();
+                && name.matches(destination.name());
     }
 
     @Override

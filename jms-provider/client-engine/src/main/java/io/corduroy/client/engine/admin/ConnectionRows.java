@@ -4,6 +4,7 @@ import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.routing.NamePattern;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -24,11 +25,12 @@ final class ConnectionRows {
         rows.forEach(row -> byId.computeIfAbsent(
                         row.getOrDefault(AdminColumn.CONNECTION.key(), ""), id -> new ArrayList<>())
                 .add(row));
-        String wanted = request.text(AdminArgument.CLIENT).orElse("");
+        NamePattern wanted =
+                NamePattern.containing(request.text(AdminArgument.CLIENT).orElse(""));
         return byId.values().stream()
                 .filter(parts -> SEARCHED.stream()
                         .flatMap(column -> values(parts, column.key()))
-                        .anyMatch(text -> text.contains(wanted)))
+                        .anyMatch(wanted::matches))
                 .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
                 .map(ConnectionRows::join)
                 .toList();
