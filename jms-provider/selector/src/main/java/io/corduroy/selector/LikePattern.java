@@ -1,12 +1,15 @@
 package io.corduroy.selector;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A compiled pattern of LIKE. One character is one Unicode code point, so that {@code _} stands for an emoji too.
  *
- * <p>Matching takes time in proportion to the pattern times the text at worst, and no memory.
+ * <p>The {@code %} signs cut it into segments. The first and last are compared in place. Each inner one is matched at its
+ * earliest position, in one pass over the text: by Knuth-Morris-Pratt, or by Shift-And if it contains {@code _}. The
+ * latter takes a step per character and 64 symbols of the segment.
  */
 final class LikePattern {
     /** Any sequence of characters: the pattern's {@code %}. */
@@ -14,10 +17,73 @@ final class LikePattern {
     /** Any single character: the pattern's {@code _}. */
     private static final int ANY_CHARACTER = -2;
 
+    private static final int SEARCH_COST = 2;
+    private static final int MASKED_SEARCH_COST = 8;
+
     private final int[] symbols;
 
-    private LikePattern(int[] symbols) {
-        this.symbols = symbols;
+    /** Where the first and the last {@code %} are; the length if there is none. */
+    private final int firstGap;
+
+    private final int lastGap;
+    private final int minLength;
+    private final int costPerCharacter;
+
+    /** For each symbol of an inner segment, the longest proper prefix of that segment that ends there. */
+    private final int[] borders;
+
+    /** Null if no inner segment contains {@code _}. */
+    private final @Nullable SymbolMasks masks;
+
+    /** How far the search in one text has come. */
+    static final class Search {
+        /** Where the current segment starts in the pattern; 0 before the search. */
+        private int segment;
+
+        private int at;
+        private int end;
+        private int matched;
+        private long[] bits = {};
+
+        void reset() {
+            segment = 0;
+            at = 0;
+        }
+
+        int position() {
+            return at;
+        }
+
+        private void enter(int nextSegment) {
+            segment = nextSegment;
+            matched = 0;
+        }
+    }
+
+    private LikePattern(int[] written) {
+        symbols = IntStream.range(0, written.length)
+                .filter(i -> i == 0 || written[i] != ANY_SEQUENCE || written[i - 1] != ANY_SEQUENCE)
+                .map(i -> written[i])
+                .toArray();
+        firstGap = gapFrom(0);
+        lastGap = IntStream.range(0, symbols.length)
+                .filter(i -> symbols[i] == ANY_SEQUENCE)
+                .max()
+                .orElse(symbols.length);
+        minLength = (int)
+                Arrays.stream(symbols).filter(symbol -> symbol != ANY_SEQUENCE).count();
+        borders = new int[firstGap < lastGap ? lastGap : 0];
+        int longestMasked = 0;
+        for (int start = firstGap + 1; start < lastGap; start = gapFrom(start) + 1) {
+            int end = gapFrom(start);
+            for (int i = start + 1; i < end; i++) {
+                borders[i] = extend(start, borders[i - 1], symbols[i]);
+            }
+            longestMasked = Math.max(longestMasked, isMasked(start, end) ? end - start : 0);
+        }
+        masks = longestMasked == 0 ? null : new SymbolMasks(symbols, ANY_CHARACTER);
+        int searchCost = longestMasked == 0 ? SEARCH_COST : MASKED_SEARCH_COST + longestMasked / Long.SIZE;
+        costPerCharacter = firstGap < lastGap ? searchCost : 0;
     }
 
     static LikePattern withoutEscape(String pattern) {
@@ -56,34 +122,124 @@ final class LikePattern {
         return character == '_' ? ANY_CHARACTER : character;
     }
 
-    /**
-     * Walks through text and pattern at once. When they differ, only the latest {@code %} has to take in one character
-     * more: what an earlier one could gain by taking more, the latest can gain as well.
-     */
-    boolean matches(String text) {
+    /** Whether it has an inner segment. Otherwise {@link #matchesEnds} decides. */
+    boolean searches() {
+        return costPerCharacter > 0;
+    }
+
+    /** What {@link #search} costs for each character of the text, in the units of {@link Selector#cost}. */
+    int costPerCharacter() {
+        return costPerCharacter;
+    }
+
+    /** Whether the text starts with the first segment and ends with the last. */
+    boolean matchesEnds(String text) {
+        int at = endOfPrefix(text);
+        return firstGap == symbols.length ? at == text.length() : at >= 0 && startOfSuffix(text) >= at;
+    }
+
+    /** Continues a search over about so many characters; unknown if it needs more. */
+    Truth search(String text, Search search, long characters) {
+        if (search.segment == 0) {
+            if (text.length() < minLength || !matchesEnds(text)) {
+                return Truth.FALSE;
+            }
+            search.at = endOfPrefix(text);
+            search.end = startOfSuffix(text);
+            search.enter(firstGap + 1);
+        }
+        int end = Math.min(search.end, text.length());
+        int limit = search.at + (int) Math.min(characters, end - search.at);
+        while (search.segment < lastGap) {
+            int gap = gapFrom(search.segment);
+            boolean found = masks != null && isMasked(search.segment, gap)
+                    ? findMasked(masks, text, search, gap, limit)
+                    : findLiteral(text, search, gap, limit);
+            if (!found) {
+                return search.at >= end ? Truth.FALSE : Truth.UNKNOWN;
+            }
+            search.enter(gap + 1);
+        }
+        return Truth.TRUE;
+    }
+
+    private int endOfPrefix(String text) {
         int at = 0;
-        int symbol = 0;
-        int retrySymbol = -1;
-        int retryAt = 0;
-        while (at < text.length()) {
+        for (int i = 0; i < firstGap; i++) {
+            if (at == text.length() || !accepts(i, text.codePointAt(at))) {
+                return -1;
+            }
+            at += Character.charCount(text.codePointAt(at));
+        }
+        return at;
+    }
+
+    private int startOfSuffix(String text) {
+        int at = text.length();
+        for (int i = symbols.length - 1; i > lastGap; i--) {
+            if (at == 0 || !accepts(i, text.codePointBefore(at))) {
+                return -1;
+            }
+            at -= Character.charCount(text.codePointBefore(at));
+        }
+        return at;
+    }
+
+    private boolean accepts(int index, int character) {
+        return symbols[index] == character || symbols[index] == ANY_CHARACTER;
+    }
+
+    private boolean findLiteral(String text, Search search, int gap, int limit) {
+        int length = gap - search.segment;
+        int at = search.at;
+        int matched = search.matched;
+        while (at < limit && matched < length) {
             int character = text.codePointAt(at);
-            if (symbol < symbols.length && symbols[symbol] == ANY_SEQUENCE) {
-                retrySymbol = ++symbol;
-                retryAt = at;
-            } else if (symbol < symbols.length && (symbols[symbol] == character || symbols[symbol] == ANY_CHARACTER)) {
-                symbol++;
-                at += Character.charCount(character);
-            } else if (retrySymbol >= 0) {
-                retryAt += Character.charCount(text.codePointAt(retryAt));
-                at = retryAt;
-                symbol = retrySymbol;
-            } else {
-                return false;
+            at += Character.charCount(character);
+            matched = extend(search.segment, matched, character);
+        }
+        search.at = at;
+        search.matched = matched;
+        return matched == length;
+    }
+
+    private int extend(int segment, int matched, int character) {
+        int length = matched;
+        while (length > 0 && symbols[segment + length] != character) {
+            length = borders[segment + length - 1];
+        }
+        return symbols[segment + length] == character ? length + 1 : 0;
+    }
+
+    private static boolean findMasked(SymbolMasks masks, String text, Search search, int gap, int limit) {
+        if (search.matched == 0) {
+            search.matched = 1; // the bits now belong to this segment
+            search.bits = masks.cleared(search.bits, search.segment, gap);
+        }
+        while (search.at < limit) {
+            int character = text.codePointAt(search.at);
+            search.at += Character.charCount(character);
+            if (masks.shift(search.bits, search.segment, gap, character)) {
+                return true;
             }
         }
-        while (symbol < symbols.length && symbols[symbol] == ANY_SEQUENCE) {
-            symbol++;
+        return false;
+    }
+
+    private int gapFrom(int start) {
+        int index = start;
+        while (index < symbols.length && symbols[index] != ANY_SEQUENCE) {
+            index++;
         }
-        return symbol == symbols.length;
+        return index;
+    }
+
+    private boolean isMasked(int start, int end) {
+        for (int i = start; i < end; i++) {
+            if (symbols[i] == ANY_CHARACTER) {
+                return true;
+            }
+        }
+        return false;
     }
 }

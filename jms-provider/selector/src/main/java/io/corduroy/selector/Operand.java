@@ -11,11 +11,11 @@ sealed interface Operand extends Expression {
     /**
      * Returns the value for one message.
      *
-     * @param accumulators where arithmetic leaves its results, one for each arithmetic part, so that nothing is allocated
+     * @param state where arithmetic leaves its results, one for each arithmetic part, so that nothing is allocated
      * @return null for unknown, a Number, a String, a Boolean, or something of another type that compares with nothing
      */
     @Nullable
-    Object value(MessageView view, Accumulator[] accumulators);
+    Object value(MessageView view, Evaluation state);
 
     /** Returns whether the value can be a number, as far as the text alone tells. */
     boolean canBeNumber();
@@ -23,7 +23,7 @@ sealed interface Operand extends Expression {
     /** A literal. */
     record Constant(Object constant) implements Operand {
         @Override
-        public Object value(MessageView view, Accumulator[] accumulators) {
+        public Object value(MessageView view, Evaluation state) {
             return constant;
         }
 
@@ -36,7 +36,7 @@ sealed interface Operand extends Expression {
     /** A header field or a property. */
     record Identifier(String name) implements Operand {
         @Override
-        public @Nullable Object value(MessageView view, Accumulator[] accumulators) {
+        public @Nullable Object value(MessageView view, Evaluation state) {
             return view.value(name);
         }
 
@@ -49,8 +49,8 @@ sealed interface Operand extends Expression {
     /** A condition in brackets that is compared with a boolean value; unknown is the unknown value. */
     record Outcome(Condition condition) implements Operand {
         @Override
-        public @Nullable Object value(MessageView view, Accumulator[] accumulators) {
-            Truth truth = condition.test(view, accumulators);
+        public @Nullable Object value(MessageView view, Evaluation state) {
+            Truth truth = condition.test(view, state);
             if (truth == Truth.UNKNOWN) {
                 return null;
             }
@@ -66,15 +66,15 @@ sealed interface Operand extends Expression {
     /** Unary plus and minus, however many of them: they only differ by the sign that remains. */
     record Signed(boolean negative, Operand operand, int accumulator) implements Operand {
         @Override
-        public @Nullable Object value(MessageView view, Accumulator[] accumulators) {
-            Object value = operand.value(view, accumulators);
+        public @Nullable Object value(MessageView view, Evaluation state) {
+            Object value = operand.value(view, state);
             if (value == null) {
                 return null;
             }
             if (Promotion.of(value) == Promotion.NONE) {
                 return NO_NUMBER;
             }
-            return accumulators[accumulator].setSigned(negative, (Number) value);
+            return state.accumulator(accumulator).setSigned(negative, (Number) value);
         }
 
         @Override
@@ -86,11 +86,11 @@ sealed interface Operand extends Expression {
     /** Operators of one precedence level, applied from left to right: a sum or a product. */
     record Chain(List<Operand> operands, List<Arithmetic> operators, int accumulator) implements Operand {
         @Override
-        public @Nullable Object value(MessageView view, Accumulator[] accumulators) {
-            Accumulator result = accumulators[accumulator];
-            Object left = operands.get(0).value(view, accumulators);
+        public @Nullable Object value(MessageView view, Evaluation state) {
+            Accumulator result = state.accumulator(accumulator);
+            Object left = operands.get(0).value(view, state);
             for (int i = 0; i < operators.size() && left != null; i++) {
-                Object right = operands.get(i + 1).value(view, accumulators);
+                Object right = operands.get(i + 1).value(view, state);
                 left = right == null ? null : result.set(operators.get(i), left, right);
             }
             return left;

@@ -2,6 +2,7 @@ package io.corduroy.selector;
 
 import io.corduroy.selector.Token.Kind;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +46,10 @@ final class Parser {
     private Token token;
     private int accumulators;
     private int depth;
+    private int slots;
+    private int steps;
+    private int passes;
+    private boolean searches;
 
     Parser(String text) throws SelectorException {
         lexer = new Lexer(text);
@@ -73,6 +78,26 @@ final class Parser {
     /** How many arithmetic results an evaluation has to keep. */
     int accumulators() {
         return accumulators;
+    }
+
+    /** How many predicates an evaluation in slices has to remember. */
+    int slots() {
+        return slots;
+    }
+
+    /** Whether a LIKE has to search its text. */
+    boolean searches() {
+        return searches;
+    }
+
+    /** The tokens that an evaluation may visit. */
+    int steps() {
+        return steps;
+    }
+
+    /** How often an evaluation may go through the message's header fields and properties. */
+    int passes() {
+        return passes;
     }
 
     private Expression or() throws SelectorException {
@@ -160,7 +185,9 @@ final class Parser {
                     rightColumn,
                     "found a literal of another type than the other side, expected TRUE or FALSE on both sides");
         }
-        return new Condition.Comparison(leftOperand, relation, rightOperand);
+        Condition.Comparison comparison = new Condition.Comparison(leftOperand, relation, rightOperand);
+        boolean isPair = leftOperand instanceof Operand.Identifier && rightOperand instanceof Operand.Identifier;
+        return isPair ? new Condition.Pair(comparison, slots++) : comparison;
     }
 
     private static boolean isBoolean(Operand operand) {
@@ -191,7 +218,8 @@ final class Parser {
             strings.add(string("a string"));
         } while (accept(Kind.COMMA));
         expect(Kind.CLOSE, ", or ) after a string of IN");
-        return new Condition.In(identifier, Set.copyOf(strings));
+        steps -= 2 * strings.size(); // the list is one look-up
+        return new Condition.In(identifier, new HashSet<>(strings)); // unlike Set.copyOf, fast despite collisions
     }
 
     private Condition like(Expression left, int column) throws SelectorException {
@@ -200,7 +228,7 @@ final class Parser {
         int patternColumn = token.column();
         String pattern = string("a pattern, which is a string, after LIKE");
         if (!accept(Kind.ESCAPE)) {
-            return new Condition.Like(identifier, LikePattern.withoutEscape(pattern));
+            return like(identifier, LikePattern.withoutEscape(pattern));
         }
         int escapeColumn = token.column();
         String escape = string("a string of one character after ESCAPE");
@@ -217,7 +245,13 @@ final class Parser {
                     "found the escape character " + escape + " before something else, expected it only before %, _ or "
                             + escape);
         }
-        return new Condition.Like(identifier, compiled);
+        return like(identifier, compiled);
+    }
+
+    private Condition like(Operand identifier, LikePattern pattern) {
+        passes += pattern.costPerCharacter();
+        searches |= pattern.searches();
+        return new Condition.Like(identifier, pattern, slots++);
     }
 
     private Condition isNull(Expression left, int column) throws SelectorException {
@@ -332,6 +366,7 @@ final class Parser {
         }
         advance();
         identifiers.add(name);
+        passes++;
         return new Operand.Identifier(name);
     }
 
@@ -396,6 +431,7 @@ final class Parser {
     /** Goes to the next token and returns the one left behind. */
     private Token advance() throws SelectorException {
         Token left = token;
+        steps++;
         token = lexer.next();
         return left;
     }

@@ -3,7 +3,6 @@ package io.corduroy.selector;
 import java.util.Collections;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,23 +17,31 @@ public final class Selector {
     /** How many brackets may stand within each other. */
     public static final int MAX_DEPTH = 200;
 
-    private static final Accumulator[] NO_ACCUMULATORS = {};
+    private static final int COST_PER_STEP = 8;
 
     private final String text;
     private final Set<String> identifiers;
     private final Condition condition;
     private final int accumulatorCount;
+    private final int slotCount;
+    private final int steps;
+    private final int passes;
+    private final boolean needsState;
     private final boolean usesExtensions;
     private final @Nullable RequiredValue requiredValue;
 
-    /** The accumulators of the latest evaluation that is over: kept, so that arithmetic allocates nothing per message. */
-    private final AtomicReference<Accumulator @Nullable []> idleAccumulators = new AtomicReference<>();
+    /** The state of the latest evaluation that is over: kept, so that nothing is allocated per message. */
+    private final AtomicReference<@Nullable Evaluation> idle = new AtomicReference<>();
 
     private Selector(String text, Parser parser) throws SelectorException {
         this.text = text;
         this.condition = parser.selector();
         this.identifiers = Collections.unmodifiableSet(parser.identifiers());
         this.accumulatorCount = parser.accumulators();
+        this.slotCount = parser.slots();
+        this.steps = parser.steps();
+        this.passes = parser.passes();
+        this.needsState = accumulatorCount > 0 || parser.searches();
         this.usesExtensions = parser.usesExtensions();
         this.requiredValue = RequiredValue.of(condition);
     }
@@ -70,17 +77,30 @@ public final class Selector {
     }
 
     Truth evaluate(MessageView view) {
-        if (accumulatorCount == 0) {
-            return condition.test(view, NO_ACCUMULATORS);
+        if (!needsState) {
+            return condition.test(view, Evaluation.STATELESS);
         }
-        Accumulator[] accumulators = idleAccumulators.getAndSet(null);
-        if (accumulators == null) {
-            accumulators =
-                    Stream.generate(Accumulator::new).limit(accumulatorCount).toArray(Accumulator[]::new);
+        Evaluation state = idle.getAndSet(null);
+        if (state == null) {
+            state = new Evaluation(condition, accumulatorCount, 0);
         }
-        Truth truth = condition.test(view, accumulators);
-        idleAccumulators.setRelease(accumulators);
+        Truth truth = condition.test(view, state);
+        idle.setRelease(state);
         return truth;
+    }
+
+    /**
+     * Returns an upper bound of the work that {@link #matches} does, in units of about one byte examined.
+     *
+     * @param headerBytes the size of the message's header fields and properties
+     */
+    public long cost(int headerBytes) {
+        return (long) COST_PER_STEP * steps + (long) passes * headerBytes;
+    }
+
+    /** Starts an evaluation on one message that can be interrupted, for when the {@link #cost} is high. */
+    public Evaluation begin() {
+        return new Evaluation(condition, accumulatorCount, slotCount);
     }
 
     /**

@@ -1,11 +1,15 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.state.SelectorBudget;
 import java.util.ArrayDeque;
 
 /** Work that takes many steps and goes on over turns, so that nobody waits long for it. */
 public final class IncrementalTasks {
     /** How many steps of how many chores a turn has. */
     private static final int STEPS_PER_TURN = 4;
+
+    /** Shared by the steps of a turn. */
+    final SelectorBudget budget = new SelectorBudget();
 
     private final ArrayDeque<Chore> ready = new ArrayDeque<>();
 
@@ -30,7 +34,8 @@ public final class IncrementalTasks {
      * @return whether there is more to do at once
      */
     public boolean run() {
-        for (int i = 0; i < STEPS_PER_TURN; i++) {
+        budget.renew();
+        for (int i = 0; i < STEPS_PER_TURN && !budget.isSpent(); i++) {
             Chore next = ready.poll();
             if (next == null) {
                 return false;

@@ -5,6 +5,8 @@ import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.delivery.RangeBuilder;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
+import io.corduroy.broker.state.SelectorProgress;
+import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
@@ -40,6 +42,7 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
     private final long[] ends = new long[LaneRange.LANES];
     private final MessageRecord message = new MessageRecord();
     private final SelectorView view = new SelectorView();
+    private final SelectorProgress evaluation = new SelectorProgress();
     private @Nullable Predicate<Origin> origins;
     private long left;
     private long removed;
@@ -96,7 +99,7 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
         @Nullable RangeBuilder[] taken = new RangeBuilder[LaneRange.LANES];
         int looked = 0;
         boolean waiting = false;
-        while (looked < PER_STEP && left > 0 && !waiting) {
+        while (looked < PER_STEP && left > 0 && !waiting && !chores.budget.isSpent()) {
             int lane = oldestLane();
             if (lane < 0) {
                 break;
@@ -108,7 +111,7 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
         if (waiting) {
             return false;
         }
-        if (looked == PER_STEP && left > 0) {
+        if ((looked == PER_STEP || chores.budget.isSpent()) && left > 0) {
             return true;
         }
         outcome.onRemoved(removed);
@@ -156,8 +159,9 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
             }
             message.read(batch.record(progress.lane().recordIndexOf(sequence)), batch.baseTimestampMs());
         }
-        next[lane] = sequence + 1;
-        if (!filters || matches(progress, sequence)) {
+        Verdict verdict = filters ? test(lane, progress, sequence) : Verdict.MATCH;
+        next[lane] = verdict == Verdict.UNDECIDED ? sequence : sequence + 1;
+        if (verdict == Verdict.MATCH) {
             progress.take(sequence);
             RangeBuilder ranges = taken[lane];
             if (ranges == null) {
@@ -170,11 +174,15 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
         return true;
     }
 
-    private boolean matches(LaneProgress progress, long sequence) {
+    private Verdict test(int lane, LaneProgress progress, long sequence) {
         Origin origin = port.origin(subscription.destination(), progress.lane(), sequence, message);
-        return (selector == null
-                        || selector.matches(view.of(message, port.logId()).movedFrom(origin)))
-                && (origins == null || origins.test(origin.isElsewhere() ? origin : statedOrigin()));
+        view.of(message, port.logId()).movedFrom(origin);
+        Verdict verdict = evaluation.test(selector, lane, sequence, view, chores.budget);
+        if (verdict != Verdict.MATCH || origins == null) {
+            return verdict;
+        }
+        chores.budget.charge(view.headerBytes());
+        return origins.test(origin.isElsewhere() ? origin : statedOrigin()) ? Verdict.MATCH : Verdict.NO_MATCH;
     }
 
     /** A dead letter that was migrated or imported has not moved here, and names its origin in a property. */

@@ -4,6 +4,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
@@ -11,7 +12,6 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.frame.ServerFrame;
-import io.corduroy.selector.Selector;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +98,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
             if (sequence < 0 || !consumer.canTake()) {
                 break;
             }
-            if (left == 0) {
+            if (left == 0 || dispatcher.selectorBudget.isSpent()) {
                 signal();
                 return;
             }
@@ -147,7 +147,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         return lane == null ? -1 : lane.nextLive(next);
     }
 
-    /** Shows a message if it matches; false if its bytes have to be read first. */
+    /** Shows a message once it is known to match; false if its bytes have to be read first. */
     private boolean show(long sequence) {
         int number = lane();
         Lane lane = destination.laneIfPresent(number);
@@ -166,11 +166,12 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
             return false;
         }
         message.read(batch.record(lane.recordIndexOf(sequence)), batch.baseTimestampMs());
-        next = sequence + 1;
-        Selector selector = consumer.selector();
         Origin origin = dispatcher.port.origin(destination, lane, sequence, message);
-        if (selector == null
-                || selector.matches(view.of(message, dispatcher.port.logId()).movedFrom(origin))) {
+        view.of(message, dispatcher.port.logId()).movedFrom(origin);
+        Verdict verdict =
+                consumer.progress.test(consumer.selector(), number, sequence, view, dispatcher.selectorBudget);
+        next = verdict == Verdict.UNDECIDED ? sequence : sequence + 1;
+        if (verdict == Verdict.MATCH) {
             consumer.useCredit();
             consumer.link()
                     .send(DispatchStep.frame(

@@ -1,6 +1,7 @@
 package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
@@ -41,6 +42,7 @@ public final class Consumer implements Holder {
     private boolean closed;
     private boolean registered = true;
 
+    final SelectorProgress progress = new SelectorProgress();
     final ConsumerOrder order = new ConsumerOrder();
     final RecallState recalls = new RecallState();
     final CrashEvidence evidence = new CrashEvidence(this);

@@ -6,6 +6,8 @@ import static io.corduroy.broker.delivery.SubscriptionDelivery.PRIORITIES;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.SelectorProgress;
+import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
@@ -25,7 +27,7 @@ final class DispatchStep {
 
     enum Step {
         DELIVERED,
-        /** The consumer has passed a message. */
+        /** The consumer has passed a message, or a selector needs more steps for it. */
         LOOKED,
         /** Another consumer is behind and shall catch up, so that each message is read once. */
         YIELDED,
@@ -55,6 +57,9 @@ final class DispatchStep {
     private int otherSelectors;
 
     private boolean nonPersistentFirst;
+
+    /** Whether the selector of a consumer that has reserved the candidate needs more steps. */
+    private boolean keeperUndecided;
     /** Where the lane that is read from the disk has to be read ahead again. */
     private long readAheadAt = Long.MAX_VALUE;
 
@@ -180,8 +185,13 @@ final class DispatchStep {
 
     /** Null if the selectors accept the message, otherwise how the step ends. */
     private @Nullable Step select(Consumer consumer, LaneProgress progress, int lane, long sequence, Origin origin) {
-        if (subscription.hasUnfiltered() && !matches(subscription.selector(), origin)) {
+        Verdict verdict = subscription.hasUnfiltered()
+                ? test(subscription.selector(), consumer, lane, sequence, origin)
+                : Verdict.MATCH;
+        if (verdict == Verdict.NO_MATCH) {
             dispatcher.port.discard(subscription, lane, sequence);
+        }
+        if (verdict != Verdict.MATCH) {
             return Step.LOOKED;
         }
         if (subscription.hasUnfiltered() && expire(progress, lane, sequence)) { // only what the subscription selects
@@ -190,9 +200,13 @@ final class DispatchStep {
         if (consumer.selector() == null) {
             return null;
         }
-        if (!matches(consumer.selector(), origin)) {
+        verdict = test(consumer.selector(), consumer, lane, sequence, origin);
+        if (verdict == Verdict.NO_MATCH) {
             index.onPassed(lane, progress, sequence, view);
-            otherSelectors += scan.lookedAt(consumer, lane, sequence, other -> matches(other, origin));
+            otherSelectors +=
+                    scan.lookedAt(consumer, lane, sequence, other -> mayMatch(other, consumer, lane, sequence));
+        }
+        if (verdict != Verdict.MATCH) {
             return Step.LOOKED;
         }
         return subscription.isDurable(lane) && !marks.cover(consumer, progress, lane, sequence) ? Step.BLOCKED : null;
@@ -208,9 +222,19 @@ final class DispatchStep {
         return expired;
     }
 
-    private boolean matches(@Nullable Selector selector, Origin origin) {
-        return selector == null
-                || selector.matches(view.of(message, dispatcher.port.logId()).movedFrom(origin));
+    private Verdict test(@Nullable Selector selector, Consumer scanning, int lane, long sequence, Origin origin) {
+        if (selector == null) {
+            return Verdict.MATCH;
+        }
+        view.of(message, dispatcher.port.logId()).movedFrom(origin);
+        return scanning.progress.test(selector, lane, sequence, view, dispatcher.selectorBudget);
+    }
+
+    /** False if another consumer's selector rejects the message in view. A costly one is left to that consumer's own turn. */
+    private boolean mayMatch(Selector other, Consumer scanning, int lane, long sequence) {
+        return dispatcher.selectorBudget.isSpent()
+                || !SelectorProgress.isCheap(other, view)
+                || scanning.progress.test(other, lane, sequence, view, dispatcher.selectorBudget) == Verdict.MATCH;
     }
 
     /** Null if groups, reservations and limits let the consumer take the message, otherwise how the step ends. */
@@ -225,7 +249,15 @@ final class DispatchStep {
             delivery.onReadStarted();
             return Step.BLOCKED;
         }
-        Consumer keeper = timers.reservedFor(consumer, lane, sequence, other -> matches(other.selector(), origin));
+        keeperUndecided = false;
+        Consumer keeper = timers.reservedFor(consumer, lane, sequence, other -> {
+            Verdict verdict = test(other.selector(), consumer, lane, sequence, origin);
+            keeperUndecided = verdict == Verdict.UNDECIDED;
+            return verdict != Verdict.NO_MATCH;
+        });
+        if (keeperUndecided) {
+            return Step.LOOKED;
+        }
         if (keeper != null && group != Groups.NONE) {
             holdings.reserveGroup(group, keeper); // skipping this message alone would let the rest of its group pass it
         }

@@ -3,6 +3,7 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessage;
+import io.corduroy.broker.state.SelectorBudget;
 import io.corduroy.broker.state.Subscription;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -22,7 +23,12 @@ public final class Dispatcher {
     final DeliveryBudget budget;
     final GroupOwners groupOwners;
     final SelectorIndex.Budget indexBudget;
+    final SelectorBudget selectorBudget = new SelectorBudget();
     private final ArrayDeque<Turn> ready = new ArrayDeque<>();
+
+    /** Turns that spent the selector budget. One of them runs per round, so that they do not delay the others. */
+    private final ArrayDeque<Turn> costly = new ArrayDeque<>();
+
     private final PriorityQueue<Alarm> alarms = new PriorityQueue<>(Comparator.comparingLong(Alarm::timeMs));
     private boolean stopped;
 
@@ -105,7 +111,7 @@ public final class Dispatcher {
     }
 
     void enqueue(Turn turn) {
-        ready.add(turn);
+        (selectorBudget.isSpent() ? costly : ready).add(turn);
     }
 
     /** Signals somebody when it is a certain time; {@link Long#MAX_VALUE} is never. */
@@ -134,14 +140,16 @@ public final class Dispatcher {
         if (stopped) {
             return false;
         }
-        for (int turn = 0; turn < maxTurns; turn++) {
-            Turn next = ready.poll();
-            if (next == null) {
-                return false;
-            }
-            next.run(BUDGET);
+        Turn slow = costly.poll();
+        for (int turn = 0; turn < maxTurns && !ready.isEmpty() && !selectorBudget.isSpent(); turn++) {
+            ready.remove().run(BUDGET);
         }
-        return !ready.isEmpty();
+        selectorBudget.renew();
+        if (slow != null) {
+            slow.run(BUDGET);
+            selectorBudget.renew();
+        }
+        return !ready.isEmpty() || !costly.isEmpty();
     }
 
     /** Has a batch read that is not in memory, and those behind it, and tells when it is there. */

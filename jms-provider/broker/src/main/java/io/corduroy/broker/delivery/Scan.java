@@ -59,7 +59,7 @@ final class Scan {
     /**
      * A consumer is done with a message, and so are those at the same place whom it does not concern.
      *
-     * @param isFor whether a selector takes the message
+     * @param isFor whether a selector may take the message
      * @return how many others were at the same place
      */
     int lookedAt(Consumer consumer, int inLane, long sequence, Predicate<Selector> isFor) {

@@ -470,7 +470,8 @@ public final class SubscriptionDelivery
             }
             // An idle consumer costs no budget: with more of them than the budget, no round would ever finish.
             boolean idle = step == Step.NOTHING || step == Step.HELD_UP;
-            left = Math.max(0, left - (idle ? 0 : 1) - steps.takeExtraCost());
+            int cost = (idle ? 0 : 1) + steps.takeExtraCost();
+            left = !idle && dispatcher.selectorBudget.isSpent() ? 0 : Math.max(0, left - cost);
             if (idle) {
                 consumer.exhausted = true;
                 misses++;

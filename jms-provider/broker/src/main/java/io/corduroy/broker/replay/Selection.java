@@ -5,6 +5,9 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.record.ReplayKind;
+import io.corduroy.broker.state.SelectorBudget;
+import io.corduroy.broker.state.SelectorProgress;
+import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
@@ -30,6 +33,8 @@ final class Selection {
     private final List<Selector> selectors = new ArrayList<>();
     private final MessageRecord message = new MessageRecord();
     private final SelectorView view = new SelectorView();
+    private final SelectorProgress evaluation = new SelectorProgress();
+    private final SelectorBudget budget = new SelectorBudget();
     private long expiredCount;
 
     /** The messages chosen below a sequence. */
@@ -75,12 +80,13 @@ final class Selection {
         public void run() {
             Lane lane = progress.lane();
             int reads = 0;
+            budget.renew();
             for (; entriesLeft > 0 && rangesLeft > 0 && seek(); next++, entriesLeft--) {
                 if (!kind.isFork() && (!lane.isRetained(next) || progress.isPending(next))) {
                     continue;
                 }
                 if (!selectors.isEmpty()) {
-                    if (reads++ == READS_PER_STEP) {
+                    if (reads++ == READS_PER_STEP || budget.isSpent()) {
                         work.later(this);
                         return;
                     }
@@ -88,7 +94,12 @@ final class Selection {
                     if (batch == null) {
                         return;
                     }
-                    if (!matches(lane, batch)) {
+                    Verdict verdict = test(lane, batch);
+                    if (verdict == Verdict.UNDECIDED) {
+                        work.later(this);
+                        return;
+                    }
+                    if (verdict == Verdict.NO_MATCH) {
                         continue;
                     }
                 }
@@ -110,12 +121,15 @@ final class Selection {
             return next < end;
         }
 
-        private boolean matches(Lane lane, RecordBatch batch) {
+        private Verdict test(Lane lane, RecordBatch batch) {
             message.read(batch.record(lane.recordIndexOf(next)), batch.baseTimestampMs());
             Origin origin = work.port.origin(subscription.destination(), lane, next, message);
-            return selectors.stream()
-                    .allMatch(each ->
-                            each.matches(view.of(message, work.state.logId()).movedFrom(origin)));
+            view.of(message, work.state.logId()).movedFrom(origin);
+            Verdict verdict = Verdict.MATCH;
+            for (int i = 0; i < selectors.size() && verdict == Verdict.MATCH; i++) {
+                verdict = evaluation.test(selectors.get(i), number, next, view, budget);
+            }
+            return verdict;
         }
 
         /** An expired message would only go to the expiry queue a second time. */

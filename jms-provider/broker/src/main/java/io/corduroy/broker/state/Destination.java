@@ -12,6 +12,7 @@ import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.SubscriptionLimits;
 import io.corduroy.protocol.stream.Streams;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
@@ -315,20 +316,11 @@ public final class Destination {
     }
 
     int freeSlot() {
-        for (int slot = 0; ; slot++) {
-            if (!isSlotUsed(slot)) {
-                return slot;
-            }
-        }
-    }
-
-    private boolean isSlotUsed(int slot) {
+        BitSet used = new BitSet();
         for (Subscription each : subscriptions) {
-            if (each.slot() == slot) {
-                return true;
-            }
+            used.set(each.slot());
         }
-        return false;
+        return used.nextClearBit(0);
     }
 
     /** Adds a subscription that is concerned with what comes from now on. */

@@ -25,8 +25,12 @@ final class Lanes {
     /** Told when a message enters a destination that drops its oldest ones; the leader sets it. */
     Consumer<Destination> overflowWatcher = destination -> {};
 
+    final FanOutBudget fanOut = new FanOutBudget();
     private boolean[] wanted = new boolean[8];
     private long firstTransientSequence;
+
+    /** Whether {@link #view} shows the message that is being appended. */
+    private boolean inView;
     /** When the batch came that is being applied. */
     private long appliedMs;
 
@@ -46,6 +50,7 @@ final class Lanes {
     /** A batch is being applied: what enters lanes by it comes now. */
     void onApplying(long timeMs) {
         appliedMs = timeMs;
+        fanOut.onBatch();
     }
 
     private Lane lane(Destination destination, int number) {
@@ -204,6 +209,7 @@ final class Lanes {
             Destination topic, int lane, @Nullable Client sender, @Nullable MessageRecord message, long logId) {
         List<Subscription> subscriptions = topic.subscriptions();
         makeRoom(subscriptions.size());
+        inView = false;
         int needers = 0;
         for (int i = 0; i < subscriptions.size(); i++) {
             Subscription each = subscriptions.get(i);
@@ -225,11 +231,18 @@ final class Lanes {
         if (selector == null) {
             return true;
         }
-        if (message == null) {
-            subscription.markUnfiltered(lane);
-            return true;
+        if (message != null) {
+            if (!inView) {
+                view.of(message, logId);
+                inView = true;
+            }
+            long cost = selector.cost(view.headerBytes());
+            if (fanOut.admits(cost, subscription.isDurable(lane))) {
+                return FanOutBudget.matches(selector, view, cost);
+            }
         }
-        return selector.matches(view.of(message, logId));
+        subscription.markUnfiltered(lane);
+        return true;
     }
 
     void acknowledge(Subscription subscription, LaneRange range) {

@@ -214,6 +214,7 @@ public final class PartitionState {
 
     /** Applies a batch of the transient log: nothing but messages and pieces of them, new or relocated. */
     public void applyTransient(RecordBatch batch) {
+        lanes.fanOut.onBatch();
         for (int i = 0; i < batch.recordCount(); i++) {
             ByteBuffer record = batch.record(i);
             switch (record.hasRemaining() ? record.get(0) : 0) {
@@ -256,6 +257,9 @@ public final class PartitionState {
         level = Math.max(level, newLevel);
         if (level >= ClusterLevel.L2) {
             lanes.routes.enable();
+        }
+        if (level >= ClusterLevel.L3) {
+            lanes.fanOut.enable();
         }
     }
 

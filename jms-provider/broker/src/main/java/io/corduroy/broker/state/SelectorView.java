@@ -5,14 +5,22 @@ import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.selector.MessageView;
+import io.corduroy.selector.Selector;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** A message record as selectors see it; one view serves many messages, one after the other. */
 public final class SelectorView implements MessageView {
+    /** Stands for the header fields that are not in the encoded message. */
+    private static final int RECORD_FIELDS_BYTES = 32;
+
     private final EncodedMessage encoded = new EncodedMessage();
+    private final MessageView encodedProperties = encoded::property;
     private @Nullable MessageRecord message;
     private long logId;
+    private int encodedHeaderBytes;
     private Origin origin = Origin.HERE;
 
     /** A view of nothing yet. */
@@ -27,6 +35,7 @@ public final class SelectorView implements MessageView {
     public SelectorView of(MessageRecord newMessage, long newLogId) {
         message = newMessage;
         logId = newLogId;
+        encodedHeaderBytes = -1;
         origin = Origin.HERE;
         encoded.wrap(newMessage.message());
         return this;
@@ -38,8 +47,28 @@ public final class SelectorView implements MessageView {
         return this;
     }
 
+    /** The size of what a selector can see of the message; see {@link Selector#cost}. */
+    public int headerBytes() {
+        if (encodedHeaderBytes < 0) {
+            encodedHeaderBytes = encoded.headerBytes();
+        }
+        return RECORD_FIELDS_BYTES + origin.destination().length() + encodedHeaderBytes;
+    }
+
+    /** The values that a selector names, decoded in one pass, so that each look-up takes constant time. */
+    public MessageView decodedFor(Selector selector) {
+        Map<String, @Nullable Object> properties = encoded.properties(selector.identifiers());
+        Map<String, @Nullable Object> values = new HashMap<>();
+        selector.identifiers().forEach(identifier -> values.put(identifier, value(identifier, properties::get)));
+        return values::get;
+    }
+
     @Override
     public @Nullable Object value(String identifier) {
+        return value(identifier, encodedProperties);
+    }
+
+    private @Nullable Object value(String identifier, MessageView properties) {
         MessageRecord record = message;
         if (record == null) {
             throw new IllegalStateException("no message is selected");
@@ -56,8 +85,8 @@ public final class SelectorView implements MessageView {
                 case "JMSXGroupID" -> encoded.groupId().orElse(null);
                 case "JMSXGroupSeq" -> groupSequence();
                 case Origin.DESTINATION_PROPERTY, Origin.REASON_PROPERTY ->
-                    origin.isElsewhere() ? originValue(identifier) : encoded.property(identifier);
-                default -> encoded.property(identifier);
+                    origin.isElsewhere() ? originValue(identifier) : properties.value(identifier);
+                default -> properties.value(identifier);
             };
         } catch (MalformedMessageException e) {
             return null; // the sender's bytes are no message: they have no such value, and the consumer will be told

@@ -2,6 +2,7 @@ package io.corduroy.broker.stream;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.SelectorProgress;
 import io.corduroy.log.RecordBatch;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -24,6 +25,8 @@ final class PendingRead {
 
     @Nullable
     Selector selector;
+
+    final SelectorProgress evaluation = new SelectorProgress();
 
     boolean prefetched;
 

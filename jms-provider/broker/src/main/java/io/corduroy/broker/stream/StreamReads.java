@@ -8,6 +8,8 @@ import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Footprint;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.SelectorBudget;
+import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.protocol.ClientInstanceId;
@@ -58,6 +60,7 @@ public final class StreamReads {
     private final Map<PendingRead.Key, PendingRead> reads = new HashMap<>();
     private final Map<ClientInstanceId, Integer> requestsByClient = new HashMap<>();
     private final SelectorView view = new SelectorView();
+    private final SelectorBudget budget = new SelectorBudget();
     private int requests;
     private long nextNumber;
 
@@ -165,7 +168,8 @@ public final class StreamReads {
      */
     public boolean run(boolean leased) {
         parked.resumeDue(journal.nowMs());
-        for (int i = 0; leased && i < STEPS_PER_RUN && !ready.isEmpty(); i++) {
+        budget.renew();
+        for (int i = 0; leased && i < STEPS_PER_RUN && !budget.isSpent() && !ready.isEmpty(); i++) {
             ready.remove().run();
         }
         return leased && !ready.isEmpty();
@@ -266,6 +270,10 @@ public final class StreamReads {
         long offset = read.command.offset();
         boolean evicted = read.loaded != null && loader.cached(read.loaded.position()) == null;
         ServerFrame.Fetched response = collect(read, lane, maxBytes);
+        if (response.count() == 0 && budget.isSpent()) {
+            schedule(read); // the selector needs more steps for the first message
+            return;
+        }
         // Once only without progress: in a small cache, reading ahead can evict the awaited batch.
         if (!evicted && (response.count() > 0 || !read.prefetched)) {
             read.prefetched = true;
@@ -296,11 +304,15 @@ public final class StreamReads {
         RecordScanner scanner = scanner(read, lane);
         EntryPacker packer = new EntryPacker(maxBytes, end - offset);
         for (long limit = selector == null ? end : Math.min(end, offset + SELECTED_PER_READ);
-                offset < limit && scanner.read(offset);
+                offset < limit && !budget.isSpent() && scanner.read(offset);
                 offset++) {
-            if (selector != null && !selector.matches(view.of(scanner.message, state.logId()))) {
+            Verdict verdict = selector == null
+                    ? Verdict.MATCH
+                    : read.evaluation.test(
+                            selector, Streams.LANE, offset, view.of(scanner.message, state.logId()), budget);
+            if (verdict == Verdict.NO_MATCH) {
                 packer.skip();
-            } else if (!packer.add(scanner.message)) {
+            } else if (verdict == Verdict.UNDECIDED || !packer.add(scanner.message)) {
                 break;
             }
         }

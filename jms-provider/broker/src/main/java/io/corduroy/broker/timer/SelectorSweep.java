@@ -7,6 +7,9 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.lane.LaneProgress;
 import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.SelectorBudget;
+import io.corduroy.broker.state.SelectorProgress;
+import io.corduroy.broker.state.SelectorProgress.Verdict;
 import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
@@ -15,10 +18,9 @@ import io.corduroy.protocol.Origin;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 
 /**
- * Applies a subscription's selector to the messages that entered it unread, at a commit or after a delay, and discards
+ * Applies a subscription's selector to the messages that entered it unread, at a commit, after a delay or because of its cost, and discards
  * those that it rejects. Dispatch does the same, but only for a consumer with credit. Runs on the leader; one read is
  * under way at a time.
  */
@@ -34,6 +36,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
     private final Discards discards;
     private final MessageRecord message = new MessageRecord();
     private final SelectorView view = new SelectorView();
+    private final SelectorBudget budget = new SelectorBudget();
     private final ArrayDeque<Span> turns = new ArrayDeque<>();
     private final Map<Key, Span> spans = new HashMap<>(); // for look-ups only
     private boolean begun;
@@ -47,6 +50,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
         static final long END_OF_LANE = Long.MAX_VALUE;
 
         final Key key;
+        final SelectorProgress evaluation = new SelectorProgress();
         long next;
         long end;
 
@@ -93,7 +97,8 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
         if (!begun) {
             begin();
         }
-        for (int left = PER_RUN; left > 0 && !reading && !turns.isEmpty(); ) {
+        budget.renew();
+        for (int left = PER_RUN; left > 0 && !budget.isSpent() && !reading && !turns.isEmpty(); ) {
             Span span = turns.remove();
             left -= 1 + step(span);
             if (span.next >= span.end) {
@@ -127,7 +132,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
             span.end = progress.lane().nextSequence();
         }
         int looked = 0;
-        while (looked < PER_STEP) {
+        while (looked < PER_STEP && !budget.isSpent()) {
             long sequence = progress == null ? -1 : progress.nextAvailable(span.next);
             if (progress == null || sequence < 0 || sequence >= span.end) {
                 span.next = span.end;
@@ -140,21 +145,23 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
                 dispatcher.awaitRead(this, number, position);
                 break;
             }
-            if (!matches(subscription, progress.lane(), sequence, batch)) {
+            Verdict verdict = test(span, progress.lane(), sequence, batch);
+            if (verdict == Verdict.NO_MATCH) {
                 discards.add(number, sequence);
             }
-            span.next = sequence + 1;
+            span.next = verdict == Verdict.UNDECIDED ? sequence : sequence + 1;
             looked++;
         }
         discards.remove(subscription);
         return looked;
     }
 
-    private boolean matches(Subscription subscription, Lane lane, long sequence, RecordBatch batch) {
+    private Verdict test(Span span, Lane lane, long sequence, RecordBatch batch) {
+        Subscription subscription = span.key.subscription;
         message.read(batch.record(lane.recordIndexOf(sequence)), batch.baseTimestampMs());
         Origin origin = port.origin(subscription.destination(), lane, sequence, message);
-        return Objects.requireNonNull(subscription.selector())
-                .matches(view.of(message, port.logId()).movedFrom(origin));
+        view.of(message, port.logId()).movedFrom(origin);
+        return span.evaluation.test(subscription.selector(), span.key.lane, sequence, view, budget);
     }
 
     @Override

@@ -3,9 +3,12 @@ package io.corduroy.protocol.message;
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -189,6 +192,29 @@ public final class EncodedMessage {
      */
     public @Nullable Object property(String name) {
         return seekProperties() && reader.findNamed(name) ? reader.nextPropertyValue() : null;
+    }
+
+    /** The values of some properties, found in one pass. One that cannot be read is null or missing. */
+    public Map<String, @Nullable Object> properties(Set<String> identifiers) {
+        Map<String, @Nullable Object> found = new HashMap<>();
+        try {
+            if (seekProperties()) {
+                reader.collectNamed(identifiers, found);
+            }
+        } catch (MalformedMessageException e) {
+            // Those before the malformed bytes count, as they do for a single look-up.
+        }
+        return found;
+    }
+
+    /** The size of everything before the body; that of the whole message if it is malformed. */
+    public int headerBytes() {
+        try {
+            seekBody();
+            return reader.position() - start;
+        } catch (MalformedMessageException e) {
+            return end - start;
+        }
     }
 
     /** Whether a property is there, be it with the value null. */

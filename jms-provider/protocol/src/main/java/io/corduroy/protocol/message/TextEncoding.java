@@ -53,6 +53,13 @@ public final class TextEncoding {
         return decode(copy, 0, length);
     }
 
+    /** Puts the replacement character for lone surrogates and malformed bytes, neither of which an identifier contains. */
+    static String decodeLeniently(ByteBuffer buffer, int offset, int length) {
+        byte[] copy = new byte[length];
+        buffer.get(offset, copy);
+        return new String(copy, StandardCharsets.UTF_8);
+    }
+
     private static String decode(byte[] bytes, int offset, int length) {
         String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
         // The JDK's decoder puts the replacement character for what it does not know. It may also be meant.

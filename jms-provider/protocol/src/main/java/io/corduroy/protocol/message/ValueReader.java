@@ -1,6 +1,8 @@
 package io.corduroy.protocol.message;
 
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,6 +129,30 @@ public final class ValueReader {
             skip(ValueType.of(type));
         }
         return false;
+    }
+
+    /** Reads the first value of each of some names, in one pass. As with {@link #findNamed}, other values are not decoded. */
+    void collectNamed(Set<String> names, Map<String, @Nullable Object> found) {
+        while (at < end && found.size() < names.size()) {
+            long head = readVarint();
+            int length = checkLength(head >>> ValueType.BITS, "name");
+            int nameAt = at;
+            at += length;
+            int type = (int) head & ValueType.MASK;
+            int valueAt = at;
+            try {
+                String name = TextEncoding.decodeLeniently(buffer, nameAt, length);
+                if (names.contains(name) && !found.containsKey(name)) {
+                    found.put(name, null);
+                    namedType = type;
+                    found.put(name, nextPropertyValue());
+                }
+            } catch (MalformedMessageException e) {
+                namedType = NO_TYPE; // this property has no value, but later ones may
+            }
+            at = valueAt;
+            skip(ValueType.of(type));
+        }
     }
 
     /** The value of a property, whose name was just read. */
