@@ -215,6 +215,7 @@ public final class PartitionEngine {
         policies = new PolicyReplication(partition, config, state, journal, effects, revocations::onPolicyApplied);
         Administration administration = new Administration(
                 partition,
+                config,
                 state,
                 journal,
                 clients,

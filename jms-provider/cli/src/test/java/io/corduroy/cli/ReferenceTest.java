@@ -143,6 +143,8 @@ class ReferenceTest {
             {"Characters in a destination name", "protocol.DestinationName.MAX_NAME_LENGTH"},
             {"Characters in a selector (also limited to 65,535 bytes of UTF-8)", "selector.Selector.MAX_LENGTH"},
             {"Nesting depth of a selector", "selector.Selector.MAX_DEPTH"},
+            {"Nesting depth of a configuration file", "server.config.YamlNesting.MAX_DEPTH"},
+            {"Bytes of rows in one frame of a list", "protocol.frame.RowPages.PAGE_BYTES"},
             {"Nesting depth of an ObjectMessage", "client.message.AllocationLimits.MAX_DEPTH"},
             {"Bytes in an XA global transaction ID or branch qualifier", "protocol.BranchId.MAX_HALF_BYTES"},
             {"Prepared transactions per partition", "broker.transaction.Transactions.PREPARED_AT_MOST"},

@@ -115,7 +115,7 @@ public enum AdminArgument {
         NODES
     }
 
-    private static final Pattern NODE_LIST = Pattern.compile("[1-9][0-9]{0,4}(,[1-9][0-9]{0,4})*");
+    private static final Pattern NODE_LIST = Pattern.compile("[1-9][0-9]{0,4}(,[1-9][0-9]{0,4}){0,255}");
     private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}");
 
     private final String key;
@@ -174,7 +174,7 @@ public enum AdminArgument {
                         FILE_NAME.matcher(value).matches(),
                         value,
                         "up to 100 letters, digits, dots, dashes and underscores, not starting with a dot");
-            case NODES -> require(NODE_LIST.matcher(value).matches(), value, "node IDs, separated by commas");
+            case NODES -> require(NODE_LIST.matcher(value).matches(), value, "up to 256 node IDs, separated by commas");
             case COUNT -> require(SettingText.parseNumber(value).orElse(0) > 0, value, "a number from 1");
         }
     }

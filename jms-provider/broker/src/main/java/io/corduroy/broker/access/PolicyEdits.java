@@ -7,6 +7,7 @@ import io.corduroy.protocol.InvalidArgumentException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,7 +67,8 @@ public final class PolicyEdits {
         if (pattern.isPresent()) {
             AclPattern.check(pattern.get());
         }
-        List<Entry> grants = new ArrayList<>();
+        String principal = principal(request);
+        Set<Entry> grants = new LinkedHashSet<>();
         for (String key : request.required(AdminArgument.RIGHTS).split(",", -1)) {
             Right right = Right.named(key.strip())
                     .orElseThrow(() -> new InvalidArgumentException("unknown right \"" + key + "\"; the rights are "
@@ -77,9 +79,9 @@ public final class PolicyEdits {
             require(
                     !pattern.orElse("").equals(AclPattern.TEMPORARY) || right == Right.CREATE || right == Right.SEND,
                     "only create and send apply to temporary:*; its creator alone reads a temporary destination");
-            grants.add(new Entry(principal(request), right.key(), pattern.orElse("")));
+            grants.add(new Entry(principal, right.key(), pattern.orElse("")));
         }
-        return grants;
+        return List.copyOf(grants);
     }
 
     private static Entry assignment(AdminRequest request) throws InvalidArgumentException {

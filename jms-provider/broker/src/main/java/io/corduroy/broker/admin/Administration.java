@@ -12,6 +12,7 @@ import io.corduroy.broker.destination.Outboxes;
 import io.corduroy.broker.destination.Placement;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.replay.ReplayService;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.stream.StreamReads;
@@ -25,15 +26,42 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.RowPages;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Authorizes and dispatches administrative requests on one partition. */
 public final class Administration {
+    /** The verbs that take several turns. Each ends with {@link Asked#answer}, {@link Asked#fail} or an exception. */
+    private static final Set<AdminVerb> BUDGETED = EnumSet.of(
+            AdminVerb.QUEUE_LIST,
+            AdminVerb.TOPIC_LIST,
+            AdminVerb.SUBSCRIPTION_LIST,
+            AdminVerb.CONSUMER_LIST,
+            AdminVerb.QUEUE_STAT,
+            AdminVerb.TOPIC_STAT,
+            AdminVerb.SUBSCRIPTION_STAT,
+            AdminVerb.STREAM_OFFSETS,
+            AdminVerb.MESSAGE_PURGE,
+            AdminVerb.MESSAGE_MOVE,
+            AdminVerb.MESSAGE_RETRY,
+            AdminVerb.MESSAGE_TRACE,
+            AdminVerb.QUEUE_REWIND,
+            AdminVerb.SUBSCRIPTION_REWIND,
+            AdminVerb.QUEUE_FORK);
+
+    /** No link has a lower limit. */
+    private static final int MIN_FRAME_BYTES = 64 << 10;
+
     private final int partition;
+    private final int maxFrameBytes;
+    private final AdminBudget budget;
+    private final Listings listings;
     private final PartitionState state;
     private final Journal journal;
     private final AttachedClients clients;
@@ -53,6 +81,7 @@ public final class Administration {
 
     public Administration(
             int partition,
+            PartitionSettings config,
             PartitionState state,
             Journal journal,
             AttachedClients clients,
@@ -71,6 +100,9 @@ public final class Administration {
             ReplayService replays,
             Effects shell) {
         this.partition = partition;
+        this.maxFrameBytes = Math.max(MIN_FRAME_BYTES, config.maxMessageBytes());
+        this.budget = new AdminBudget(config.memoryBytes());
+        this.listings = new Listings(chores);
         this.state = state;
         this.journal = journal;
         this.clients = clients;
@@ -78,7 +110,7 @@ public final class Administration {
         this.tables = tables;
         this.clientTables = new ClientTables(partition, clients);
         this.transactions = transactions;
-        this.streams = new StreamTables(partition, dispatcher, reads);
+        this.streams = new StreamTables(dispatcher, reads);
         this.layouts = new LayoutChanges(state, journal, clients, placement, shell);
         this.policies = policies;
         this.replays = replays;
@@ -92,6 +124,7 @@ public final class Administration {
     }
 
     public void onAdmin(AttachedClient client, ClientFrame.Admin command) {
+        Runnable release = () -> {};
         try {
             Map<String, String> arguments = new LinkedHashMap<>(command.arguments());
             ShareAddress address = ShareAddress.takeFrom(arguments);
@@ -101,21 +134,33 @@ public final class Administration {
                 throw new Refused(ErrorCode.NOT_AUTHORIZED, denial.get());
             }
             Permissions user = client.access.permissions(state);
-            execute(new Asked(
-                    partition,
-                    client.link,
-                    command.requestId(),
-                    VerbRules.beforeFilter(user, request),
-                    address,
-                    rows -> VerbRules.filter(user, request, rows)));
+            if (BUDGETED.contains(request.verb()) && !client.instance.isInternal()) { // the node has charged its own
+                if (!budget.admit(client.info.user(), request)) {
+                    throw new Refused(ErrorCode.RESOURCE_EXHAUSTED, AdminBudget.EXHAUSTED);
+                }
+                release = () -> budget.release(client.info.user(), request);
+            }
+            execute(
+                    client.info.user(),
+                    new Asked(
+                            partition,
+                            client.link,
+                            command.requestId(),
+                            VerbRules.beforeFilter(user, request),
+                            address,
+                            rows -> VerbRules.filter(user, request, rows),
+                            new RowPages(partition, command.requestId(), client.link.protocolVersion(), maxFrameBytes),
+                            release));
         } catch (InvalidArgumentException e) {
+            release.run();
             client.link.failed(command.requestId(), ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
         } catch (Refused e) {
+            release.run();
             client.link.failed(command.requestId(), e.code, String.valueOf(e.getMessage()));
         }
     }
 
-    private void execute(Asked asked) throws Refused, InvalidArgumentException {
+    private void execute(String user, Asked asked) throws Refused, InvalidArgumentException {
         switch (asked.verb()) {
             case QUEUE_CREATE -> destinations.createDestination(asked, DestinationName.Kind.QUEUE);
             case TOPIC_CREATE -> destinations.createDestination(asked, DestinationName.Kind.TOPIC);
@@ -127,19 +172,14 @@ public final class Administration {
                 asked.answer(tables.diagnosis(destinations.destination(asked, AdminArgument.NAME), journal.nowMs()));
             case CONNECTION_LIST -> asked.answer(clientTables.connections());
             case CONNECTION_CLOSE -> closeConnection(asked);
-            case CONSUMER_LIST ->
-                asked.answer(clientTables.consumers(asked.request(), asked.pattern(), journal.nowMs()));
+            case CONSUMER_LIST -> listings.add(user, asked, clientTables.consumers(asked.request(), journal::nowMs));
             case QUEUE_DELETE, TOPIC_DELETE -> destinations.delete(asked);
-            case QUEUE_LIST, TOPIC_LIST -> destinations.listDestinations(asked);
+            case QUEUE_LIST, TOPIC_LIST -> listings.add(user, asked, destinations.list(asked));
             case QUEUE_STAT, TOPIC_STAT -> destinations.statDestination(asked);
             case TOPIC_LAYOUT -> asked.answer(layouts.rows(asked.request().text(AdminArgument.NAME)));
             case STREAM_OFFSETS, STREAM_LAG ->
-                streams.respond(
-                        asked.request(),
-                        destinations.destination(asked, AdminArgument.NAME),
-                        asked.link(),
-                        asked.requestId());
-            case SUBSCRIPTION_LIST -> subscriptions.listSubscriptions(asked);
+                streams.respond(asked, destinations.destination(asked, AdminArgument.NAME));
+            case SUBSCRIPTION_LIST -> listings.add(user, asked, subscriptions.list(asked));
             case SUBSCRIPTION_CREATE -> subscriptions.createSubscription(asked);
             case SUBSCRIPTION_DELETE -> subscriptions.deleteSubscription(asked);
             case SUBSCRIPTION_STAT -> subscriptions.statSubscription(asked);

@@ -1,12 +1,14 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.access.VerbRules;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.replay.Response;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
-import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.frame.RowPages;
+import io.corduroy.protocol.routing.NamePattern;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.util.HashSet;
@@ -16,7 +18,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** An authorized request to a partition: its common arguments, and where the response goes. */
@@ -26,17 +27,26 @@ record Asked(
         long requestId,
         AdminRequest request,
         ShareAddress address,
-        UnaryOperator<List<Map<String, String>>> filter) {
+        UnaryOperator<List<Map<String, String>>> filter,
+        RowPages pages,
+        Runnable onEnded) {
     AdminVerb verb() {
         return request.verb();
     }
 
     Response response() {
-        return new Response(verb(), this::answer, (code, text) -> link.failed(requestId, code, text));
+        return new Response(verb(), this::answer, this::fail);
     }
 
     void answer(List<Map<String, String>> rows) {
-        link.send(new ServerFrame.Rows(partition, requestId, filter.apply(rows)));
+        onEnded.run();
+        pages.frames(filter.apply(rows), VerbRules.isReadOnly(verb()) && !link.isWritable())
+                .forEach(link::send);
+    }
+
+    void fail(ErrorCode code, String text) {
+        onEnded.run();
+        link.failed(requestId, code, text);
     }
 
     /** The shares of a destination or subscription count as one row. */
@@ -52,13 +62,8 @@ record Asked(
         return request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
     }
 
-    Pattern pattern() {
-        String glob = request.text(AdminArgument.PATTERN).orElse("*");
-        StringBuilder regex = new StringBuilder();
-        for (String literal : glob.split("\\*", -1)) {
-            regex.append(regex.isEmpty() ? "" : ".*").append(Pattern.quote(literal));
-        }
-        return Pattern.compile(regex.toString(), Pattern.DOTALL);
+    NamePattern pattern() {
+        return NamePattern.of(request.text(AdminArgument.PATTERN).orElse("*"));
     }
 
     @Nullable

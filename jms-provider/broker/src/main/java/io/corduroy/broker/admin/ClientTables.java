@@ -14,7 +14,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** The connections and consumers of one partition, as rows for administrators. */
@@ -57,21 +58,43 @@ record ClientTables(int partition, AttachedClients clients) {
                 .toList();
     }
 
-    List<Map<String, String>> consumers(AdminRequest request, Pattern names, long nowMs) {
-        List<Map<String, String>> rows = new ArrayList<>();
-        for (AttachedClient client : selected(request)) {
-            for (Consumer consumer : consumersOf(client)) {
-                Destination destination = consumer.destination();
-                if (destination != null
-                        && names.matcher(destination.name().name()).matches()) {
-                    rows.add(consumer(client, consumer, destination, nowMs));
+    /** A consumer and what it belongs to. */
+    record Listed(AttachedClient client, Consumer consumer, Destination destination) {}
+
+    Listing.Source<Listed> consumers(AdminRequest request, LongSupplier nowMs) {
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(java.util.function.Consumer<Listed> action) {
+                for (AttachedClient client : selected(request)) {
+                    for (Consumer consumer : consumersOf(client)) {
+                        Destination destination = consumer.destination();
+                        if (destination != null) {
+                            action.accept(new Listed(client, consumer, destination));
+                        }
+                    }
                 }
             }
-        }
-        return rows.stream()
-                .sorted(Comparator.comparing(row -> row.getOrDefault(AdminColumn.NAME.key(), "")))
-                .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
-                .toList();
+
+            @Override
+            public String name(Listed item) {
+                return item.destination().name().name();
+            }
+
+            @Override
+            public Comparator<Listed> order() {
+                return Comparator.comparing(this::name);
+            }
+
+            @Override
+            public Object identity(Listed item) {
+                return item.consumer();
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Listed item) {
+                return Optional.of(consumer(item.client(), item.consumer(), item.destination(), nowMs.getAsLong()));
+            }
+        };
     }
 
     private Map<String, String> consumer(

@@ -24,13 +24,12 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.routing.TopicPattern;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 
 /** Finds, creates, alters, deletes and lists the queues and topics of one partition. */
 final class DestinationVerbs {
@@ -288,24 +287,42 @@ final class DestinationVerbs {
         return found;
     }
 
-    void listDestinations(Asked asked) {
+    Listing.Source<Destination> list(Asked asked) {
         boolean queues = isOfQueues(asked.verb());
-        List<Destination> found = new ArrayList<>();
-        Pattern pattern = asked.pattern();
-        state.destinations().forEach(each -> {
-            boolean hidden = each.name().isOutbox() && each.waitingCount() == 0;
-            if (!hidden
-                    && each.isQueue() == queues
-                    && pattern.matcher(each.name().name()).matches()) {
-                found.add(each);
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(Consumer<Destination> action) {
+                state.destinations().forEach(each -> {
+                    boolean hidden = each.name().isOutbox() && each.waitingCount() == 0;
+                    if (!hidden && each.isQueue() == queues) {
+                        action.accept(each);
+                    }
+                });
             }
-        });
-        List<Map<String, String>> rows = found.stream()
-                .sorted(Comparator.comparing(each -> each.name().name()))
-                .takeWhile(asked.withinLimit(each -> each.name().withShare(0)))
-                .map(each -> tables.destination(asked.verb(), each, OldestMessageSearch.NONE, journal.nowMs()))
-                .toList();
-        asked.answer(rows);
+
+            @Override
+            public String name(Destination item) {
+                return item.name().name();
+            }
+
+            @Override
+            public Comparator<Destination> order() {
+                return Comparator.comparing(this::name);
+            }
+
+            @Override
+            public Object identity(Destination item) {
+                return item.name().withShare(0);
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Destination item) {
+                return item.isDeleted()
+                        ? Optional.empty()
+                        : Optional.of(
+                                tables.destination(asked.verb(), item, OldestMessageSearch.NONE, journal.nowMs()));
+            }
+        };
     }
 
     void statDestination(Asked asked) throws Refused {

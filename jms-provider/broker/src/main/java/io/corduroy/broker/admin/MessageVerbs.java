@@ -120,7 +120,7 @@ final class MessageVerbs {
                 count -> outboxes.whenForwarded(
                         to,
                         stuck -> stuck.ifPresentOrElse(
-                                why -> asked.link().failed(asked.requestId(), ErrorCode.RESOURCE_EXHAUSTED, why),
+                                why -> asked.fail(ErrorCode.RESOURCE_EXHAUSTED, why),
                                 () -> answerAffected(asked, count))),
                 new MessageRemoval.Removal() {
                     @Override

@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Subscription;
@@ -10,7 +9,6 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
-import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.protocol.stream.Streams;
 import java.util.EnumMap;
@@ -19,30 +17,27 @@ import java.util.Map;
 
 /** The offsets of a stream partition, and the lag of its subscriptions. */
 final class StreamTables {
-    private final int partition;
+
     private final Dispatcher dispatcher;
     private final StreamReads reads;
 
-    StreamTables(int partition, Dispatcher dispatcher, StreamReads reads) {
-        this.partition = partition;
+    StreamTables(Dispatcher dispatcher, StreamReads reads) {
+
         this.dispatcher = dispatcher;
         this.reads = reads;
     }
 
     /** Responds to {@link AdminVerb#STREAM_OFFSETS} or {@link AdminVerb#STREAM_LAG}. */
-    void respond(AdminRequest request, Destination stream, AttachedClient.LinkSide link, long requestId)
-            throws InvalidArgumentException {
+    void respond(Asked asked, Destination stream) throws InvalidArgumentException {
+        AdminRequest request = asked.request();
         if (!stream.settings().stream()) {
             throw new InvalidArgumentException(StreamReads.notAStream(stream));
         }
         if (request.verb() == AdminVerb.STREAM_LAG) {
-            link.send(new ServerFrame.Rows(
-                    partition,
-                    requestId,
-                    stream.subscriptions().stream()
-                            .filter(Subscription::isDurable)
-                            .map(this::lag)
-                            .toList()));
+            asked.answer(stream.subscriptions().stream()
+                    .filter(Subscription::isDurable)
+                    .map(this::lag)
+                    .toList());
             return;
         }
         StreamStart at = StreamStart.parse(request.text(AdminArgument.AT).orElse("latest"));
@@ -52,7 +47,7 @@ final class StreamTables {
             if (request.text(AdminArgument.AT).isPresent()) {
                 cells.put(AdminColumn.OFFSET, Long.toString(offset == Streams.NOT_FOUND ? stream.endOffset() : offset));
             }
-            link.send(new ServerFrame.Rows(partition, requestId, List.of(AdminTables.row(request.verb(), cells))));
+            asked.answer(List.of(AdminTables.row(request.verb(), cells)));
         });
     }
 

@@ -13,11 +13,11 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Finds, creates, deletes and lists the subscriptions of one partition. */
 final class SubscriptionVerbs {
@@ -43,32 +43,58 @@ final class SubscriptionVerbs {
         this.destinations = destinations;
     }
 
-    void listSubscriptions(Asked asked) {
-        Pattern pattern = asked.pattern();
-        String topic = asked.request().text(AdminArgument.TOPIC).orElse("");
-        List<Subscription> found = new ArrayList<>();
-        state.subscriptions().forEach(each -> {
-            boolean ofTopic = !each.destination().isQueue()
-                    && (topic.isEmpty()
-                            || topic.equals(each.destination().name().name()));
-            // An unnamed subscription cannot be recognized across shares, so share 0 stands for it.
-            boolean listed = asked.address().given()
-                    ? asked.address().matches(each.destination())
-                    : !each.spec().name().isEmpty() || each.destination().name().share() == 0;
-            if (ofTopic && listed && pattern.matcher(each.spec().name()).matches()) {
-                found.add(each);
+    Listing.Source<Subscription> list(Asked asked) {
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(Consumer<Subscription> action) {
+                String topic = asked.request().text(AdminArgument.TOPIC).orElse("");
+                state.subscriptions().forEach(each -> {
+                    if (isListed(each, topic, asked.address())) {
+                        action.accept(each);
+                    }
+                });
             }
-        });
-        Comparator<Subscription> byTopic =
-                Comparator.comparing(each -> each.destination().name().name());
-        List<Map<String, String>> rows = found.stream()
-                .sorted(byTopic.thenComparing(each -> each.spec().name()))
-                .takeWhile(asked.withinLimit(each -> each.spec().name().isEmpty() ? each : each.spec()))
-                .map(each -> asked.address().given() && asked.link().isInternal()
-                        ? tables.subscriptionToCopy(each, journal.nowMs())
-                        : tables.subscription(asked.verb(), each, OldestMessageSearch.NONE, journal.nowMs()))
-                .toList();
-        asked.answer(rows);
+
+            @Override
+            public String name(Subscription item) {
+                return item.spec().name();
+            }
+
+            @Override
+            public Comparator<Subscription> order() {
+                return Comparator.comparing(
+                                (Subscription each) -> each.destination().name().name())
+                        .thenComparing(this::name);
+            }
+
+            @Override
+            public Object identity(Subscription item) {
+                return name(item).isEmpty() ? item : item.spec();
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Subscription item) {
+                if (item.isDeleted()) {
+                    return Optional.empty();
+                }
+                return Optional.of(
+                        asked.address().given() && asked.link().isInternal()
+                                ? tables.subscriptionToCopy(item, journal.nowMs())
+                                : tables.subscription(asked.verb(), item, OldestMessageSearch.NONE, journal.nowMs()));
+            }
+        };
+    }
+
+    private static boolean isListed(Subscription subscription, String topic, ShareAddress address) {
+        Destination destination = subscription.destination();
+        if (destination.isQueue()
+                || !(topic.isEmpty() || topic.equals(destination.name().name()))) {
+            return false;
+        }
+        // An unnamed subscription cannot be recognized across shares, so share 0 stands for it.
+        return address.given()
+                ? address.matches(destination)
+                : !subscription.spec().name().isEmpty() || destination.name().share() == 0;
     }
 
     private static SubscriptionSpec spec(Asked asked) {

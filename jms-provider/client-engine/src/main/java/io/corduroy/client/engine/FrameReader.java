@@ -248,6 +248,11 @@ final class FrameReader implements ServerFrame.Handler {
     }
 
     @Override
+    public void onMoreRows(ServerFrame.MoreRows frame) {
+        wire.onMoreRows(frame);
+    }
+
+    @Override
     public void onGroupReply(ServerFrame.GroupReply frame) {
         wire.onAnswer(frame.requestId(), frame);
     }

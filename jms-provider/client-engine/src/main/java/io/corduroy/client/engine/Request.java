@@ -2,6 +2,9 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.frame.ClientFrame.Command;
 import io.corduroy.protocol.frame.ServerFrame;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -34,6 +37,7 @@ final class Request {
     private final LongFunction<Command> frame;
     private final Consumer<ServerFrame> answered;
     private final Consumer<Failure> failed;
+    private List<Map<String, String>> earlierRows = List.of();
     private boolean sentBefore;
     private boolean moot;
 
@@ -74,11 +78,22 @@ final class Request {
 
     Command frame(long requestId) {
         sentBefore = true;
+        earlierRows = List.of();
         return frame.apply(requestId);
     }
 
+    void onMoreRows(List<Map<String, String>> page) {
+        earlierRows = earlierRows.isEmpty() ? new ArrayList<>() : earlierRows;
+        earlierRows.addAll(page);
+    }
+
     void onAnswer(ServerFrame answer) {
-        answered.accept(answer);
+        if (!earlierRows.isEmpty() && answer instanceof ServerFrame.Rows last) {
+            onMoreRows(last.rows());
+            answered.accept(new ServerFrame.Rows(last.partition(), last.requestId(), earlierRows));
+        } else {
+            answered.accept(answer);
+        }
     }
 
     void onFailed(Failure failure) {

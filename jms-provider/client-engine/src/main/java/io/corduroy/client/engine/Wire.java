@@ -126,6 +126,10 @@ final class Wire {
         all.forEach(request -> request.onFailed(failure));
     }
 
+    void onMoreRows(ServerFrame.MoreRows page) {
+        underWay(page.partition()).find(page.requestId()).ifPresent(request -> request.onMoreRows(page.rows()));
+    }
+
     /** Hands an answer to its request. */
     void onAnswer(long requestId, ServerFrame answer) {
         underWay(answer.partition()).remove(requestId).ifPresent(request -> request.onAnswer(answer));

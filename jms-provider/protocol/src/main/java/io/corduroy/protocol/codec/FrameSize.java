@@ -78,6 +78,10 @@ final class FrameSize {
         if (frame instanceof ServerFrame.Branches branches) {
             return clamp(FIXED_BYTES + (long) BRANCH_BYTES * branches.branches().size());
         }
+        if (frame instanceof ServerFrame.MoreRows page) {
+            return clamp(FIXED_BYTES
+                    + page.rows().stream().mapToLong(FrameSize::sizeOf).sum());
+        }
         if (frame instanceof ServerFrame.Rows rows) {
             return clamp(FIXED_BYTES
                     + rows.rows().stream().mapToLong(FrameSize::sizeOf).sum());

@@ -59,6 +59,7 @@ enum FrameType {
     PIECE(77, Sender.SERVER, ServerFrameReader::piece),
     CONSUMER_CLOSED(78, Sender.SERVER, ServerFrameReader::consumerClosed),
     ROWS(79, Sender.SERVER, ServerFrameReader::rows),
+    MORE_ROWS(110, Sender.SERVER, ServerFrameReader::moreRows),
     RECALL(80, Sender.SERVER, ServerFrameReader::recall),
     BRANCH_DECIDED(81, Sender.SERVER, ServerFrameReader::branchDecided),
     BRANCHES(82, Sender.SERVER, ServerFrameReader::branches),

@@ -194,6 +194,10 @@ final class ServerFrameReader {
         return new ServerFrame.Rows(in.number("partition"), in.longNumber("requestId"), in.rows());
     }
 
+    static ServerFrame.MoreRows moreRows(FieldReader in) throws MalformedFrameException {
+        return new ServerFrame.MoreRows(in.number("partition"), in.longNumber("requestId"), in.rows());
+    }
+
     static ServerFrame appended(FieldReader in) throws MalformedFrameException {
         return new ServerFrame.Appended(
                 in.number("partition"),

@@ -175,6 +175,11 @@ final class ServerFrameWriter implements ServerFrame.Handler {
     }
 
     @Override
+    public void onMoreRows(ServerFrame.MoreRows frame) {
+        request(frame.partition(), frame.requestId()).rows(frame.rows());
+    }
+
+    @Override
     public void onDestinationDeleted(ServerFrame.DestinationDeleted frame) {
         out.number("partition", frame.partition())
                 .number("destinationId", frame.destinationId())

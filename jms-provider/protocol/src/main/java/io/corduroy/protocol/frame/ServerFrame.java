@@ -61,6 +61,8 @@ public sealed interface ServerFrame extends Frame {
 
         void onRows(Rows frame);
 
+        default void onMoreRows(MoreRows frame) {}
+
         void onRecall(Recall frame);
 
         default void onDestinationDeleted(DestinationDeleted frame) {}
@@ -568,6 +570,19 @@ public sealed interface ServerFrame extends Frame {
         @Override
         public void dispatch(Handler handler) {
             handler.onRows(this);
+        }
+    }
+
+    /** A page of a long table, from version 3. Further pages follow; the last one is a {@link Rows}. */
+    record MoreRows(int partition, long requestId, List<Map<String, String>> rows) implements ServerFrame {
+        @Override
+        public int typeNumber() {
+            return 110;
+        }
+
+        @Override
+        public void dispatch(Handler handler) {
+            handler.onMoreRows(this);
         }
     }
 

@@ -166,6 +166,7 @@ final class SampleFrames {
                                 new ServerFrame.BranchEntry(
                                         new BranchId(-7, new byte[] {1}, new byte[0]),
                                         BranchState.HEURISTICALLY_COMMITTED))),
+                new ServerFrame.MoreRows(1, 215, List.of(row, Map.of("depth", ""))),
                 new ServerFrame.Rows(1, 215, List.of(row, Map.of("depth", ""))));
     }
 }

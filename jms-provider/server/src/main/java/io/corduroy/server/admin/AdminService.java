@@ -26,6 +26,8 @@ public final class AdminService implements AdminEndpoint {
     private final InternalClients clients;
     private final PolicySource policies;
     private final NodeQueries nodeQueries;
+    private final AdminAdmission admission =
+            new AdminAdmission(Runtime.getRuntime().maxMemory());
     private volatile AdminAuthorizer authorizer = AdminAuthorizer.ALLOW_ALL;
 
     /** A service that enforces the access policy. */
@@ -58,6 +60,11 @@ public final class AdminService implements AdminEndpoint {
 
     /** Authorizes a request and carries it out. The completion runs on an event loop and must not block. */
     public void execute(
+            AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
+        admission.run(caller.user(), request, completion, admitted -> authorizeAndRun(caller, request, admitted));
+    }
+
+    private void authorizeAndRun(
             AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         if (!authorizer.permits(caller, request)) {
             completion.onFailed(new Failure(

@@ -12,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
 /**
@@ -23,6 +24,10 @@ public final class BlockingClient implements AutoCloseable {
     private final InternalClient client;
     private final boolean available;
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>(); // bounded by the browser's credit
+    private final AtomicLong bufferedBytes = new AtomicLong();
+    private volatile long maxBufferedBytes = Long.MAX_VALUE;
+    private volatile Runnable onBuffered = () -> {};
+    private boolean overflowed; // on the loop only
 
     /** A browsed message, a failure, or with neither the end of the browse. */
     public record Event(Optional<Delivery> delivery, Optional<Failure> failure) {}
@@ -31,10 +36,41 @@ public final class BlockingClient implements AutoCloseable {
         this.loop = loop;
         this.client = client;
         this.available = available;
-        client.consume(
-                delivery -> events.add(new Event(Optional.of(delivery), Optional.empty())),
-                failure -> events.add(new Event(Optional.empty(), Optional.of(failure))));
+        client.consume(this::buffer, failure -> events.add(new Event(Optional.empty(), Optional.of(failure))));
         client.whenBrowsed(() -> events.add(new Event(Optional.empty(), Optional.empty())));
+    }
+
+    /**
+     * Makes the browse fail when the messages that wait for {@link #poll} exceed a size.
+     *
+     * @param listener runs on the engine's loop after each message
+     */
+    public void limitBuffer(long maxBytes, Runnable listener) {
+        maxBufferedBytes = maxBytes;
+        onBuffered = listener;
+    }
+
+    /** The size of the messages that wait for {@link #poll}. */
+    public long bufferedBytes() {
+        return bufferedBytes.get();
+    }
+
+    private void buffer(Delivery delivery) {
+        if (overflowed) {
+            return;
+        }
+        overflowed = bufferedBytes.get() + delivery.sizeBytes() > maxBufferedBytes;
+        if (overflowed) {
+            String text = "one message from each partition of this destination exceeds the " + maxBufferedBytes
+                    + " bytes that browsing may use; use \"corduroy message peek\", or raise the heap";
+            events.add(new Event(
+                    Optional.empty(),
+                    Optional.of(new Failure(Failure.Kind.REFUSED, ErrorCode.RESOURCE_EXHAUSTED, text))));
+        } else {
+            bufferedBytes.addAndGet(delivery.sizeBytes());
+            events.add(new Event(Optional.of(delivery), Optional.empty()));
+            onBuffered.run();
+        }
     }
 
     /** Runs a request on the engine's loop, connecting first if necessary. */
@@ -56,11 +92,14 @@ public final class BlockingClient implements AutoCloseable {
 
     /** Waits for the browser's next event; empty on timeout. */
     public Optional<Event> poll(long timeoutMs) throws InterruptedException {
-        return Optional.ofNullable(events.poll(timeoutMs, TimeUnit.MILLISECONDS));
+        Optional<Event> event = Optional.ofNullable(events.poll(timeoutMs, TimeUnit.MILLISECONDS));
+        event.flatMap(Event::delivery).ifPresent(delivery -> bufferedBytes.addAndGet(-delivery.sizeBytes()));
+        return event;
     }
 
     @Override
     public void close() {
+        events.clear(); // timers of the engine refer to this client for a while
         try {
             loop.execute(client::end);
         } catch (RejectedExecutionException e) {

@@ -1,5 +1,6 @@
 package io.corduroy.server.link;
 
+import io.corduroy.broker.access.VerbRules;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminRequest;
@@ -8,6 +9,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.Frame;
+import io.corduroy.protocol.frame.RowPages;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.server.partition.ClientLogin;
 import io.corduroy.transport.FrameCodec;
@@ -27,7 +29,7 @@ record AdminFrames(AdminEndpoint endpoint, FrameCodec<Frame> codec, ClientLogin 
         if (query.isPresent()) {
             query.get().answer(asked.arguments()).whenComplete((rows, failure) -> {
                 if (failure == null) {
-                    answer(asked, rows);
+                    answer(asked, rows, true);
                 } else {
                     refuse(asked, ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(failure.getMessage()));
                 }
@@ -42,7 +44,7 @@ record AdminFrames(AdminEndpoint endpoint, FrameCodec<Frame> codec, ClientLogin 
                         client,
                         request,
                         Completion.of(
-                                rows -> answer(asked, rows),
+                                rows -> answer(asked, rows, VerbRules.isReadOnly(request.verb())),
                                 failure -> refuse(
                                         asked,
                                         failure.kind() == Failure.Kind.REFUSED ? failure.code() : ErrorCode.NOT_LEADER,
@@ -58,13 +60,10 @@ record AdminFrames(AdminEndpoint endpoint, FrameCodec<Frame> codec, ClientLogin 
         return true;
     }
 
-    private void answer(ClientFrame.Admin asked, List<Map<String, String>> rows) {
-        ServerFrame.Rows answer = new ServerFrame.Rows(0, asked.requestId(), rows);
-        if (3L * codec.sizeOf(answer) > codec.maxFrameBytes() && asked.verb().endsWith(".list")) { // 3 bytes per char
-            refuse(asked, ErrorCode.MESSAGE_TOO_LARGE, "the list does not fit into one frame; request it by partition");
-        } else {
-            link.send(answer);
-        }
+    private void answer(ClientFrame.Admin asked, List<Map<String, String>> rows, boolean readOnly) {
+        new RowPages(0, asked.requestId(), client.protocolVersion(), codec.maxFrameBytes())
+                .frames(rows, readOnly && !link.isWritable())
+                .forEach(link::send);
     }
 
     private void refuse(ClientFrame.Admin asked, ErrorCode code, String text) {

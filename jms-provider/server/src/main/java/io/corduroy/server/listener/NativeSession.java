@@ -52,6 +52,7 @@ public final class NativeSession {
     private final Consumer<String> whenEnded;
     private final ArrayDeque<ClientFrame> outgoing = new ArrayDeque<>();
     private final Map<Long, Pending> pending = new LinkedHashMap<>();
+    private final Map<Long, List<Map<String, String>>> earlierRows = new HashMap<>();
     private final Map<Integer, Attachment> attachments = new HashMap<>();
     private final CompletableFuture<ServerFrame.Welcome> welcome = new CompletableFuture<>();
     private MetadataImage image = new MetadataImage(0, List.of());
@@ -200,9 +201,16 @@ public final class NativeSession {
         if (ended) {
             return;
         }
+        if (frame instanceof ServerFrame.MoreRows page) {
+            earlierRows
+                    .computeIfAbsent(page.requestId(), any -> new ArrayList<>())
+                    .addAll(page.rows());
+            return;
+        }
         Pending request = pending.remove(frame.requestId());
+        ServerFrame whole = withEarlierRows(frame);
         if (request != null) {
-            request.response().complete(frame);
+            request.response().complete(whole);
         } else if (frame instanceof ServerFrame.Welcome accepted) {
             image = accepted.image();
             welcome.complete(accepted);
@@ -216,6 +224,15 @@ public final class NativeSession {
                 onAttachResponse(attachment, frame);
             }
         }
+    }
+
+    private ServerFrame withEarlierRows(ServerFrame frame) {
+        List<Map<String, String>> rows = earlierRows.isEmpty() ? null : earlierRows.remove(frame.requestId());
+        if (rows == null || !(frame instanceof ServerFrame.Rows last)) {
+            return frame;
+        }
+        rows.addAll(last.rows());
+        return new ServerFrame.Rows(last.partition(), last.requestId(), rows);
     }
 
     /** An Attach also fails after it has succeeded, when the node stops leading the partition. */

@@ -1,0 +1,53 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.state.Footprint;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The memory of administrative requests that are not yet answered. A user gets at most half of what the others leave. */
+public final class AdminBudget {
+    /** The error text for a request that is not admitted. */
+    public static final String EXHAUSTED =
+            "too many administrative requests are running; wait for them to finish, or raise the heap";
+
+    /** The budget is this part of the memory. */
+    private static final int MEMORY_PART = 16;
+
+    private static final int REQUEST_BYTES = 4 << 10;
+
+    private final long limitBytes;
+    private final Map<String, Long> bytesByUser = new HashMap<>(); // for look-ups only
+    private long usedBytes;
+
+    /** A budget for a partition's or a node's memory. */
+    public AdminBudget(long memoryBytes) {
+        this.limitBytes = memoryBytes / MEMORY_PART;
+    }
+
+    /** Charges a request if there is room; {@link #release} must follow then. */
+    public boolean admit(String user, AdminRequest request) {
+        if (bytesByUser.getOrDefault(user, 0L) >= limitBytes - usedBytes) {
+            return false;
+        }
+        usedBytes += bytesOf(request);
+        bytesByUser.merge(user, bytesOf(request), Long::sum);
+        return true;
+    }
+
+    /** An admitted request is answered. */
+    public void release(String user, AdminRequest request) {
+        long bytes = bytesOf(request);
+        usedBytes -= bytes;
+        bytesByUser.computeIfPresent(user, (same, held) -> held == bytes ? null : held - bytes);
+    }
+
+    private static long bytesOf(AdminRequest request) {
+        return REQUEST_BYTES
+                + Footprint.selectorBytes(request.text(AdminArgument.SELECTOR).orElse(""))
+                + request.arguments().values().stream()
+                        .mapToLong(value -> 2L * value.length())
+                        .sum();
+    }
+}

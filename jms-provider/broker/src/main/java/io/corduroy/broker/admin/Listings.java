@@ -1,0 +1,42 @@
+package io.corduroy.broker.admin;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the lists of a partition one at a time, so that it holds the rows of only one. */
+final class Listings implements IncrementalTasks.Chore {
+    private final IncrementalTasks chores;
+    private final FairQueue<Supplier<Listing<?>>> waiting = new FairQueue<>();
+    private @Nullable Listing<?> current;
+    private boolean scheduled;
+
+    Listings(IncrementalTasks chores) {
+        this.chores = chores;
+    }
+
+    /** The first step of a turn's first list runs at once, so a short list is answered in the order of the requests. */
+    <T> void add(String user, Asked asked, Listing.Source<T> source) {
+        waiting.add(user, () -> new Listing<>(asked, source));
+        if (!scheduled) {
+            scheduled = true;
+            chores.add(this);
+            advance();
+        }
+    }
+
+    @Override
+    public boolean step() {
+        advance();
+        scheduled = current != null || !waiting.isEmpty();
+        return scheduled;
+    }
+
+    private void advance() {
+        if (current == null && !waiting.isEmpty()) {
+            current = waiting.remove().get();
+        }
+        if (current != null && !current.step()) {
+            current = null;
+        }
+    }
+}
