@@ -1,5 +1,6 @@
 package io.corduroy.http;
 
+import io.corduroy.broker.state.Footprint;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
@@ -22,20 +23,25 @@ import java.util.concurrent.TimeUnit;
 final class BrowseCursor implements AutoCloseable {
     private static final int SESSION = 1;
     private static final int CONSUMER = 1;
-    private static final int PREFETCH = 32;
+
+    /** A browser's first credit is spent before the size of the messages is known. Reads of a stream are limited in bytes. */
+    private static final int PREFETCH = 1;
+
+    private static final int STREAM_PREFETCH = 32;
     private static final int PREFETCH_BYTES = 256 << 10;
 
-    /** A page ends early at either limit, for example while a selector scans a long backlog. */
+    /** A page ends early at any of these limits, for example while a selector scans a long backlog. */
     private static final long PAGE_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int PAGE_BYTES = 4 << 20;
+    private static final int PAGE_JSON_BYTES = 2 << 20;
 
     /** Holds the first chunk of a compressed body. */
     private static final int START_BYTES = (1 << 20) + 64;
 
     private final BlockingClient client;
     private final Query query;
-    private Optional<Delivery> next = Optional.empty();
+    private volatile Optional<Delivery> next = Optional.empty();
     private boolean open;
     private boolean atEnd;
 
@@ -55,14 +61,24 @@ final class BrowseCursor implements AutoCloseable {
         long deadlineNs = System.nanoTime() + PAGE_NS;
         List<Map<String, Object>> rows = new ArrayList<>();
         long bytes = 0;
-        while (lookAhead(deadlineNs) && rows.size() < count && bytes < PAGE_BYTES) {
+        long jsonBytes = 0;
+        while (lookAhead(deadlineNs) && rows.size() < count && bytes < PAGE_BYTES && jsonBytes < PAGE_JSON_BYTES) {
             Delivery delivery = next.orElseThrow();
             next = Optional.empty();
             bytes += delivery.sizeBytes();
-            bodyStart(delivery).ifPresent(piece -> rows.add(MessageView.of(delivery, piece)));
+            Optional<Map<String, Object>> row = bodyStart(delivery).map(piece -> MessageView.of(delivery, piece));
+            row.ifPresent(rows::add);
+            jsonBytes += row.map(Json::sizeOf).orElse(0L);
             client.<Nothing>submit((engine, done) -> engine.taken(CONSUMER, 1), Completion.ignored());
         }
         return rows;
+    }
+
+    /** What it has read ahead, and its selector. Any thread. */
+    long heldBytes() {
+        return client.bufferedBytes()
+                + next.map(Delivery::sizeBytes).orElse(0)
+                + Footprint.selectorBytes(query.selector());
     }
 
     boolean isAtEnd() {
@@ -82,7 +98,7 @@ final class BrowseCursor implements AutoCloseable {
                 queue && !query.retained()
                         ? ClientFrame.OpenConsumer.Mode.BROWSE
                         : ClientFrame.OpenConsumer.Mode.BROWSE_RETAINED,
-                PREFETCH,
+                query.streamOptions().isEmpty() ? PREFETCH : STREAM_PREFETCH,
                 PREFETCH_BYTES,
                 query.streamOptions());
         PendingResult.<Nothing>call(client, (engine, done) -> {

@@ -17,6 +17,7 @@ import java.util.function.Function;
 final class Commands {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int MAX_DETAILED_ROWS = 1_000;
+    private static final int DETAILS_AT_ONCE = 32;
     private static final Map<AdminVerb, AdminVerb> DETAILS =
             Map.of(AdminVerb.QUEUE_LIST, AdminVerb.QUEUE_STAT, AdminVerb.TOPIC_LIST, AdminVerb.TOPIC_STAT);
 
@@ -64,6 +65,14 @@ final class Commands {
     }
 
     private List<Map<String, String>> withDetails(Caller caller, AdminVerb stat, List<Map<String, String>> page) {
+        List<Map<String, String>> detailed = new ArrayList<>();
+        for (int from = 0; from < page.size(); from += DETAILS_AT_ONCE) {
+            detailed.addAll(details(caller, stat, page.subList(from, Math.min(page.size(), from + DETAILS_AT_ONCE))));
+        }
+        return detailed;
+    }
+
+    private List<Map<String, String>> details(Caller caller, AdminVerb stat, List<Map<String, String>> page) {
         List<PendingResult<List<Map<String, String>>>> pending = page.stream()
                 .map(row -> start(caller, stat, Map.of("name", row.getOrDefault("name", ""))))
                 .toList();

@@ -8,8 +8,9 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import io.corduroy.http.transport.Response;
-import java.io.ByteArrayOutputStream;
+import io.corduroy.protocol.ErrorCode;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -19,10 +20,15 @@ import java.util.Map;
 
 /** Converts between JSON and maps, lists, strings, numbers and booleans. */
 final class Json {
+    /** A token of two bytes can become an object of eighty. */
+    private static final int MAX_TOKENS = 20_000;
+
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .streamReadConstraints(
-                    StreamReadConstraints.builder().maxNestingDepth(32).build())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(32)
+                    .maxTokenCount(MAX_TOKENS)
+                    .build())
             .build();
 
     private Json() {}
@@ -88,15 +94,56 @@ final class Json {
         return Response.of(status, "application/json", format(value));
     }
 
+    /** Measures first, so that an oversized result takes no memory and any other takes exactly its size. */
     static byte[] format(Object value) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator out = FACTORY.createGenerator(bytes)) {
+        long size = sizeOf(value);
+        if (size > HttpLimits.OF_THIS_HEAP.bufferBytes()) {
+            throw new ApiException(
+                    ErrorCode.MESSAGE_TOO_LARGE,
+                    "the response would have " + size + " bytes, and this heap allows "
+                            + HttpLimits.OF_THIS_HEAP.bufferBytes() + "; ask for fewer rows with \"count\"");
+        }
+        Sink sink = new Sink(new byte[(int) size]);
+        writeTo(sink, value);
+        return sink.bytes;
+    }
+
+    static long sizeOf(Object value) {
+        Sink counter = new Sink(new byte[0]);
+        writeTo(counter, value);
+        return counter.size;
+    }
+
+    private static void writeTo(Sink sink, Object value) {
+        try (JsonGenerator out = FACTORY.createGenerator(sink)) {
             write(out, value);
             out.writeRaw('\n');
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
+    }
+
+    /** Counts bytes, and keeps them if its array is not empty. */
+    private static final class Sink extends OutputStream {
+        final byte[] bytes;
+        long size;
+
+        Sink(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        @Override
+        public void write(int value) {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] source, int offset, int length) {
+            if (bytes.length > 0) {
+                System.arraycopy(source, offset, bytes, (int) size, length);
+            }
+            size += length;
+        }
     }
 
     private static void write(JsonGenerator out, Object value) throws IOException {

@@ -37,7 +37,7 @@ public final class ManagementHttp implements HttpService {
         }
         Router router =
                 new Router(context, new Logins(context.config(), context.authenticator(), loopback, System::nanoTime));
-        HttpServer server = new HttpServer(socket, tls, router::handle);
+        HttpServer server = new HttpServer(socket, tls, HttpLimits.OF_THIS_HEAP.bufferBytes(), router::handle);
         String url = (tls.isPresent() ? "https://" : "http://") + new ListenAddress(address.host(), server.port());
         LOG.info("HTTP listening: url={}", url);
         return new Running(url, server, router);

@@ -5,6 +5,7 @@ import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
+import io.corduroy.server.admin.BlockingClient;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +33,14 @@ final class MessageBrowsing implements AutoCloseable {
     private static final Executor AFTER_EXPIRY = CompletableFuture.delayedExecutor(5, TimeUnit.MINUTES, Runnable::run);
 
     private final HttpService.Context context;
+    private final long maxBytes;
     private final Map<CursorKey, BrowseCursor> cursors = new LinkedHashMap<>(); // guarded by this; oldest first
 
     private record CursorKey(String token, String user, BrowseCursor.Query query) {}
 
-    MessageBrowsing(HttpService.Context context) {
+    MessageBrowsing(HttpService.Context context, long maxBytes) {
         this.context = context;
+        this.maxBytes = maxBytes;
     }
 
     Map<String, Object> page(Caller caller, Map<String, ?> body) {
@@ -55,7 +58,7 @@ final class MessageBrowsing implements AutoCloseable {
                 .map(token -> take(new CursorKey(token, caller.user(), query))
                         .orElseThrow(() -> new ApiException(
                                 410, "CURSOR_EXPIRED", "the cursor has expired; browse again from the start")))
-                .orElseGet(() -> new BrowseCursor(context.clients().get(), query));
+                .orElseGet(() -> open(query));
         try {
             Map<String, Object> page = Json.object("rows", cursor.read(count));
             if (cursor.isAtEnd()) {
@@ -70,6 +73,12 @@ final class MessageBrowsing implements AutoCloseable {
             cursor.close();
             throw e;
         }
+    }
+
+    private BrowseCursor open(BrowseCursor.Query query) {
+        BlockingClient client = context.clients().get();
+        client.limitBuffer(maxBytes, this::trim);
+        return new BrowseCursor(client, query);
     }
 
     private static Map<String, String> streamOptions(Fields fields) {
@@ -90,12 +99,22 @@ final class MessageBrowsing implements AutoCloseable {
     }
 
     private synchronized void keep(CursorKey key, BrowseCursor cursor) {
-        if (cursors.size() == MAX_CURSORS) {
-            take(cursors.keySet().iterator().next()).ifPresent(BrowseCursor::close);
-        }
         cursors.put(key, cursor);
+        trim();
         String token = key.token(); // the timer must not retain the selector
         AFTER_EXPIRY.execute(() -> expire(token));
+    }
+
+    /** Closes the oldest cursors beyond the limits. The newest stays, so that any destination can be paged through. */
+    private synchronized void trim() {
+        while (cursors.size() > MAX_CURSORS
+                || (cursors.size() > 1
+                        && cursors.values().stream()
+                                        .mapToLong(BrowseCursor::heldBytes)
+                                        .sum()
+                                > maxBytes)) {
+            take(cursors.keySet().iterator().next()).ifPresent(BrowseCursor::close);
+        }
     }
 
     private synchronized void expire(String token) {

@@ -42,7 +42,8 @@ final class MessageView {
             new Fields.Field("reply-to", "string", "JMSReplyTo."),
             new Fields.Field("type", "string", "JMSType."),
             new Fields.Field("group", "string", "JMSXGroupID."),
-            new Fields.Field("properties", "array", "Properties with their Java types."),
+            new Fields.Field("properties", "array", "Properties with their Java types; at most 1000."),
+            new Fields.Field("properties-omitted", "integer", "How many further properties there are, if any."),
             new Fields.Field("body-type", "string", "none, text, bytes, map, stream or object."),
             new Fields.Field("body-bytes", "integer", "Stored size of the body."),
             new Fields.Field("truncated", "boolean", "Only the start of the body is shown, at most 64 KiB."),
@@ -50,6 +51,7 @@ final class MessageView {
             new Fields.Field("base64", "string", "Any other body."),
             new Fields.Field("error", "string", "Why the message cannot be decoded."));
     private static final int MAX_BODY_BYTES = 64 << 10;
+    private static final int MAX_PROPERTIES = 1_000;
 
     private MessageView() {}
 
@@ -90,9 +92,18 @@ final class MessageView {
             message.type().ifPresent(value -> row.put("type", value));
             message.groupId().ifPresent(value -> row.put("group", value));
             List<Object> properties = new ArrayList<>();
-            message.forEachProperty((name, value) ->
-                    properties.add(Json.object("name", name, "type", typeOf(value), "value", textOf(value))));
+            int[] omitted = new int[1];
+            message.forEachProperty((name, value) -> {
+                if (properties.size() < MAX_PROPERTIES) {
+                    properties.add(Json.object("name", name, "type", typeOf(value), "value", textOf(value)));
+                } else {
+                    omitted[0]++;
+                }
+            });
             row.put("properties", properties);
+            if (omitted[0] > 0) {
+                row.put("properties-omitted", omitted[0]);
+            }
             row.put("body-type", message.bodyType().name().toLowerCase(Locale.ROOT));
             row.put("body-bytes", delivery.bodyBytes() + message.body().remaining());
             addBody(

@@ -1,5 +1,6 @@
 package io.corduroy.http;
 
+import io.corduroy.protocol.routing.NamePattern;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Searches, sorts and pages the rows of a command. */
-record Paging(String search, String sort, long offset, long count) {
+record Paging(NamePattern search, String sort, long offset, long count) {
     static final List<Fields.Field> FIELDS = List.of(
             new Fields.Field(
                     "search",
@@ -23,7 +24,7 @@ record Paging(String search, String sort, long offset, long count) {
 
     static Paging of(Fields query, List<String> columns) {
         Paging paging = new Paging(
-                query.text("search").orElse("").toLowerCase(Locale.ROOT),
+                NamePattern.containing(query.text("search").orElse("").toLowerCase(Locale.ROOT)),
                 query.text("sort").orElse(""),
                 query.number("offset", 0, Integer.MAX_VALUE, 0),
                 query.number("count", 1, 10_000, 1_000));
@@ -39,9 +40,8 @@ record Paging(String search, String sort, long offset, long count) {
 
     boolean matches(Map<String, String> row) {
         String name = row.get("name");
-        return search.isEmpty()
-                || (name == null ? row.values().stream() : Stream.of(name))
-                        .anyMatch(cell -> cell.toLowerCase(Locale.ROOT).contains(search));
+        return (name == null ? row.values().stream() : Stream.of(name))
+                .anyMatch(cell -> search.matches(cell.toLowerCase(Locale.ROOT)));
     }
 
     List<Map<String, String>> page(List<Map<String, String>> rows) {

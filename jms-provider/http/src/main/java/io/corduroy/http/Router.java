@@ -36,6 +36,8 @@ final class Router implements AutoCloseable {
     private final MessageBrowsing browsing;
     private final Map<String, Operation> operations = new HashMap<>();
     private final ThreadPoolExecutor apiThreads = pool("corduroy-http-api", API_THREADS);
+    private final ThreadPoolExecutor listThreads = pool("corduroy-http-list", HttpLimits.OF_THIS_HEAP.threads());
+    private final ThreadPoolExecutor browseThreads = pool("corduroy-http-browse", HttpLimits.OF_THIS_HEAP.threads());
     private final ThreadPoolExecutor publicThread = pool("corduroy-http-public", 1);
 
     private interface Operation {
@@ -48,7 +50,7 @@ final class Router implements AutoCloseable {
         sessions = new ClusterSessions(logins, context.node().administration().nodeQueries());
         metricsAccess = new MetricsAccess(context.config(), context.authenticator(), sessions);
         guard = new RequestGuard(context.config());
-        browsing = new MessageBrowsing(context);
+        browsing = new MessageBrowsing(context, HttpLimits.OF_THIS_HEAP.cursorBytes());
         Commands commands = new Commands(context.node().administration());
         for (AdminVerb verb : AdminVerb.values()) {
             operations.put(path(verb), (caller, body, query) -> commands.run(caller, verb, body, query));
@@ -61,6 +63,7 @@ final class Router implements AutoCloseable {
         operations.put(API + "message/send", (caller, body, query) -> sending.send(caller, withoutQuery(body, query)));
         operations.put(
                 API + "message/browse", (caller, body, query) -> browsing.page(caller, withoutQuery(body, query)));
+        assert Routes.all().containsAll(operations.keySet()) : "an operation is missing from the OpenAPI description";
     }
 
     static String path(AdminVerb verb) {
@@ -80,7 +83,7 @@ final class Router implements AutoCloseable {
 
     private CompletableFuture<Response> route(Request request) {
         String path = request.path();
-        if (path.equals("/health/live") || path.equals("/health/ready")) {
+        if (path.equals(Routes.LIVE) || path.equals(Routes.READY)) {
             requireRead(request);
             Optional<String> problem = path.endsWith("ready")
                     ? context.notReady().get()
@@ -90,7 +93,7 @@ final class Router implements AutoCloseable {
                             .orElseGet(() -> Json.response(200, Json.object("status", "UP"))));
         }
         guard.checkHost(request);
-        if (path.equals("/metrics")) {
+        if (path.equals(Routes.METRICS)) {
             return metricsAccess.check(request).thenApplyAsync(allowed -> read(request), publicThread);
         }
         if (!isCall(path)) {
@@ -116,7 +119,7 @@ final class Router implements AutoCloseable {
                                     new Caller(AdminAuthorizer.Source.HTTP, identity, request.peer()),
                                     Json.parse(request.body()),
                                     request.query()),
-                            apiThreads);
+                            threadsFor(request.path()));
         }
         if (request.path().endsWith("close")) {
             return sessions.close(request).thenApply(closed -> Map.of());
@@ -135,14 +138,26 @@ final class Router implements AutoCloseable {
                         context.node().clusterHealth().isPresent()));
     }
 
+    /** Operations with large results have few threads, which bounds their memory. */
+    private ThreadPoolExecutor threadsFor(String path) {
+        if (path.equals(API + "message/browse")) {
+            return browseThreads;
+        }
+        return path.endsWith("/list")
+                        || path.equals(path(AdminVerb.STREAM_LAG))
+                        || path.equals(path(AdminVerb.TOPIC_LAYOUT))
+                ? listThreads
+                : apiThreads;
+    }
+
     private Response read(Request request) {
         Response response = switch (request.path()) {
-            case "/metrics" ->
+            case Routes.METRICS ->
                 Response.of(
                         200,
                         "text/plain; version=0.0.4",
                         context.node().metrics().text().getBytes(StandardCharsets.UTF_8));
-            case API + "openapi.json" -> Json.response(200, OpenApi.describe());
+            case Routes.OPEN_API -> Json.response(200, OpenApi.describe());
             default ->
                 ConsoleAssets.find(request.path())
                         .orElseThrow(
@@ -199,6 +214,8 @@ final class Router implements AutoCloseable {
     @Override
     public void close() {
         apiThreads.shutdownNow();
+        listThreads.shutdownNow();
+        browseThreads.shutdownNow();
         publicThread.shutdownNow();
         browsing.close();
     }

@@ -16,6 +16,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.Locale;
@@ -36,14 +37,26 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     /** The time a client has to read a response and send its next complete request. */
     private static final int TIMEOUT_S = 75;
 
+    private static final byte[] BUSY =
+            "{\"code\":\"RESOURCE_EXHAUSTED\",\"message\":\"too many large bodies are in transit; try again later\"}\n"
+                    .getBytes(StandardCharsets.UTF_8);
+
     private final SocketChannel channel;
+    private final BodyAdmission bodies;
+    private final BufferBudget responses;
     private final Function<Request, CompletableFuture<Response>> handler;
     private ScheduledFuture<?> timeout;
     private boolean busy;
     private boolean keepAlive;
 
-    HttpConnection(SocketChannel channel, Function<Request, CompletableFuture<Response>> handler) {
+    HttpConnection(
+            SocketChannel channel,
+            BodyAdmission bodies,
+            BufferBudget responses,
+            Function<Request, CompletableFuture<Response>> handler) {
         this.channel = channel;
+        this.bodies = bodies;
+        this.responses = responses;
         this.handler = handler;
         timeout = startTimeout();
     }
@@ -71,13 +84,23 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         timeout.cancel(false);
         Optional<Request> request = decode(message);
         keepAlive = request.isPresent() && HttpUtil.isKeepAlive(message);
-        request.map(handler)
+        Runnable release = bodies.take();
+        request.map(bodies.isRefused() ? any -> CompletableFuture.completedFuture(busy()) : handler)
                 .orElseGet(() -> CompletableFuture.completedFuture(Response.text(400, "malformed HTTP request")))
                 .exceptionally(failure -> {
                     LOG.error("HTTP request failed: peer={}", channel.remoteAddress(), failure);
                     return Response.text(500, "internal error; see the server log");
                 })
-                .thenAcceptAsync(this::respond, channel.eventLoop());
+                .thenAcceptAsync(
+                        response -> {
+                            release.run();
+                            respond(responses.reserve(response.body().remaining()) ? response : busy());
+                        },
+                        channel.eventLoop());
+    }
+
+    private static Response busy() {
+        return Response.of(503, "application/json", BUSY);
     }
 
     private Optional<Request> decode(FullHttpRequest message) {
@@ -118,7 +141,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     private void respond(Response response) {
+        int bytes = response.body().remaining();
         if (!channel.isActive()) {
+            responses.release(bytes);
             return;
         }
         FullHttpResponse message = new DefaultFullHttpResponse(
@@ -130,6 +155,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         HttpUtil.setKeepAlive(message, keepAlive);
         timeout = startTimeout();
         channel.writeAndFlush(message).addListener(written -> {
+            responses.release(bytes);
             if (written.isSuccess() && keepAlive) {
                 busy = false;
             } else {

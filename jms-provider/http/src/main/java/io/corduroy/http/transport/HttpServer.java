@@ -10,6 +10,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslHandler;
@@ -38,14 +39,24 @@ public final class HttpServer implements AutoCloseable {
     /**
      * Starts listening.
      *
+     * @param bufferBytes what the request bodies in transit may take, and the responses again
      * @param handler called on the event loop, so it must not block
      * @throws IOException if the address cannot be bound
      */
     public HttpServer(
             InetSocketAddress address,
             Optional<ReloadingTls> tls,
+            long bufferBytes,
             Function<Request, CompletableFuture<Response>> handler)
             throws IOException {
+        BufferBudget requests = new BufferBudget(bufferBytes);
+        BufferBudget responses = new BufferBudget(bufferBytes);
+        HttpDecoderConfig decoding = new HttpDecoderConfig()
+                .setMaxInitialLineLength(MAX_LINE_BYTES)
+                .setMaxHeaderSize(MAX_LINE_BYTES)
+                .setMaxChunkSize(MAX_LINE_BYTES)
+                .setHeadersFactory(new LimitedHeaders())
+                .setTrailersFactory(new LimitedHeaders());
         ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
@@ -53,11 +64,13 @@ public final class HttpServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        HttpConnection connection = new HttpConnection(channel, handler);
+                        BodyAdmission bodies = new BodyAdmission(requests, MAX_BODY_BYTES);
+                        HttpConnection connection = new HttpConnection(channel, bodies, responses, handler);
                         tls.ifPresent(keys -> channel.pipeline().addLast(new SslHandler(keys.newEngine())));
                         channel.pipeline()
                                 .addLast(
-                                        new HttpServerCodec(MAX_LINE_BYTES, MAX_LINE_BYTES, MAX_LINE_BYTES),
+                                        new HttpServerCodec(decoding),
+                                        bodies,
                                         new HttpObjectAggregator(MAX_BODY_BYTES, true),
                                         connection);
                         connections.add(connection);

@@ -1,0 +1,25 @@
+package io.corduroy.http;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The paths that the HTTP port serves. */
+public final class Routes {
+    static final String LIVE = "/health/live";
+    static final String READY = "/health/ready";
+    static final String METRICS = "/metrics";
+    static final String OPEN_API = Router.API + "openapi.json";
+
+    private Routes() {}
+
+    /** All paths; {@code /} stands for the console's files. */
+    public static Set<String> all() {
+        Set<String> paths = new LinkedHashSet<>(List.of("/", LIVE, READY, METRICS, OPEN_API));
+        if (OpenApi.describe().get("paths") instanceof Map<?, ?> described) {
+            described.keySet().forEach(path -> paths.add(path.toString()));
+        }
+        return paths;
+    }
+}
