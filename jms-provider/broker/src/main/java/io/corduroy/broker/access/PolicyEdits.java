@@ -7,7 +7,6 @@ import io.corduroy.protocol.InvalidArgumentException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,7 +67,7 @@ public final class PolicyEdits {
             AclPattern.check(pattern.get());
         }
         String principal = principal(request);
-        Set<Entry> grants = new LinkedHashSet<>();
+        List<Entry> grants = new ArrayList<>();
         for (String key : request.required(AdminArgument.RIGHTS).split(",", -1)) {
             Right right = Right.named(key.strip())
                     .orElseThrow(() -> new InvalidArgumentException("unknown right \"" + key + "\"; the rights are "
@@ -81,7 +80,7 @@ public final class PolicyEdits {
                     "only create and send apply to temporary:*; its creator alone reads a temporary destination");
             grants.add(new Entry(principal, right.key(), pattern.orElse("")));
         }
-        return List.copyOf(grants);
+        return grants.stream().distinct().toList();
     }
 
     private static Entry assignment(AdminRequest request) throws InvalidArgumentException {

@@ -25,12 +25,13 @@ final class Lanes {
     /** Told when a message enters a destination that drops its oldest ones; the leader sets it. */
     Consumer<Destination> overflowWatcher = destination -> {};
 
-    final FanOutBudget fanOut = new FanOutBudget();
     private boolean[] wanted = new boolean[8];
     private long firstTransientSequence;
 
     /** Whether {@link #view} shows the message that is being appended. */
     private boolean inView;
+
+    final FanOutBudget fanOut = new FanOutBudget();
     /** When the batch came that is being applied. */
     private long appliedMs;
 

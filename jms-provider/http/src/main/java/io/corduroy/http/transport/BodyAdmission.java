@@ -9,12 +9,12 @@ import io.netty.handler.codec.http.LastHttpContent;
 
 /** Reserves room for a request's body before it is collected. Without room the body is discarded, and the request refused. */
 final class BodyAdmission extends ChannelInboundHandlerAdapter {
-    private final BufferBudget budget;
+    private final BodyBudget budget;
     private final int maxBodyBytes;
     private long reserved;
     private boolean refused;
 
-    BodyAdmission(BufferBudget budget, int maxBodyBytes) {
+    BodyAdmission(BodyBudget budget, int maxBodyBytes) {
         this.budget = budget;
         this.maxBodyBytes = maxBodyBytes;
     }

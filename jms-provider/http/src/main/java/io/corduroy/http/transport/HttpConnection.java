@@ -43,7 +43,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private final SocketChannel channel;
     private final BodyAdmission bodies;
-    private final BufferBudget responses;
+    private final BodyBudget responses;
     private final Function<Request, CompletableFuture<Response>> handler;
     private ScheduledFuture<?> timeout;
     private boolean busy;
@@ -52,7 +52,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     HttpConnection(
             SocketChannel channel,
             BodyAdmission bodies,
-            BufferBudget responses,
+            BodyBudget responses,
             Function<Request, CompletableFuture<Response>> handler) {
         this.channel = channel;
         this.bodies = bodies;

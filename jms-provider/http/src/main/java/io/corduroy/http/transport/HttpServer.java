@@ -49,8 +49,8 @@ public final class HttpServer implements AutoCloseable {
             long bufferBytes,
             Function<Request, CompletableFuture<Response>> handler)
             throws IOException {
-        BufferBudget requests = new BufferBudget(bufferBytes);
-        BufferBudget responses = new BufferBudget(bufferBytes);
+        BodyBudget requests = new BodyBudget(bufferBytes);
+        BodyBudget responses = new BodyBudget(bufferBytes);
         HttpDecoderConfig decoding = new HttpDecoderConfig()
                 .setMaxInitialLineLength(MAX_LINE_BYTES)
                 .setMaxHeaderSize(MAX_LINE_BYTES)

@@ -1,12 +1,12 @@
 package io.corduroy.http.transport;
 
 /** The bytes that bodies in transit may take. Small ones are not counted, so that probes always get through. On the loop only. */
-final class BufferBudget {
+final class BodyBudget {
     private static final int FREE_BYTES = 16 << 10;
 
     private long left;
 
-    BufferBudget(long bytes) {
+    BodyBudget(long bytes) {
         left = bytes;
     }
 
