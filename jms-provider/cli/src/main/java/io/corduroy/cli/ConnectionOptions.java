@@ -3,7 +3,6 @@ package io.corduroy.cli;
 import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.server.config.Secrets;
-import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +40,14 @@ final class ConnectionOptions {
     private Optional<String> password = Optional.empty();
 
     private final Map<String, String> environment = System.getenv();
+
+    private boolean literalNames;
+
+    /** Turns the option {@code routing} off, whatever the URL says. */
+    ConnectionOptions withLiteralNames() {
+        literalNames = true;
+        return this;
+    }
 
     String url() {
         return said().orElse(DEFAULT_URL);
@@ -87,7 +94,10 @@ final class ConnectionOptions {
 
     private AdminConnection connect() {
         try {
-            ConnectionFactory factory = new CorduroyConnectionFactory(url());
+            CorduroyConnectionFactory factory = new CorduroyConnectionFactory(url());
+            if (literalNames) {
+                factory.setOption("routing", "false");
+            }
             return (AdminConnection)
                     (user().isEmpty() ? factory.createConnection() : factory.createConnection(user(), password()));
         } catch (IllegalArgumentException e) {

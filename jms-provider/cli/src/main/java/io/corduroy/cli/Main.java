@@ -25,6 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             ClusterCommand.class,
             UserCommand.class,
             MessageCommand.class,
+            DefinitionsCommand.class,
             Migrate.class,
             LogCommand.class,
             Completion.class,

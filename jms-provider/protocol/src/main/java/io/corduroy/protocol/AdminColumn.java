@@ -50,6 +50,8 @@ public enum AdminColumn {
     CLIENT_ID("client-id", "Client ID; empty if there is none."),
     /** A subscription's filter. */
     SELECTOR("selector", "Selector of the subscription; empty if it has none."),
+    /** A subscription. */
+    NO_LOCAL("no-local", "Whether the subscription leaves out messages sent with its own client ID."),
     /** Answer of a purge or move. */
     AFFECTED("affected", "How many messages were removed, moved or replayed."),
     /** A node. */

@@ -668,7 +668,8 @@ public enum AdminVerb {
                 AdminColumn.IN_FLIGHT,
                 AdminColumn.DELAYED,
                 AdminColumn.OLDEST_MS,
-                AdminColumn.CONSUMERS);
+                AdminColumn.CONSUMERS,
+                AdminColumn.NO_LOCAL);
         static final List<AdminColumn> OF_REPLAY =
                 List.of(AdminColumn.AFFECTED, AdminColumn.SKIPPED, AdminColumn.TIME, AdminColumn.DETAIL);
         static final List<AdminColumn> OF_NODE = List.of(

@@ -10,7 +10,6 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Traffic;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.SegmentInfo;
-import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -97,6 +96,7 @@ public final class AdminTables {
         cells.put(AdminColumn.CLIENT_ID, subscription.spec().clientId());
         cells.put(AdminColumn.KIND, words(subscription.spec().kind().name()));
         cells.put(AdminColumn.SELECTOR, subscription.selectorText());
+        cells.put(AdminColumn.NO_LOCAL, String.valueOf(subscription.spec().noLocal()));
         cells.put(AdminColumn.PARTITION, Integer.toString(partition));
         cells.put(AdminColumn.MESSAGES, Long.toString(subscription.depth()));
         cells.put(AdminColumn.DELAYED, Long.toString(resting(subscription, nowMs)));
@@ -183,7 +183,6 @@ public final class AdminTables {
     Map<String, String> subscriptionToCopy(Subscription subscription, long nowMs) {
         Map<String, String> row =
                 subscription(AdminVerb.SUBSCRIPTION_STAT, subscription, OldestMessageSearch.NONE, nowMs);
-        row.put(AdminArgument.NO_LOCAL.key(), String.valueOf(subscription.spec().noLocal()));
         row.put(AdminColumn.USER.key(), subscription.user());
         return row;
     }

@@ -1,0 +1,68 @@
+package io.corduroy.cli;
+
+import io.corduroy.cli.definitions.DefinitionsWriter;
+import io.corduroy.cli.definitions.ServerDefinitions;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code corduroy definitions export}. */
+@Command(
+        name = "export",
+        description = "Write queues, topics, streams, durable subscriptions and access rules to a JSON file.",
+        mixinStandardHelpOptions = true,
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  corduroy definitions export definitions.json",
+            "  corduroy definitions export - | jq '.queues[].name'"
+        })
+final class DefinitionsExport implements Callable<Integer> {
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Mixin
+    private final ConnectionOptions server = new ConnectionOptions().withLiteralNames();
+
+    @Parameters(index = "0", paramLabel = "FILE", description = "File to create, or - for standard output.")
+    private String file = "";
+
+    @Option(names = "--force", description = "Overwrite the file if it exists.")
+    private boolean force;
+
+    @Option(names = "--skip-access-rules", description = "Leave out the access rules, which need the admin right.")
+    private boolean skipAccessRules;
+
+    @Override
+    public Integer call() {
+        if (!file.equals("-") && !force && Files.exists(Path.of(file))) {
+            throw new CommandFailure(ExitCode.CONFLICT, file + " already exists; add --force to overwrite it");
+        }
+        return server.read(connection -> {
+            write(DefinitionsWriter.format(ServerDefinitions.export(connection, !skipAccessRules)));
+            return ExitCode.OK;
+        });
+    }
+
+    private void write(String text) {
+        if (file.equals("-")) {
+            PrintWriter out = spec.commandLine().getOut();
+            out.print(text);
+            out.flush();
+            return;
+        }
+        try {
+            Files.writeString(Path.of(file), text);
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCode.FAILED, "cannot write " + file + ": " + e, e);
+        }
+    }
+}
