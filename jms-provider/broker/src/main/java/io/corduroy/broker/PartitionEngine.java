@@ -466,6 +466,9 @@ public final class PartitionEngine {
             return;
         }
         heldBack.release(this::execute);
+        if (started && !journal.isStuck()) {
+            router.runOperations(() -> !journal.isStuck() && !heldBack.isBusy());
+        }
         journal.applyTransient();
         limits.onTurnEnd();
         sends.flushConfirmations();
@@ -545,6 +548,7 @@ public final class PartitionEngine {
         }
         long othersMs = Math.min(Math.min(clients.nextDueMs(), agreement.nextDueMs()), policies.nextDueMs());
         othersMs = Math.min(othersMs, wildcardCopies.nextDueMs());
+        othersMs = Math.min(othersMs, router.nextDueMs());
         return Math.min(Math.min(maintenance.nextRoundMs(), othersMs), maintenance.nextRelocationMs());
     }
 

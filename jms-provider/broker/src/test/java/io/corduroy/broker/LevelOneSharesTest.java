@@ -8,6 +8,7 @@ import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.operation.OperationCall;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,16 @@ class LevelOneSharesTest {
     private static final class Home implements Forwarder {
         final ArrayDeque<Consumer<Optional<Map<String, String>>>> questions = new ArrayDeque<>();
         boolean isOlderRelease;
+
+        @Override
+        public void call(int number, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
+            throw new AssertionError("level 1 records no operations");
+        }
+
+        @Override
+        public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
+            throw new AssertionError("level 1 records no operations");
+        }
 
         @Override
         public boolean canConfirmOn(int number) {

@@ -78,6 +78,7 @@ public final class Administration {
     private final SubscriptionVerbs subscriptions;
     private final MessageVerbs messages;
     private final BranchVerbs branchVerbs;
+    private final Operations operations;
 
     public Administration(
             int partition,
@@ -121,9 +122,31 @@ public final class Administration {
         this.messages = new MessageVerbs(
                 partition, state, journal, dispatcher, port, chores, tables, placement, outboxes, destinations);
         this.branchVerbs = new BranchVerbs(journal, transactions, branches);
+        this.operations = new Operations(
+                partition,
+                state,
+                journal,
+                shell,
+                new StepVerbs(
+                        state,
+                        journal,
+                        shell,
+                        chores,
+                        destinations,
+                        subscriptions,
+                        messages,
+                        asked -> execute("", asked)));
+    }
+
+    /** The operations that span partitions. */
+    public Operations operations() {
+        return operations;
     }
 
     public void onAdmin(AttachedClient client, ClientFrame.Admin command) {
+        if (operations.handle(client.link, command)) {
+            return;
+        }
         Runnable release = () -> {};
         try {
             Map<String, String> arguments = new LinkedHashMap<>(command.arguments());

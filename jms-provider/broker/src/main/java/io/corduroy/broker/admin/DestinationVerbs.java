@@ -13,6 +13,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.StreamSettings;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.AdminArgument;
@@ -69,6 +70,17 @@ final class DestinationVerbs {
 
     void createDestination(Asked asked, DestinationName.Kind kind) throws Refused, InvalidArgumentException {
         DestinationName name = new DestinationName(kind, asked.request().required(AdminArgument.NAME));
+        Map<String, String> settings = checkCreation(asked, kind);
+        if (state.operations().blocks(name)) {
+            throw new Refused(ErrorCode.IN_USE, name + OperationState.BLOCKED);
+        }
+        journal.createDestination(name, 0, settings);
+        journal.doneWhenApplied(asked.link(), asked.requestId());
+    }
+
+    /** Returns the settings to record. */
+    Map<String, String> checkCreation(Asked asked, DestinationName.Kind kind) throws Refused, InvalidArgumentException {
+        DestinationName name = new DestinationName(kind, asked.request().required(AdminArgument.NAME));
         if (state.destination(name) != null) {
             throw new Refused(ErrorCode.DESTINATION_CONFLICT, name + " exists already");
         }
@@ -78,12 +90,7 @@ final class DestinationVerbs {
         Map<String, String> settings = layouts.forCreation(
                 name, asked.request().settings(), asked.link().protocolVersion());
         requireValid(name, settings);
-        journal.createDestination(
-                name,
-                0,
-                TopicGathering.settingsFor(
-                        name, forLevel(settings), asked.link().protocolVersion(), state, journal));
-        journal.doneWhenApplied(asked.link(), asked.requestId());
+        return TopicGathering.settingsFor(name, forLevel(settings), asked.link().protocolVersion(), state, journal);
     }
 
     private void requireValid(DestinationName name, Map<String, String> settings) throws Refused {
@@ -138,17 +145,24 @@ final class DestinationVerbs {
         return recorded;
     }
 
-    /** Messages and clients depend on a queue's partition count, so changing it replaces the queue. */
-    void alter(Asked asked, Map<String, String> changes) throws Refused, InvalidArgumentException {
+    /** Returns all settings as they will be. */
+    Map<String, String> checkAlteration(Asked asked, Map<String, String> changes) throws Refused {
         Destination destination = destination(asked, AdminArgument.NAME);
         Map<String, String> settings = destination.settings().toMap();
-        String partitions = String.valueOf(destination.settings().partitions());
         Optional<String> problem = StreamSettings.problemOfChange(destination.name(), destination.settings(), changes);
         if (problem.isPresent()) {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, problem.get());
         }
         settings.putAll(changes);
         requireValid(destination.name(), settings);
+        return settings;
+    }
+
+    /** Messages and clients depend on a queue's partition count, so changing it replaces the queue. */
+    void alter(Asked asked, Map<String, String> changes) throws Refused, InvalidArgumentException {
+        Destination destination = destination(asked, AdminArgument.NAME);
+        Map<String, String> settings = checkAlteration(asked, changes);
+        String partitions = String.valueOf(destination.settings().partitions());
         boolean sameCount = partitions.equals(settings.get(DestinationSetting.PARTITIONS.key()))
                 && destination.settings().layout().equals(ShareLayout.textIn(settings));
         if (asked.link().isInternal()
@@ -193,6 +207,16 @@ final class DestinationVerbs {
         }
         fence.announce(asked.link().instance(), queue);
         asked.link().done(asked.requestId());
+    }
+
+    void checkDeletion(Asked asked) throws Refused {
+        Destination destination = destination(asked, AdminArgument.NAME);
+        Optional<String> use = asked.request().flag(AdminArgument.FORCE)
+                ? state.replays().obstacleToDeleting(destination)
+                : deletions.useOf(destination);
+        if (use.isPresent()) {
+            throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + use.get());
+        }
     }
 
     void delete(Asked asked) throws Refused {
@@ -255,6 +279,11 @@ final class DestinationVerbs {
                 false;
             default -> true;
         };
+    }
+
+    /** The share that a request is addressed to. */
+    static DestinationName shareOf(Asked asked) {
+        return nameIn(asked, asked.verb().destinationArgument().orElse(AdminArgument.NAME));
     }
 
     private static DestinationName nameIn(Asked asked, AdminArgument argument) {

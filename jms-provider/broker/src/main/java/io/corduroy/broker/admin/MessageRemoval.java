@@ -15,7 +15,9 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.Origin;
 import io.corduroy.selector.Selector;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,7 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
     private final SelectorView view = new SelectorView();
     private final SelectorProgress evaluation = new SelectorProgress();
     private @Nullable Predicate<Origin> origins;
+    private @Nullable BiConsumer<long[], Long> counted;
     private long left;
     private long removed;
 
@@ -91,6 +94,23 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
         return this;
     }
 
+    /** By lane, the sequence below which it looks at messages. */
+    long[] ends() {
+        return ends.clone();
+    }
+
+    /** Leaves the messages from these sequences on, by lane. */
+    MessageRemoval below(long[] sequences) {
+        Arrays.setAll(ends, lane -> Math.min(ends[lane], sequences[lane]));
+        return this;
+    }
+
+    /** Takes nothing. Calls back with the {@link #ends} of a removal that takes the same messages, and with their number. */
+    MessageRemoval onlyCount(BiConsumer<long[], Long> whenCounted) {
+        counted = whenCounted;
+        return this;
+    }
+
     @Override
     public boolean step() {
         if (dispatcher.replayWaits.defer(subscription, this::onReadEnded)) {
@@ -114,7 +134,11 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
         if ((looked == PER_STEP || chores.budget.isSpent()) && left > 0) {
             return true;
         }
-        outcome.onRemoved(removed);
+        if (counted == null) {
+            outcome.onRemoved(removed);
+        } else {
+            counted.accept(next, removed);
+        }
         return false;
     }
 
@@ -162,6 +186,11 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
         Verdict verdict = filters ? test(lane, progress, sequence) : Verdict.MATCH;
         next[lane] = verdict == Verdict.UNDECIDED ? sequence : sequence + 1;
         if (verdict == Verdict.MATCH) {
+            if (counted != null) {
+                removed++;
+                left--;
+                return true;
+            }
             progress.take(sequence);
             RangeBuilder ranges = taken[lane];
             if (ranges == null) {

@@ -120,8 +120,7 @@ final class MessageVerbs {
                 count -> outboxes.whenForwarded(
                         to,
                         stuck -> stuck.ifPresentOrElse(
-                                why -> asked.fail(ErrorCode.RESOURCE_EXHAUSTED, why),
-                                () -> answerAffected(asked, count))),
+                                why -> asked.fail(ErrorCode.INTERNAL, why), () -> answerAffected(asked, count))),
                 new MessageRemoval.Removal() {
                     @Override
                     public void remove(Subscription subscription, List<LaneRange> ranges) {

@@ -143,7 +143,7 @@ public final class PolicyReplication {
         change.link()
                 .failed(
                         change.requestId(),
-                        ErrorCode.RESOURCE_EXHAUSTED,
+                        ErrorCode.INTERNAL, // not a refusal
                         "the change is stored, but partitions " + behind
                                 + " have not confirmed it; they apply it when they are available again");
         return true;

@@ -108,7 +108,8 @@ final class SubscriptionVerbs {
                 request.flag(AdminArgument.NO_LOCAL));
     }
 
-    void createSubscription(Asked asked) throws Refused {
+    /** Returns whether this share has the subscription already; others may still lack it. */
+    boolean checkCreation(Asked asked) throws Refused {
         Destination topic = destinations.destination(asked, AdminArgument.TOPIC);
         SubscriptionSpec spec = spec(asked);
         if (spec.name().isEmpty()) {
@@ -124,9 +125,7 @@ final class SubscriptionVerbs {
                         ErrorCode.SUBSCRIPTION_CONFLICT, "subscription \"" + spec.name() + "\" exists already");
             }
             if (each.destination() == topic) {
-                asked.answer(
-                        List.of(Map.of(AdminColumn.SUBSCRIPTION.key(), spec.name()))); // other shares may still lack it
-                return;
+                return true;
             }
         }
         if (topic.name().kind().isTemporary()) {
@@ -138,6 +137,27 @@ final class SubscriptionVerbs {
         if (!DurableSelectors.fitsLevel(asked.selector(), journal.level())) {
             throw new Refused(ErrorCode.INVALID_SELECTOR, DurableSelectors.LEVEL_TOO_LOW);
         }
+        return false;
+    }
+
+    void answerExisting(Asked asked) {
+        asked.answer(List.of(Map.of(AdminColumn.SUBSCRIPTION.key(), spec(asked).name())));
+    }
+
+    boolean exists(Asked asked) throws Refused {
+        Destination topic = destinations.destination(asked, AdminArgument.TOPIC);
+        Subscription found = state.subscription(spec(asked), topic.name().share());
+        return found != null && found.destination() == topic;
+    }
+
+    void createSubscription(Asked asked) throws Refused {
+        if (checkCreation(asked)) {
+            answerExisting(asked);
+            return;
+        }
+        Destination topic = destinations.destination(asked, AdminArgument.TOPIC);
+        SubscriptionSpec spec = spec(asked);
+        String text = asked.request().text(AdminArgument.SELECTOR).orElse("");
         journal.append(journal.write.subscriptionCreated(topic.id(), spec, text));
         if (asked.link().isInternal() && !asked.address().owner().isEmpty()) {
             journal.append(journal.write.subscriptionOwner(
@@ -163,14 +183,18 @@ final class SubscriptionVerbs {
         return found;
     }
 
-    void deleteSubscription(Asked asked) throws Refused {
+    void checkDeletion(Asked asked) throws Refused {
         Subscription found = subscription(asked);
         int consumers = dispatcher.of(found).consumers().openCount();
         if (consumers > 0 && !asked.request().flag(AdminArgument.FORCE)) {
             throw new Refused(
                     ErrorCode.IN_USE, "subscription \"" + found.spec().name() + "\" has " + consumers + " consumers");
         }
-        journal.append(journal.write.subscriptionDeleted(found.id()));
+    }
+
+    void deleteSubscription(Asked asked) throws Refused {
+        checkDeletion(asked);
+        journal.append(journal.write.subscriptionDeleted(subscription(asked).id()));
         journal.doneWhenApplied(asked.link(), asked.requestId());
     }
 

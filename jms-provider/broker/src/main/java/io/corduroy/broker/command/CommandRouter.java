@@ -21,6 +21,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.stream.StreamReads;
 import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.broker.transaction.XABranches;
+import io.corduroy.log.LogFullException;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.ErrorCode;
@@ -31,6 +32,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Brings each command to who decides about it, in the name of the client that it came from. */
@@ -53,6 +55,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     private final LayoutFence fence;
     private final FrameRules rules;
     private final WildcardTopics wildcards;
+    private final StepWaits waits;
     private @Nullable AttachedClient current;
 
     public CommandRouter(
@@ -91,6 +94,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         this.placement = placement;
         this.fence = fence;
         this.rules = rules;
+        this.waits = new StepWaits(state, journal, administration.operations());
         this.wildcards = wildcards;
     }
 
@@ -105,6 +109,29 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
             }
             return;
         }
+        if (!waits.keep(client, command)) {
+            execute(client, command);
+        }
+    }
+
+    /** Continues the operations that span partitions, and the commands that have waited for them. Called on every turn. */
+    public void runOperations(BooleanSupplier hasRoom) {
+        administration.operations().run();
+        waits.release(hasRoom, (client, command) -> {
+            try {
+                execute(client, command);
+            } catch (LogFullException e) {
+                refuse(client, command, ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    /** When {@link #runOperations} has something to do next. */
+    public long nextDueMs() {
+        return Math.min(administration.operations().nextDueMs(), waits.nextDueMs());
+    }
+
+    private void execute(AttachedClient client, ClientFrame.Command command) {
         if (command instanceof ClientFrame.OpenConsumer open && !open.held().isEmpty()) {
             if (client.hasStaleSequences) {
                 clients.refuseStaleClaim(client);

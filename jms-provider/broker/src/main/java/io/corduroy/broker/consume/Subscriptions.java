@@ -12,6 +12,7 @@ import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.record.ClusterLevel;
 import io.corduroy.broker.record.ReplayRecords;
 import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.stream.StreamSelectors;
@@ -81,6 +82,9 @@ public final class Subscriptions {
             throw new Refused(ErrorCode.INVALID_ARGUMENT, tooOld.get());
         }
         SubscriptionSpec spec = command.subscription();
+        if (state.operations().preparedOn(destination.name()).stream().anyMatch(step -> step.blocksConsumer(spec))) {
+            throw new Refused(ErrorCode.IN_USE, destination.name() + OperationState.BLOCKED);
+        }
         boolean ofQueue = spec.kind() == SubscriptionSpec.Kind.QUEUE;
         if (ofQueue != destination.isQueue()) {
             throw new Refused(

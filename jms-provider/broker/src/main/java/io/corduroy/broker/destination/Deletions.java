@@ -63,13 +63,13 @@ public final class Deletions {
                 () -> journal.write.destinationReplaced(destination.id(), destination.name(), settings));
     }
 
-    /** A message is about to be appended for a destination; false if the destination will be gone before it is applied. */
+    /** A message is about to be appended for a destination; false if the destination may be gone before it is consumed. */
     public boolean admit(Destination destination) {
         Phase phase = phases.get(destination.id());
         if (phase == Phase.CHECKING) {
             phases.put(destination.id(), Phase.MESSAGE_ARRIVED);
         }
-        return phase != Phase.DELETING;
+        return phase != Phase.DELETING && !state.operations().blocks(destination.name());
     }
 
     private void ifUnused(
@@ -106,7 +106,8 @@ public final class Deletions {
         });
     }
 
-    private Optional<String> useOf(Destination destination) {
+    /** What a destination has that an unforced deletion must not destroy. */
+    public Optional<String> useOf(Destination destination) {
         if (destination.scheduledCount() > 0) {
             return Optional.of(destination.scheduledCount() + " messages that are not due yet");
         }

@@ -301,6 +301,9 @@ public final class LayoutFence {
 
     /** What a destination has that cannot follow it to another partition. */
     public Optional<String> immovable(Destination destination) {
+        if (destination.isQueue() && destination.retainedCount() > 0) {
+            return Optional.of(destination.retainedCount() + " retained messages, which would be lost");
+        }
         boolean awaited = state.routes().wildcardsOf(destination).stream().anyMatch(each -> each.waitingCount() > 0);
         return awaited && !destination.isOnlyLayoutOn(placement.partition())
                 ? Optional.of("a wildcard subscription with a backlog, which later messages would overtake")

@@ -161,7 +161,8 @@ public final class Outboxes {
             Subscription from,
             List<LaneRange> durable,
             List<LaneRange> volatiles,
-            DestinationName to) {
+            DestinationName wanted) {
+        DestinationName to = state.operations().blocks(wanted) ? open(wanted) : wanted;
         prepare(to);
         if (!durable.isEmpty()) {
             journal.append(durable, part -> journal.write.moved(reason, from.id(), to, part));

@@ -1,6 +1,9 @@
 package io.corduroy.broker.port;
 
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.operation.OperationCall;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,4 +34,25 @@ public interface Forwarder {
 
     /** Reads the statistics of a queue's fullest share; empty if the queue is missing or its partitions did not respond. */
     void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded);
+
+    /** Makes one call of an operation to a partition, which may be the caller. */
+    void call(int partition, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded);
+
+    /** Creates the missing shares of a destination. */
+    void openShares(DestinationName name, Consumer<Reply> whenEnded);
+
+    /**
+     * The response to a request.
+     *
+     * @param failure {@link ErrorCode#INTERNAL} if the outcome is unknown
+     */
+    record Reply(List<Map<String, String>> rows, Optional<ErrorCode> failure, String text) {
+        public static Reply of(List<Map<String, String>> rows) {
+            return new Reply(rows, Optional.empty(), "");
+        }
+
+        public static Reply failed(ErrorCode code, String text) {
+            return new Reply(List.of(), Optional.of(code), text);
+        }
+    }
 }

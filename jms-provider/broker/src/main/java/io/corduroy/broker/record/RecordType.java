@@ -57,6 +57,10 @@ public final class RecordType {
 
     // Cluster level 3
     public static final int RESTORED = 90;
+    public static final int OPERATION_DECIDED = 106;
+    public static final int OPERATION_ENDED = 107;
+    public static final int STEP_PREPARED = 108;
+    public static final int STEP_RELEASED = 109;
 
     private RecordType() {}
 }

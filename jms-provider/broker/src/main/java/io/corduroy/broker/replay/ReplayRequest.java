@@ -220,6 +220,11 @@ final class ReplayRequest {
                     undecided.orElse("the target of a fork must be another queue on the same partitions"));
             return;
         }
+        if (kind.isFork() && state.replays().isFork(target)) { // a repeated step of an operation
+            setStarting(false);
+            finish(target, 0, 0);
+            return;
+        }
         work.journal.append(ReplayRecords.started(
                 subscription.id(), kind, kind.isFork() ? target.id() : 0, selectorText, start.from));
         work.journal.whenApplied(() -> {

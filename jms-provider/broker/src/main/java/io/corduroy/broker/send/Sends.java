@@ -18,6 +18,7 @@ import io.corduroy.broker.state.Client;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.DuplicateId;
 import io.corduroy.broker.state.NumberMap;
+import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.broker.transaction.Transactions;
@@ -383,6 +384,9 @@ public final class Sends {
 
     private @Nullable Refusal refusal(
             AttachedClient client, ProducerProgress side, Send send, @Nullable Destination destination) {
+        if (destination != null && state.operations().blocks(destination.name())) {
+            return new Refusal(ErrorCode.RESOURCE_EXHAUSTED, destination.name() + OperationState.BLOCKED);
+        }
         if (destination == null || !deletions.admit(destination)) {
             return unknown(send);
         }

@@ -50,6 +50,7 @@ public final class PartitionState {
     private final TraceIndex traceIndex;
     private final AppendedBatches batches = new AppendedBatches(this);
     private final StoredGroups groups = new StoredGroups();
+    private final OperationState operations = new OperationState();
 
     /**
      * An empty state.
@@ -206,6 +207,10 @@ public final class PartitionState {
             case RecordType.GROUP_OFFSETS -> groups.applyOffsets(record);
             case RecordType.GROUP_OFFSETS_DELETED -> groups.applyOffsetsDeleted(record);
             case RecordType.GROUP_DELETED -> groups.applyDeleted(record);
+            case RecordType.OPERATION_DECIDED -> operations.applyDecided(record);
+            case RecordType.OPERATION_ENDED -> operations.applyEnded(record);
+            case RecordType.STEP_PREPARED -> operations.applyPrepared(record);
+            case RecordType.STEP_RELEASED -> operations.applyReleased(record);
             case RecordType.LET_GO -> retention.applyLetGo(record);
             case RecordType.MEASURED -> retention.applyMeasured(record);
             default -> throw new MalformedRecordException("record type " + type + " is not known");
@@ -321,6 +326,11 @@ public final class PartitionState {
     /** Consumer groups. */
     public StoredGroups groups() {
         return groups;
+    }
+
+    /** Unfinished administrative operations. */
+    public OperationState operations() {
+        return operations;
     }
 
     /** The access policy and ownership. */

@@ -115,6 +115,8 @@ public final class StateReader {
             case StateWriter.STREAM_INDEX ->
                 destinationOf(Varints.get(in)).streamIndex().read(in);
             case StateWriter.GROUP -> state.groups().applyGeneration(in);
+            case StateWriter.OPERATION_DECIDED -> state.operations().applyDecided(in);
+            case StateWriter.STEP_PREPARED -> state.operations().applyPrepared(in);
             case StateWriter.SLOT -> slot(in);
             case StateWriter.PAGE -> currentLane().restore(true, in);
             case StateWriter.CHUNK -> currentLane().restore(false, in);

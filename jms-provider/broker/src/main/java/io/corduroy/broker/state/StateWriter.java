@@ -104,6 +104,7 @@ import java.util.Set;
  *
  * <pre>
  * 90 RESTORED       the number below those of all clients and producers since the latest restore
+ * 106 OPERATION_DECIDED, 108 STEP_PREPARED as their records
  * </pre>
  */
 final class StateWriter extends ItemWriter {
@@ -167,6 +168,8 @@ final class StateWriter extends ItemWriter {
     static final int REMOVED_ENTRIES = 85;
     static final int FORK_TARGET = 86;
     static final int RESTORED = 90;
+    static final int OPERATION_DECIDED = 106;
+    static final int STEP_PREPARED = 108;
 
     private static final int COUNTS_PER_ITEM = 4_096;
     private static final int PIECES_PER_ITEM = 4_096;
@@ -213,6 +216,7 @@ final class StateWriter extends ItemWriter {
         state.access().write(this);
         state.batches().producers().write(this);
         state.groups().write(this);
+        state.operations().write(this);
         state.replays().write(this);
         state.horizons().write(this);
         if (pages && version >= 2) {

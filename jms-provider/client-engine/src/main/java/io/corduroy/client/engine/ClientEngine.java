@@ -12,6 +12,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.frame.ServerFrame.BranchEntry;
 import io.corduroy.protocol.frame.ServerFrame.Rows;
+import io.corduroy.protocol.routing.TopicPattern;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import java.util.random.RandomGenerator;
  */
 public final class ClientEngine {
 
+    private final boolean internal;
     private final Links links;
     private final Uplink uplink;
     private final Wire wire;
@@ -58,6 +60,7 @@ public final class ClientEngine {
      * @param random for jitter
      */
     public ClientEngine(EngineConfig config, EngineOutbox outbox, RandomGenerator random) {
+        internal = config.instance().isInternal();
         links = new Links(config, outbox);
         uplink = new Uplink(config, links, random);
         wire = new Wire(uplink);
@@ -254,7 +257,8 @@ public final class ClientEngine {
     /** Looks anew for a queue, and sees to it that each partition that it is spread over has its share. */
     public void openShares(DestinationName queue, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
-            openings.openShares(queue, completion);
+            // A server's client must not bring back a destination that has just been deleted.
+            openings.openShares(queue, !internal || TopicPattern.isWildcardTopic(queue), completion);
         }
     }
 
@@ -573,7 +577,11 @@ public final class ClientEngine {
                 Repetition.NEVER,
                 id -> new ClientFrame.Admin(partition, id, verb, arguments),
                 answer -> completion.onDone(answer instanceof Rows rows ? rows.rows() : List.of()),
-                completion::onFailed);
+                // A partition responds with INTERNAL when a change is stored but not finished.
+                failure -> completion.onFailed(
+                        failure.kind() == Failure.Kind.REFUSED && failure.code() == ErrorCode.INTERNAL
+                                ? Failure.outcomeUnknown(failure.text())
+                                : failure));
         if (partition != 0) {
             openings.submit(request);
         } else if (uplink.isReady()) { // of interest above all when some partition has no leader

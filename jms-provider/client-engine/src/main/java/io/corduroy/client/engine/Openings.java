@@ -117,14 +117,14 @@ final class Openings {
         return known;
     }
 
-    void openShares(DestinationName queue, Completion<Nothing> completion) {
-        destination(queue, true).lookAgain();
+    void openShares(DestinationName queue, boolean create, Completion<Nothing> completion) {
+        destination(queue, create).lookAgain();
         openDestination(
                 queue,
-                true,
+                create,
                 Completion.of(
                         partition -> {
-                            DestinationState home = destination(queue, true);
+                            DestinationState home = destination(queue, create);
                             int shares = layoutOf(home).size();
                             Countdown all = new Countdown(shares, completion);
                             for (int share = 0; share < shares; share++) {

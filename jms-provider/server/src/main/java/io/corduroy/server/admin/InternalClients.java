@@ -10,6 +10,7 @@ import io.corduroy.client.engine.admin.Transfer;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.operation.OperationCall;
 import io.corduroy.server.cluster.Cluster;
 import io.corduroy.server.link.FrontDoor;
 import io.corduroy.server.link.QueryHandlers;
@@ -19,6 +20,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -48,7 +50,8 @@ public final class InternalClients implements Forwarder {
      */
     private enum Purpose {
         OPERATIONS,
-        CONFIRMATIONS
+        CONFIRMATIONS,
+        STEPS
     }
 
     /** Ends when its time is over and its last operation is done. */
@@ -152,6 +155,25 @@ public final class InternalClients implements Forwarder {
                                 failure.code() == ErrorCode.DESTINATION_UNKNOWN
                                         ? Optional.of(Map.of())
                                         : Optional.empty())));
+    }
+
+    @Override
+    public void call(int partition, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
+        lend(
+                Purpose.STEPS,
+                (engine, done) -> engine.admin(partition, call.key(), new TreeMap<>(arguments), done),
+                replying(whenEnded));
+    }
+
+    @Override
+    public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
+        run(operation -> operation.openShares(name), replying(whenEnded));
+    }
+
+    private static Completion<List<Map<String, String>>> replying(Consumer<Reply> whenEnded) {
+        return Completion.of(
+                rows -> whenEnded.accept(Reply.of(rows)),
+                failure -> whenEnded.accept(Reply.failed(failure.code(), failure.text())));
     }
 
     @Override

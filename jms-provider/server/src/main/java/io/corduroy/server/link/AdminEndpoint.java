@@ -10,6 +10,7 @@ import io.corduroy.server.partition.ClientLogin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 
 /** Where links hand in administrative requests. Any thread. */
@@ -56,6 +57,12 @@ public interface AdminEndpoint {
             cluster.administer(request).whenComplete((rows, failure) -> {
                 if (failure == null) {
                     completion.onDone(rows);
+                } else if (failure instanceof TimeoutException || failure.getCause() instanceof TimeoutException) {
+                    // The proposal may still be committed.
+                    completion.onFailed(new Failure(
+                            Failure.Kind.OUTCOME_UNKNOWN,
+                            ErrorCode.INTERNAL,
+                            failure.getMessage() + ". The change may still take effect"));
                 } else {
                     refuse.accept(ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(failure.getMessage()));
                 }

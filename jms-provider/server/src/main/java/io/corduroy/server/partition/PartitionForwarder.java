@@ -2,6 +2,7 @@ package io.corduroy.server.partition;
 
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.operation.OperationCall;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +27,18 @@ record PartitionForwarder(CompletionStage<Forwarder> node, Consumer<Runnable> on
             DestinationName name, int partition, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
         node.thenAccept(started -> started.confirmLayout(
                 name, partition, create, layout -> onPartition.accept(() -> whenEnded.accept(layout))));
+    }
+
+    @Override
+    public void call(int partition, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
+        node.thenAccept(started ->
+                started.call(partition, call, arguments, reply -> onPartition.accept(() -> whenEnded.accept(reply))));
+    }
+
+    @Override
+    public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
+        node.thenAccept(
+                started -> started.openShares(name, reply -> onPartition.accept(() -> whenEnded.accept(reply))));
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.operation.OperationCall;
 import io.corduroy.simulation.network.SimulatedNetwork;
 import io.corduroy.simulation.script.OpenCalls;
 import io.corduroy.simulation.script.ScriptedConnection;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -88,6 +90,24 @@ final class NodeClients implements Forwarder {
                                 failure.code() == ErrorCode.DESTINATION_UNKNOWN
                                         ? Optional.of(Map.of())
                                         : Optional.empty())));
+    }
+
+    @Override
+    public void call(int partition, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
+        run(
+                replying(whenEnded),
+                (connection, done) -> connection.engine.admin(partition, call.key(), new TreeMap<>(arguments), done));
+    }
+
+    @Override
+    public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
+        operate(operation -> operation.openShares(name), replying(whenEnded));
+    }
+
+    private static Completion<List<Map<String, String>>> replying(Consumer<Reply> whenEnded) {
+        return Completion.of(
+                rows -> whenEnded.accept(Reply.of(rows)),
+                failure -> whenEnded.accept(Reply.failed(failure.code(), failure.text())));
     }
 
     @Override

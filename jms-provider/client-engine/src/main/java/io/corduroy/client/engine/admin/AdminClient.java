@@ -24,7 +24,11 @@ public final class AdminClient {
             Map<String, String> arguments,
             Completion<List<Map<String, String>>> completion) {
         if (verb.isOfCluster()) {
-            engine.admin(0, verb.key(), arguments, completion);
+            engine.admin(
+                    0,
+                    verb.key(),
+                    arguments,
+                    Completion.of(completion::onDone, failure -> completion.onFailed(ofService(failure))));
             return;
         }
         try {
@@ -33,6 +37,11 @@ public final class AdminClient {
             completion.onFailed(
                     new Failure(Failure.Kind.REFUSED, ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage())));
         }
+    }
+
+    /** The service reports an unknown outcome as {@link ErrorCode#NOT_LEADER}. */
+    private static Failure ofService(Failure failure) {
+        return failure.code() == ErrorCode.NOT_LEADER ? Steps.unknown(failure.text()) : failure;
     }
 
     private static void whenConnected(
@@ -89,10 +98,7 @@ public final class AdminClient {
                                 // changed.
                                 case UNSUPPORTED_VERSION, MESSAGE_TOO_LARGE ->
                                     new AdminOperation(engine, false, completion).execute(request);
-                                case NOT_LEADER ->
-                                    completion.onFailed(new Failure(
-                                            Failure.Kind.OUTCOME_UNKNOWN, ErrorCode.INTERNAL, failure.text()));
-                                default -> completion.onFailed(failure);
+                                default -> completion.onFailed(ofService(failure));
                             }
                         }));
     }

@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /** One administrative request, carried out as requests to the partitions and shares concerned. */
@@ -75,18 +77,31 @@ public final class AdminOperation {
         switch (verb) {
             case QUEUE_CREATE, TOPIC_CREATE -> changes.create(name);
             case QUEUE_STAT, TOPIC_STAT -> steps.stat(name, found -> steps.finish(SpreadRows.merge(found.rows())));
-            case QUEUE_ALTER, TOPIC_ALTER, QUEUE_PAUSE, QUEUE_RESUME -> steps.stat(name, changes::alter);
+            case QUEUE_ALTER, TOPIC_ALTER, QUEUE_PAUSE, QUEUE_RESUME ->
+                exclusively(request, AtomicChanges::alter, () -> steps.stat(name, changes::alter));
             case QUEUE_DELETE ->
-                RoutingSteps.deleteQueue(
-                        steps,
+                exclusively(
                         request,
-                        own -> own.stat(name, new DestinationChanges(own, request, onServer, timer)::delete));
-            case TOPIC_DELETE -> steps.stat(name, changes::delete);
+                        AtomicChanges::delete,
+                        () -> RoutingSteps.deleteQueue(
+                                steps,
+                                request,
+                                own -> own.stat(name, new DestinationChanges(own, request, onServer, timer)::delete)));
+            case TOPIC_DELETE -> exclusively(request, AtomicChanges::delete, () -> steps.stat(name, changes::delete));
             case SUBSCRIPTION_CREATE ->
-                RoutingSteps.openIfWildcard(
-                        steps, name, () -> steps.statHome(name, new SubscriptionShares(steps, request)::create));
-            case SUBSCRIPTION_STAT, SUBSCRIPTION_DELETE ->
-                steps.statHome(name, new SubscriptionShares(steps, request)::statOrDelete);
+                exclusively(
+                        request,
+                        AtomicChanges::createSubscription,
+                        () -> RoutingSteps.openIfWildcard(
+                                steps,
+                                name,
+                                () -> steps.statHome(name, new SubscriptionShares(steps, request)::create)));
+            case SUBSCRIPTION_DELETE ->
+                exclusively(
+                        request,
+                        AtomicChanges::deleteSubscription,
+                        () -> steps.statHome(name, new SubscriptionShares(steps, request)::statOrDelete));
+            case SUBSCRIPTION_STAT -> steps.statHome(name, new SubscriptionShares(steps, request)::statOrDelete);
             case SUBSCRIPTION_LIST ->
                 steps.askAll(verb, arguments, rows -> steps.finish(SpreadRows.mergeSubscriptions(rows)));
             case TOPIC_LAYOUT ->
@@ -94,11 +109,10 @@ public final class AdminOperation {
                         .ifPresentOrElse(
                                 topic -> executeAt(engine.partitionOfName(topic), request),
                                 () -> steps.askAll(verb, arguments, steps::finish));
-            case MESSAGE_PURGE -> steps.stat(name, queue -> remove(request, queue.shares(), 0));
+            case MESSAGE_PURGE -> steps.stat(name, queue -> remove(request, name, queue.shares()));
             case MESSAGE_MOVE -> moveBetween(request, name.name(), request.required(AdminArgument.TO));
             case QUEUE_DIAGNOSE, STREAM_OFFSETS, STREAM_LAG -> askShares(request);
-            case QUEUE_REWIND, SUBSCRIPTION_REWIND, QUEUE_FORK ->
-                steps.statHome(name, new ReplayOperation(engine, onServer, request, completion)::start);
+            case QUEUE_REWIND, SUBSCRIPTION_REWIND, QUEUE_FORK -> replay(request, name);
             case MESSAGE_TRACE -> steps.askAll(verb, arguments, rows -> steps.finish(TraceRows.merge(rows)));
             case MESSAGE_RETRY ->
                 new Retry(request, step -> new AdminOperation(engine, onServer, step), completion).start();
@@ -121,6 +135,49 @@ public final class AdminOperation {
                 }
             }
         }
+    }
+
+    /** A change of a destination or its subscriptions, which waits for earlier ones. */
+    private void exclusively(
+            AdminRequest request, BiConsumer<AtomicChanges, DestinationName> atomic, Runnable unrecorded) {
+        DestinationName name = destinationOf(request);
+        atomically(name, true, attempt -> atomic.accept(new AtomicChanges(attempt, request, timer), name), unrecorded);
+    }
+
+    /** Only a server can have an operation recorded, and only from cluster level 3. */
+    private void atomically(DestinationName name, boolean exclusive, Consumer<Attempt> work, Runnable unrecorded) {
+        if (onServer) {
+            new Attempt.Order(steps, name, exclusive, work, unrecorded).start();
+        } else {
+            unrecorded.run();
+        }
+    }
+
+    private void replay(AdminRequest request, DestinationName name) {
+        Runnable unrecorded =
+                () -> steps.statHome(name, new ReplayOperation(engine, onServer, request, completion)::start);
+        if (request.flag(AdminArgument.DRY_RUN) || request.flag(AdminArgument.CHECK)) {
+            unrecorded.run();
+            return;
+        }
+        atomically(
+                name,
+                false,
+                attempt -> attempt.steps()
+                        .statHome(
+                                name,
+                                source -> new ReplayOperation(
+                                                engine,
+                                                onServer,
+                                                request,
+                                                attempt.steps().completion())
+                                        .start(source, attempt)),
+                unrecorded);
+    }
+
+    /** Creates the missing shares of a destination. */
+    public void openShares(DestinationName name) {
+        steps.openShares(name, () -> steps.finish(List.of()));
     }
 
     /** Sends a request to one partition. */
@@ -264,14 +321,25 @@ public final class AdminOperation {
                 .filter(each -> reaches.test(each.partition()))
                 .toList();
         if (to.others().isEmpty()) {
-            remove(request, sources, 0);
+            remove(request, from.name(), sources);
         } else {
-            steps.openShares(to.name(), () -> remove(request, sources, 0));
+            steps.openShares(to.name(), () -> remove(request, from.name(), sources));
         }
     }
 
+    private void remove(AdminRequest request, DestinationName queue, List<Share> shares) {
+        Runnable unrecorded = () -> removeInTurn(steps.changing(), request, shares, 0);
+        if (shares.size() < 2) {
+            unrecorded.run();
+            return;
+        }
+        long limit = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE);
+        atomically(
+                queue, false, attempt -> new AtomicChanges(attempt, request, timer).remove(shares, limit), unrecorded);
+    }
+
     /** Takes messages from one share after the other, up to the limit. */
-    private void remove(AdminRequest request, List<Share> shares, long affected) {
+    private static void removeInTurn(Steps steps, AdminRequest request, List<Share> shares, long affected) {
         long left = request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE) - affected;
         if (shares.isEmpty() || left <= 0) {
             steps.finish(List.of(Map.of(AdminColumn.AFFECTED.key(), String.valueOf(affected))));
@@ -283,7 +351,8 @@ public final class AdminOperation {
                 shares.subList(0, 1),
                 request.verb(),
                 arguments,
-                rows -> remove(
+                rows -> removeInTurn(
+                        steps,
                         request,
                         shares.subList(1, shares.size()),
                         affected + SpreadRows.sum(rows, AdminColumn.AFFECTED)));

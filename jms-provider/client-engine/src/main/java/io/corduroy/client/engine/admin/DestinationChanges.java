@@ -12,10 +12,12 @@ import io.corduroy.protocol.routing.TopicPattern;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ObjIntConsumer;
 
 /**
  * Creates, alters and deletes a destination with all its shares. It exists as long as its home has it: that entry is created
- * first and deleted last, so an interrupted change can be repeated.
+ * first and deleted last, so an interrupted change can be repeated. From cluster level 3, {@link AtomicChanges} takes over
+ * the changes that need more than one record.
  *
  * @param onServer whether a server at cluster level 2 runs the change
  */
@@ -52,11 +54,12 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
 
     private void writeHome(DestinationName name, int count, Map<String, String> arguments) {
         arguments.replace(PARTITIONS, String.valueOf(count));
-        Runnable write = () -> steps.ask(
+        Steps change = steps.changing();
+        Runnable write = () -> change.ask(
                 steps.homeOf(name),
                 request.verb(),
                 arguments,
-                rows -> steps.openShares(name, () -> steps.finish(rows)));
+                rows -> change.openShares(name, () -> steps.finish(rows)));
         if (onServer && requestedLayout().equals(ShareLayout.EVEN)) {
             EvenPlacement.extend(steps, List.of(), count, layout -> {
                 arguments.put(LAYOUT, layout);
@@ -67,11 +70,31 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
         }
     }
 
-    void alter(DestinationInfo destination) {
-        int present = Integer.parseInt(destination.settings().getOrDefault(PARTITIONS, "1"));
+    private static int presentCount(DestinationInfo destination) {
+        return Integer.parseInt(destination.settings().getOrDefault(PARTITIONS, "1"));
+    }
+
+    boolean keepsLayout(DestinationInfo destination) {
         String layout = ShareLayout.textIn(destination.settings());
-        int count = requestedCount(present);
-        if (count == present && request.arguments().getOrDefault(LAYOUT, layout).equals(layout)) {
+        return requestedCount(presentCount(destination)) == presentCount(destination)
+                && request.arguments().getOrDefault(LAYOUT, layout).equals(layout);
+    }
+
+    boolean widens(DestinationInfo destination) {
+        return !keepsLayout(destination)
+                && !destination.name().kind().isQueue()
+                && !(requestedCount(presentCount(destination)) == 1 && isPlainTopic(destination));
+    }
+
+    /** Does all of a widening but raise the partition count, then calls back with the stream and the count. */
+    void prepareWidening(DestinationInfo stream, ObjIntConsumer<DestinationInfo> then) {
+        int count = requestedCount(presentCount(stream));
+        new Widening(steps.changing(), timer, stream.name(), count, listed -> then.accept(listed, count))
+                .start(stream, requestedLayout());
+    }
+
+    void alter(DestinationInfo destination) {
+        if (keepsLayout(destination)) {
             alterShares(destination);
         } else if (!onServer) {
             steps.refuse(
@@ -79,16 +102,17 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
                     destination.name(),
                     "keeps its partitions: changing them without losing concurrent sends " + UPGRADE
                             + ", or stop its clients, delete it and create it again");
-        } else if (destination.name().kind().isQueue() || (count == 1 && isPlainTopic(destination))) {
-            repartition(destination, count);
+        } else if (widens(destination)) {
+            DestinationChanges rest = new DestinationChanges(steps.changing(), request, onServer, timer);
+            prepareWidening(
+                    destination,
+                    (stream, count) -> rest.steps.ask(
+                            stream.home(),
+                            request.verb(),
+                            Map.of(AdminArgument.NAME.key(), stream.name().name(), PARTITIONS, String.valueOf(count)),
+                            raised -> rest.steps.stat(stream.name(), rest::alterShares)));
         } else {
-            new Widening(
-                            steps,
-                            timer,
-                            destination.name(),
-                            count,
-                            () -> steps.stat(destination.name(), this::alterShares))
-                    .start(destination, requestedLayout());
+            repartition(destination, requestedCount(presentCount(destination)));
         }
     }
 
@@ -98,20 +122,32 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
                 && !"true".equals(topic.settings().get(DestinationSetting.STREAM.key()));
     }
 
-    /** Missing shares are created first, or one could later be created with the former settings. */
-    private void alterShares(DestinationInfo destination) {
+    /** The request's arguments without those that change the layout. */
+    Map<String, String> otherSettings() {
         Map<String, String> changes = new LinkedHashMap<>(request.arguments());
         changes.remove(PARTITIONS);
         changes.remove(LAYOUT);
-        Runnable alter = () -> steps.ask(
-                destination.home(),
-                request.verb(),
-                changes,
-                rows -> steps.askEach(destination.others(), request.verb(), changes, steps::finish));
+        return changes;
+    }
+
+    private void alterShares(DestinationInfo destination) {
+        Map<String, String> changes = otherSettings();
+        Steps change = steps.changing();
+        withAllShares(
+                destination,
+                () -> change.ask(
+                        destination.home(),
+                        request.verb(),
+                        changes,
+                        rows -> change.askEach(destination.others(), request.verb(), changes, steps::finish)));
+    }
+
+    /** Missing shares are created before an alteration, or one could later be created with the former settings. */
+    void withAllShares(DestinationInfo destination, Runnable then) {
         if (destination.rows().size() <= destination.others().size()) {
-            steps.openShares(destination.name(), alter);
+            steps.openShares(destination.name(), then);
         } else {
-            alter.run();
+            then.run();
         }
     }
 
@@ -153,6 +189,12 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
     /** If a client creates a share again meanwhile, the home refuses an unforced deletion; a forced one deletes the share again. */
     void delete(DestinationInfo destination) {
         boolean force = request.flag(AdminArgument.FORCE);
+        // Deleting an empty share changes nothing: it is created again on demand.
+        boolean empty = !force && destination.name().kind().isQueue() && destination.count(AdminColumn.RETAINED) == 0;
+        new DestinationChanges(empty ? steps : steps.changing(), request, onServer, timer).delete(destination, force);
+    }
+
+    private void delete(DestinationInfo destination, boolean force) {
         deleteOthers(
                 destination,
                 force,
@@ -165,24 +207,32 @@ record DestinationChanges(Steps steps, AdminRequest request, boolean onServer, A
                 }));
     }
 
-    private void deleteOthers(DestinationInfo destination, boolean force, Runnable then) {
+    /** Refuses the request if the destination's statistics show that it is in use; returns whether they do. */
+    boolean refusesAsUsed(DestinationInfo destination) {
         boolean queue = destination.name().kind().isQueue();
         long messages = destination.count(AdminColumn.MESSAGES);
         long consumers = destination.count(AdminColumn.CONSUMERS);
         long subscriptions = destination.count(AdminColumn.SUBSCRIPTIONS);
         long delayed = destination.count(AdminColumn.DELAYED);
-        if (!destination.others().isEmpty() && !force && messages + consumers + subscriptions + delayed > 0) {
+        boolean used = messages + consumers + subscriptions + delayed > 0;
+        if (used) {
             steps.refuse(
                     ErrorCode.IN_USE,
                     destination.name(),
                     queue
                             ? "has " + consumers + " consumers and " + messages + " messages"
                             : "has " + subscriptions + " subscriptions and " + delayed + " delayed messages");
+        }
+        return used;
+    }
+
+    private void deleteOthers(DestinationInfo destination, boolean force, Runnable then) {
+        if (!destination.others().isEmpty() && !force && refusesAsUsed(destination)) {
             return;
         }
         steps.askEach(
                 destination.others(),
-                queue ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE,
+                destination.name().kind().isQueue() ? AdminVerb.QUEUE_DELETE : AdminVerb.TOPIC_DELETE,
                 Map.of(
                         AdminArgument.NAME.key(),
                         destination.name().name(),

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Rewinds or forks every share of a destination. All shares are checked first, so a refusal normally changes nothing. */
+/** Rewinds or forks every share of a destination. All shares are checked first. Within an {@link Attempt} it is atomic. */
 final class ReplayOperation {
     private final ClientEngine engine;
     private final boolean onServer;
@@ -56,7 +56,54 @@ final class ReplayOperation {
         pointKey = (forks ? AdminArgument.FORK_FROM : AdminArgument.REWIND_TO).key();
     }
 
+    /** Carries out the request share by share; also one that changes nothing. */
     void start(DestinationInfo source) {
+        check(source, () -> {
+            if (request.flag(AdminArgument.CHECK)) {
+                respond();
+            } else if (forks && !request.flag(AdminArgument.DRY_RUN)) {
+                new AdminOperation(
+                                engine,
+                                onServer,
+                                Completion.of(created -> askAll(false, this::respond), completion::onFailed))
+                        .execute(new AdminRequest(AdminVerb.QUEUE_CREATE, targetOf(source)));
+            } else if (forks) {
+                requireNoTarget(() -> askAll(false, this::respond));
+            } else {
+                askAll(false, this::respond);
+            }
+        });
+    }
+
+    /** Carries out the request on all shares or on none. */
+    void start(DestinationInfo source, Attempt attempt) {
+        if (!forks && source.others().isEmpty()) {
+            new ReplayOperation(engine, onServer, request, attempt.once().completion()).start(source);
+            return;
+        }
+        check(source, () -> {
+            List<Attempt.Step> creation = forks
+                    ? List.of(new Attempt.Step(
+                            Share.on(engine.partitionOfName(request.required(AdminArgument.FORK_NAME))),
+                            AdminVerb.QUEUE_CREATE,
+                            targetOf(source)))
+                    : List.of();
+            List<Attempt.Step> replays = shares.stream()
+                    .map(share -> new Attempt.Step(Share.on(share.partition), request.verb(), share.arguments))
+                    .toList();
+            attempt.prepare(
+                    creation,
+                    free -> attempt.prepare(replays, prepared -> {
+                        if (prepared.missing().isEmpty()) {
+                            attempt.decideCounted(ReplayOperation::merge);
+                        } else {
+                            completion.onFailed(prepared.missing().get(0));
+                        }
+                    }));
+        });
+    }
+
+    private void check(DestinationInfo source, Runnable then) {
         ShareLayout layout = source.layout();
         for (int number = 0; number < layout.size(); number++) {
             String text = Integer.toString(number);
@@ -69,17 +116,7 @@ final class ReplayOperation {
             refuse("stream-partition must be from 0 to " + (layout.size() - 1));
             return;
         }
-        check(() -> {
-            if (request.flag(AdminArgument.CHECK)) {
-                respond();
-            } else if (forks && !request.flag(AdminArgument.DRY_RUN)) {
-                createTarget(source);
-            } else if (forks) {
-                requireNoTarget(() -> askAll(false, this::respond));
-            } else {
-                askAll(false, this::respond);
-            }
-        });
+        check(then);
     }
 
     /** Only one share has the message that an ID names. The others start at its time. */
@@ -121,7 +158,8 @@ final class ReplayOperation {
         });
     }
 
-    private void createTarget(DestinationInfo source) {
+    /** The arguments that create a fork's queue. */
+    private Map<String, String> targetOf(DestinationInfo source) {
         ShareLayout layout = source.layout();
         String target = request.required(AdminArgument.FORK_NAME);
         Map<String, String> settings = source.settings();
@@ -134,9 +172,7 @@ final class ReplayOperation {
             settings.put(
                     DestinationSetting.LAYOUT.key(), new ShareLayout(layout.partitions(), layout.size(), "").text());
         }
-        new AdminOperation(
-                        engine, onServer, Completion.of(created -> askAll(false, this::respond), completion::onFailed))
-                .execute(new AdminRequest(AdminVerb.QUEUE_CREATE, settings));
+        return settings;
     }
 
     private void askAll(boolean checkOnly, Runnable then) {
@@ -169,29 +205,33 @@ final class ReplayOperation {
             completion.onFailed(request.flag(AdminArgument.DRY_RUN) ? failure.get() : incomplete(failure.get()));
             return;
         }
-        List<Map<String, String>> rows = shares.stream().map(share -> share.row).toList();
-        Map<String, String> whole = new LinkedHashMap<>(rows.get(0));
+        completion.onDone(merge(shares.stream().map(share -> share.row).toList()));
+    }
+
+    private static List<Map<String, String>> merge(List<Map<String, String>> rows) {
+        Map<String, String> whole = new LinkedHashMap<>(rows.isEmpty() ? Map.of() : rows.get(0));
         for (AdminColumn column : List.of(AdminColumn.AFFECTED, AdminColumn.SKIPPED)) {
             whole.put(column.key(), Long.toString(SpreadRows.sum(rows, column)));
         }
         whole.put(
                 AdminColumn.DETAIL.key(),
-                shares.stream()
-                        .flatMap(share ->
-                                Stream.of(cell(share, AdminColumn.DETAIL).split("; ", -1)))
+                rows.stream()
+                        .flatMap(row -> Stream.of(
+                                row.getOrDefault(AdminColumn.DETAIL.key(), "").split("; ", -1)))
                         .filter(note -> !note.isEmpty())
                         .distinct()
                         .collect(Collectors.joining("; ")));
-        completion.onDone(List.of(whole));
+        return List.of(whole);
     }
 
     private Failure incomplete(Failure cause) {
         long done = shares.stream().filter(share -> share.failure.isEmpty()).count();
-        return new Failure(
+        Failure failure = new Failure(
                 cause.kind(),
                 cause.code(),
                 cause.text() + "; confirmed on " + done + " of " + shares.size() + " partitions: "
                         + (forks ? "delete the new queue and fork again" : "repeat the rewind before consumers start"));
+        return forks || done > 0 ? Steps.partlyDone(failure) : failure;
     }
 
     private List<ShareCall> failedWith(ErrorCode code) {

@@ -88,7 +88,8 @@ final class Retry {
                         report(queue, 0, count, failure.text());
                         then.run();
                     } else {
-                        completion.onFailed(failure);
+                        boolean moved = !dryRun && SpreadRows.sum(result, AdminColumn.AFFECTED) > 0;
+                        completion.onFailed(moved ? Steps.partlyDone(failure) : failure);
                     }
                 }));
         if (dryRun) {

@@ -20,6 +20,13 @@ import java.util.function.Consumer;
 /** The requests that administrative operations consist of. A request that fails ends the operation. */
 record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completion) {
 
+    private static final Set<AdminVerb> READS = Set.of(
+            AdminVerb.NODE_STAT,
+            AdminVerb.QUEUE_STAT,
+            AdminVerb.TOPIC_STAT,
+            AdminVerb.SUBSCRIPTION_STAT,
+            AdminVerb.SUBSCRIPTION_LIST);
+
     static Map<String, String> named(DestinationName name) {
         return Map.of(AdminArgument.NAME.key(), name.name());
     }
@@ -29,8 +36,60 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
     }
 
     void ask(Share share, AdminVerb verb, Map<String, String> arguments, Consumer<List<Map<String, String>>> then) {
-        engine.admin(
-                share.partition(), verb.key(), share.addressed(arguments), Completion.of(then, completion::onFailed));
+        send(share, verb, arguments, then, completion::onFailed);
+    }
+
+    private void send(
+            Share share,
+            AdminVerb verb,
+            Map<String, String> arguments,
+            Consumer<List<Map<String, String>>> then,
+            Consumer<Failure> otherwise) {
+        Consumer<List<Map<String, String>>> done = rows -> {
+            if (completion instanceof Changes changes && !READS.contains(verb)) {
+                changes.begun = true;
+            }
+            then.accept(rows);
+        };
+        engine.admin(share.partition(), verb.key(), share.addressed(arguments), Completion.of(done, otherwise));
+    }
+
+    /** The same for a change that is not atomic: once a request has changed something, no failure is a refusal. */
+    Steps changing() {
+        return new Steps(engine, new Changes(completion));
+    }
+
+    private static final class Changes implements Completion<List<Map<String, String>>> {
+        private final Completion<List<Map<String, String>>> completion;
+        boolean begun;
+
+        Changes(Completion<List<Map<String, String>>> completion) {
+            this.completion = completion;
+        }
+
+        @Override
+        public void onDone(List<Map<String, String>> rows) {
+            completion.onDone(rows);
+        }
+
+        @Override
+        public void onFailed(Failure failure) {
+            completion.onFailed(begun ? partlyDone(failure) : failure);
+        }
+    }
+
+    static Failure partlyDone(Failure cause) {
+        return cause.kind() == Failure.Kind.REFUSED
+                ? new Failure(
+                        Failure.Kind.OUTCOME_UNKNOWN,
+                        ErrorCode.INTERNAL,
+                        "the operation is partly done: " + cause.text(),
+                        cause.code())
+                : cause;
+    }
+
+    static Failure unknown(String text) {
+        return new Failure(Failure.Kind.OUTCOME_UNKNOWN, ErrorCode.INTERNAL, text);
     }
 
     /** Collects the rows of all partitions. */
@@ -57,22 +116,21 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
         List<Map<String, String>> rows = new ArrayList<>();
         inTurn(
                 shares.iterator(),
-                (share, next) -> engine.admin(
-                        share.partition(),
-                        verb.key(),
-                        share.addressed(arguments),
-                        Completion.of(
-                                answer -> {
-                                    rows.addAll(answer);
-                                    next.run();
-                                },
-                                failure -> {
-                                    if (skipped.contains(failure.code())) {
-                                        next.run();
-                                    } else {
-                                        completion.onFailed(failure);
-                                    }
-                                })),
+                (share, next) -> send(
+                        share,
+                        verb,
+                        arguments,
+                        answer -> {
+                            rows.addAll(answer);
+                            next.run();
+                        },
+                        failure -> {
+                            if (skipped.contains(failure.code())) {
+                                next.run();
+                            } else {
+                                completion.onFailed(failure);
+                            }
+                        }),
                 () -> then.accept(rows));
     }
 

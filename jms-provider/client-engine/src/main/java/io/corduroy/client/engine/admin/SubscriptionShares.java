@@ -12,13 +12,10 @@ record SubscriptionShares(Steps steps, AdminRequest request) {
     private static final Set<ErrorCode> MISSING = Set.of(ErrorCode.DESTINATION_UNKNOWN, ErrorCode.SUBSCRIPTION_UNKNOWN);
 
     void create(DestinationInfo topic) {
-        Runnable create =
-                () -> steps.askEach(topic.shares(), request.verb(), request.arguments(), Set.of(), existing -> {
+        Runnable create = () -> steps.changing()
+                .askEach(topic.shares(), request.verb(), request.arguments(), Set.of(), existing -> {
                     if (existing.size() == topic.layout().size()) {
-                        steps.refuse(
-                                ErrorCode.SUBSCRIPTION_CONFLICT,
-                                topic.name(),
-                                "has subscription \"" + request.required(AdminArgument.SUBSCRIPTION) + "\" already");
+                        refuseAsExisting(topic);
                     } else {
                         steps.statHome(
                                 topic.name(),
@@ -30,6 +27,13 @@ record SubscriptionShares(Steps steps, AdminRequest request) {
         } else {
             steps.openShares(topic.name(), create);
         }
+    }
+
+    void refuseAsExisting(DestinationInfo topic) {
+        steps.refuse(
+                ErrorCode.SUBSCRIPTION_CONFLICT,
+                topic.name(),
+                "has subscription \"" + request.required(AdminArgument.SUBSCRIPTION) + "\" already");
     }
 
     /** A widening that began earlier may have missed the subscription on share 0. */
@@ -48,12 +52,13 @@ record SubscriptionShares(Steps steps, AdminRequest request) {
     /** Asks share 0 last; only its failure means that the subscription is unknown. */
     void statOrDelete(DestinationInfo topic) {
         List<Share> shares = topic.shares();
-        steps.askEach(
+        Steps change = steps.changing();
+        change.askEach(
                 shares.subList(1, shares.size()),
                 request.verb(),
                 request.arguments(),
                 MISSING,
-                rows -> steps.ask(shares.get(0), request.verb(), request.arguments(), first -> {
+                rows -> change.ask(shares.get(0), request.verb(), request.arguments(), first -> {
                     rows.addAll(0, first);
                     steps.finish(SpreadRows.merge(rows));
                 }));

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * Adds shares to a stream. The home first lists them, so that consumers open them; then they get the subscriptions of share 0;
- * only then does the partition count rise, by which producers route. An interrupted widening can be repeated.
+ * only then does the caller raise the partition count, by which producers route. An interrupted widening can be repeated.
  */
 final class Widening {
 
@@ -28,11 +28,11 @@ final class Widening {
     private final AdminOperation.Timer timer;
     private final DestinationName name;
     private final int count;
-    private final Runnable done;
+    private final Consumer<DestinationInfo> done;
     private int passes;
     private boolean complete;
 
-    Widening(Steps steps, AdminOperation.Timer timer, DestinationName name, int count, Runnable done) {
+    Widening(Steps steps, AdminOperation.Timer timer, DestinationName name, int count, Consumer<DestinationInfo> done) {
         this.steps = steps;
         this.timer = timer;
         this.name = name;
@@ -43,11 +43,8 @@ final class Widening {
     /** Starts with the requested value of the layout setting, which may be empty. */
     void start(DestinationInfo stream, String requested) {
         int listed = ShareLayout.partitionsIn(requested).size();
-        Consumer<String> list = layout -> alterHome(
-                stream,
-                DestinationSetting.LAYOUT,
-                layout,
-                () -> steps.openShares(name, () -> steps.statHome(name, this::pass)));
+        Consumer<String> list = layout ->
+                listAtHome(stream, layout, () -> steps.openShares(name, () -> steps.statHome(name, this::pass)));
         if (!"true".equals(stream.settings().get(DestinationSetting.STREAM.key()))) {
             steps.refuse(
                     ErrorCode.INVALID_ARGUMENT,
@@ -71,11 +68,11 @@ final class Widening {
         }
     }
 
-    private void alterHome(DestinationInfo stream, DestinationSetting setting, String value, Runnable then) {
+    private void listAtHome(DestinationInfo stream, String layout, Runnable then) {
         steps.ask(
                 new Share(stream.homePartition(), "0@" + stream.layout().id()),
                 AdminVerb.TOPIC_ALTER,
-                Map.of(AdminArgument.NAME.key(), name.name(), setting.key(), value),
+                Map.of(AdminArgument.NAME.key(), name.name(), DestinationSetting.LAYOUT.key(), layout),
                 rows -> then.run());
     }
 
@@ -98,7 +95,7 @@ final class Widening {
     private void afterPass(DestinationInfo stream) {
         passes++;
         if (complete) {
-            alterHome(stream, DestinationSetting.PARTITIONS, String.valueOf(count), done);
+            done.accept(stream);
         } else if (passes < MAX_PASSES) {
             timer.schedule(PAUSE_MS, () -> pass(stream));
         } else {

@@ -1,0 +1,205 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.record.DecidedOperation;
+import io.corduroy.broker.record.PreparedStep;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.frame.RowPages;
+import io.corduroy.protocol.operation.OperationCall;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * Prepares, commits and releases this partition's steps of operations. A step is recorded before it is checked, so what the
+ * check finds stays true. If no one releases a step, the partition asks the operation's home about it.
+ */
+final class OperationSteps {
+    private static final int ASK_MS = 1_000;
+
+    private final int partition;
+    private final PartitionState state;
+    private final Journal journal;
+    private final Effects shell;
+    private final StepVerbs verbs;
+    /** By operation. */
+    private final Map<String, Watch> watches = new HashMap<>();
+
+    private long nextAskMs = Long.MAX_VALUE;
+
+    private static final class Watch {
+        final long sinceMs;
+        /** The maximum while the home is being asked. */
+        long askMs;
+
+        Watch(long sinceMs) {
+            this.sinceMs = sinceMs;
+            this.askMs = sinceMs + ASK_MS;
+        }
+    }
+
+    /** Work on a request that may be refused. */
+    @FunctionalInterface
+    interface Work {
+        void run() throws Refused, InvalidArgumentException;
+
+        /** Runs the work, and responds if it is refused. */
+        static void attempt(AttachedClient.LinkSide link, long requestId, Work work) {
+            try {
+                work.run();
+            } catch (InvalidArgumentException e) {
+                link.failed(requestId, ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+            } catch (Refused e) {
+                link.failed(requestId, e.code, String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    OperationSteps(int partition, PartitionState state, Journal journal, Effects shell, StepVerbs verbs) {
+        this.partition = partition;
+        this.state = state;
+        this.journal = journal;
+        this.shell = shell;
+        this.verbs = verbs;
+    }
+
+    static void requireFit(ByteBuffer record, Journal journal) throws Refused {
+        if (record.remaining() > journal.maxRecordBytes()) {
+            throw new Refused(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "the request is too long to be recorded: at most " + journal.maxRecordBytes() + " bytes");
+        }
+    }
+
+    void prepare(
+            PreparedStep.Key key,
+            int home,
+            String verb,
+            Map<String, String> arguments,
+            AttachedClient.LinkSide link,
+            long requestId)
+            throws Refused, InvalidArgumentException {
+        Asked asked = asked(verb, arguments, link, requestId);
+        DestinationName share = DestinationVerbs.shareOf(asked);
+        // The share's creation may be appended already.
+        afterApplied(asked, () -> {
+            Destination present = state.destination(share);
+            verbs.survey(
+                    asked,
+                    (findings, rows) -> Work.attempt(link, requestId, () -> {
+                        Map<String, String> all = new HashMap<>(arguments);
+                        all.putAll(findings);
+                        ByteBuffer record = new PreparedStep(
+                                        key, home, share, present == null ? 0 : present.id(), verb, all)
+                                .prepared();
+                        requireFit(record, journal);
+                        journal.append(record);
+                        // The second wait is for what was appended before the step took effect.
+                        journal.whenApplied(() -> afterApplied(asked, () -> {
+                            journal.applyTransient();
+                            verbs.check(asked, rows);
+                        }));
+                    }));
+        });
+    }
+
+    /** A former leader may lack the step, or see no work in it, so the leadership is proved first. */
+    void commit(PreparedStep.Key key, AttachedClient.LinkSide link, long requestId) {
+        journal.append(DecidedOperation.leadershipProof());
+        journal.whenApplied(() -> Work.attempt(link, requestId, () -> {
+            PreparedStep step = state.operations().prepared(key).orElse(null);
+            if (step == null || isReplaced(step)) {
+                link.done(requestId);
+                return;
+            }
+            Map<String, String> arguments = new LinkedHashMap<>(step.arguments());
+            Map<String, String> findings = StepVerbs.takeFindings(arguments);
+            verbs.commit(asked(step.verb(), arguments, link, requestId), findings);
+        }));
+    }
+
+    /** A destination that was created again under the same name is not the one that the step was meant for. */
+    private boolean isReplaced(PreparedStep step) {
+        Destination present = state.destination(step.share());
+        return present != null && step.destinationId() != 0 && present.id() != step.destinationId();
+    }
+
+    void release(PreparedStep.Key key, AttachedClient.LinkSide link, long requestId) {
+        journal.append(key.released());
+        journal.doneWhenApplied(link, requestId);
+    }
+
+    private void afterApplied(Asked asked, Work work) {
+        journal.whenApplied(() -> Work.attempt(asked.link(), asked.requestId(), work));
+    }
+
+    private Asked asked(String verb, Map<String, String> arguments, AttachedClient.LinkSide link, long requestId)
+            throws InvalidArgumentException {
+        Map<String, String> own = new LinkedHashMap<>(arguments);
+        ShareAddress address = ShareAddress.takeFrom(own);
+        return new Asked(
+                partition,
+                link,
+                requestId,
+                AdminVerb.named(verb).parse(own),
+                address,
+                UnaryOperator.identity(),
+                new RowPages(partition, requestId, link.protocolVersion(), Integer.MAX_VALUE),
+                () -> {});
+    }
+
+    /** When this leader first saw a step's operation. */
+    long sinceMs(PreparedStep step) {
+        return watch(step).sinceMs;
+    }
+
+    private Watch watch(PreparedStep step) {
+        return watches.computeIfAbsent(step.key().operation(), id -> new Watch(journal.nowMs()));
+    }
+
+    /** Called on every turn of the leader. */
+    void run() {
+        nextAskMs = Long.MAX_VALUE;
+        if (watches.isEmpty() && state.operations().prepared().isEmpty()) {
+            return;
+        }
+        Map<String, Watch> current = new HashMap<>();
+        for (PreparedStep step : state.operations().prepared()) {
+            Watch watch = watch(step);
+            current.put(step.key().operation(), watch);
+            if (watch.askMs <= journal.nowMs()) {
+                ask(step.home(), step.key().operation(), watch);
+            }
+            nextAskMs = Math.min(nextAskMs, watch.askMs);
+        }
+        watches.keySet().retainAll(current.keySet());
+    }
+
+    private void ask(int home, String operation, Watch watch) {
+        watch.askMs = Long.MAX_VALUE;
+        shell.forwarder().orElseThrow().call(home, OperationCall.STATUS, Map.of(OperationCall.ID, operation), reply -> {
+            watch.askMs = journal.nowMs() + ASK_MS;
+            if (reply.failure().isEmpty() && reply.rows().isEmpty()) {
+                List<PreparedStep> steps = state.operations().prepared().stream()
+                        .filter(each -> each.key().operation().equals(operation))
+                        .toList();
+                steps.forEach(each -> journal.append(each.key().released()));
+            }
+            shell.continueSoon();
+        });
+    }
+
+    long nextDueMs() {
+        return nextAskMs;
+    }
+}

@@ -1,0 +1,105 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.record.PreparedStep;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.operation.OperationCall;
+import io.corduroy.protocol.operation.OperationPlan;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** A partition's two roles in operations that span partitions: it decides those of its destinations, and takes part in others. */
+public final class Operations {
+    private final Journal journal;
+    private final Effects shell;
+    private final OperationCoordinator coordinator;
+    private final OperationSteps steps;
+
+    Operations(int partition, PartitionState state, Journal journal, Effects shell, StepVerbs verbs) {
+        this.journal = journal;
+        this.shell = shell;
+        this.coordinator = new OperationCoordinator(partition, state, journal, shell);
+        this.steps = new OperationSteps(partition, state, journal, shell, verbs);
+    }
+
+    /** Responds to a frame if it belongs to an operation; returns whether it does. */
+    boolean handle(AttachedClient.LinkSide link, ClientFrame.Admin command) {
+        if (!link.isInternal()) {
+            return false;
+        }
+        Optional<OperationCall> call = OperationCall.of(command.verb());
+        if (call.isEmpty() && !command.arguments().containsKey(OperationCall.ID)) {
+            return false;
+        }
+        OperationSteps.Work.attempt(link, command.requestId(), () -> {
+            if (journal.level() < ClusterLevel.L3 || shell.forwarder().isEmpty()) {
+                // After BEGIN has succeeded at the home, this partition is about to record the level too.
+                throw new Refused(
+                        call.equals(Optional.of(OperationCall.BEGIN))
+                                ? ErrorCode.UNSUPPORTED_VERSION
+                                : ErrorCode.RESOURCE_EXHAUSTED,
+                        "the cluster level is being raised; try again");
+            }
+            try {
+                dispatch(call, link, command);
+            } catch (NumberFormatException e) {
+                throw new InvalidArgumentException("a malformed call of an operation: " + e.getMessage());
+            }
+        });
+        return true;
+    }
+
+    private void dispatch(Optional<OperationCall> call, AttachedClient.LinkSide link, ClientFrame.Admin command)
+            throws Refused, InvalidArgumentException {
+        Map<String, String> arguments = new LinkedHashMap<>(command.arguments());
+        long requestId = command.requestId();
+        String id = take(arguments, OperationCall.ID, "");
+        PreparedStep.Key key = new PreparedStep.Key(id, Integer.parseInt(take(arguments, OperationCall.STEP, "0")));
+        if (call.isEmpty()) {
+            int home = Integer.parseInt(take(arguments, OperationCall.HOME, ""));
+            steps.prepare(key, home, command.verb(), arguments, link, requestId);
+            return;
+        }
+        switch (call.get()) {
+            case BEGIN -> coordinator.begin(take(arguments, OperationCall.LOCK, ""), link, requestId);
+            case CANCEL -> {
+                coordinator.cancel(id);
+                link.done(requestId);
+            }
+            case DECIDE ->
+                coordinator.decide(id, OperationPlan.parse(take(arguments, OperationCall.PLAN, "")), link, requestId);
+            case STATUS -> coordinator.status(id, link, requestId);
+            case COMMIT -> steps.commit(key, link, requestId);
+            case RELEASE -> steps.release(key, link, requestId);
+        }
+    }
+
+    private static String take(Map<String, String> arguments, String key, String otherwise) {
+        String value = arguments.remove(key);
+        return value == null ? otherwise : value;
+    }
+
+    /** When this leader first saw the operation of a prepared step. */
+    public long sinceMs(PreparedStep step) {
+        return steps.sinceMs(step);
+    }
+
+    /** Called on every turn of the leader. */
+    public void run() {
+        if (shell.forwarder().isPresent()) {
+            coordinator.run();
+            steps.run();
+        }
+    }
+
+    public long nextDueMs() {
+        return Math.min(coordinator.nextDueMs(), steps.nextDueMs());
+    }
+}

@@ -1,0 +1,140 @@
+package io.corduroy.broker.command;
+
+import io.corduroy.broker.admin.Operations;
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.record.PreparedStep;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ClientFrame.Command;
+import io.corduroy.protocol.frame.KeptCommand;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Commands that a prepared step of an operation would refuse. They wait for its outcome, usually for milliseconds, and so does
+ * what their client sends after them. When the time or the memory for that is used up, they are executed and refused.
+ */
+final class StepWaits {
+    private static final int MAX_WAIT_MS = 15_000;
+    private static final int MAX_BYTES = 4 << 20;
+    private static final int COMMAND_BYTES = 512;
+
+    private final PartitionState state;
+    private final Journal journal;
+    private final Operations operations;
+    private final Map<AttachedClient.LinkSide, Waiting> waiting = new LinkedHashMap<>();
+    private long bytes;
+    private long nextDueMs = Long.MAX_VALUE;
+
+    private record Waiting(AttachedClient client, ArrayDeque<Command> commands) {}
+
+    StepWaits(PartitionState state, Journal journal, Operations operations) {
+        this.state = state;
+        this.journal = journal;
+        this.operations = operations;
+    }
+
+    /** Keeps a command if it has to wait. The server's own clients never do: they finish the operations. */
+    boolean keep(AttachedClient client, Command command) {
+        if (waiting.isEmpty() && state.operations().prepared().isEmpty()) {
+            return false;
+        }
+        if (!waiting.containsKey(client.link)
+                && (client.instance.isInternal() || waitEndMs(command) <= journal.nowMs())) {
+            return false;
+        }
+        Command kept = KeptCommand.copyOf(command);
+        waiting.computeIfAbsent(client.link, link -> new Waiting(client, new ArrayDeque<>()))
+                .commands()
+                .add(kept);
+        bytes += bytesOf(kept);
+        return true;
+    }
+
+    /** Executes the commands that need not wait any longer, while the log has room. */
+    void release(BooleanSupplier hasRoom, BiConsumer<AttachedClient, Command> executor) {
+        nextDueMs = Long.MAX_VALUE;
+        if (waiting.isEmpty()) {
+            return;
+        }
+        for (Map.Entry<AttachedClient.LinkSide, Waiting> each : List.copyOf(waiting.entrySet())) {
+            AttachedClient.LinkSide link = each.getKey();
+            ArrayDeque<Command> commands = each.getValue().commands();
+            boolean overflow = bytes > MAX_BYTES;
+            while (!commands.isEmpty() && (!link.isOpen() || hasRoom.getAsBoolean())) {
+                long endMs = link.isOpen() && !overflow ? waitEndMs(commands.element()) : 0;
+                if (endMs > journal.nowMs()) {
+                    nextDueMs = Math.min(nextDueMs, endMs);
+                    break;
+                }
+                Command next = commands.remove();
+                bytes -= bytesOf(next);
+                if (link.isOpen()) {
+                    executor.accept(each.getValue().client(), next);
+                }
+            }
+            if (commands.isEmpty()) {
+                waiting.remove(link);
+            }
+        }
+    }
+
+    long nextDueMs() {
+        return nextDueMs;
+    }
+
+    /** Until when a command waits for the steps that are prepared now; 0 if none concerns it. */
+    private long waitEndMs(Command command) {
+        if (command instanceof ClientFrame.OpenDestination open) {
+            return waitEndMs(open.destination(), PreparedStep::blocksShare);
+        } else if (command instanceof ClientFrame.Send send) {
+            return waitEndMs(send.destinationId(), PreparedStep::blocksShare);
+        } else if (command instanceof ClientFrame.Append append) {
+            return waitEndMs(append.destinationId(), PreparedStep::blocksShare);
+        } else if (command instanceof ClientFrame.OpenConsumer open) {
+            return waitEndMs(open.destinationId(), step -> step.blocksConsumer(open.subscription()));
+        }
+        return 0;
+    }
+
+    private long waitEndMs(int destinationId, Predicate<PreparedStep> blocks) {
+        Destination destination = state.destination(destinationId);
+        return destination == null ? 0 : waitEndMs(destination.name(), blocks);
+    }
+
+    private long waitEndMs(DestinationName share, Predicate<PreparedStep> blocks) {
+        return state.operations().preparedOn(share).stream()
+                .filter(blocks)
+                .mapToLong(step -> operations.sinceMs(step) + MAX_WAIT_MS)
+                .max()
+                .orElse(0);
+    }
+
+    private static long bytesOf(Command command) {
+        long payload = 0;
+        if (command instanceof ClientFrame.Send send) {
+            payload = send.message().capacity();
+        } else if (command instanceof ClientFrame.SendPiece piece) {
+            payload = piece.bytes().capacity();
+        } else if (command instanceof ClientFrame.Append append) {
+            payload = append.messages().capacity();
+        } else if (command instanceof ClientFrame.GroupCall call) {
+            payload = call.request().capacity();
+        } else if (command instanceof ClientFrame.OpenConsumer open) {
+            payload = 2L * open.selector().length() + 32L * open.held().size();
+        } else if (command instanceof ClientFrame.Admin admin) {
+            payload = admin.arguments().values().stream()
+                    .mapToLong(value -> 2L * value.length())
+                    .sum();
+        }
+        return COMMAND_BYTES + payload;
+    }
+}

@@ -1,0 +1,253 @@
+package io.corduroy.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.port.Forwarder;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.operation.OperationCall;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** One partition in each role of an operation that spans partitions; the test plays the others. */
+class OperationStepsTest {
+    private static final Map<String, String> STEP = Map.of(OperationCall.ID, "op", OperationCall.STEP, "0");
+    private static final Map<String, String> ORDERS = Map.of("name", TestClient.ORDERS.name());
+
+    private final ArrayDeque<Call> calls = new ArrayDeque<>();
+    private TestPartition partition = TestPartition.atLevel(ClusterLevel.L3);
+    private TestClient service = new TestClient(partition);
+    private TestClient application = service;
+    private int queue;
+    private int services;
+
+    private record Call(int partition, OperationCall call, Consumer<Forwarder.Reply> whenEnded) {}
+
+    private final class Others implements Forwarder {
+        @Override
+        public void call(int to, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
+            calls.add(new Call(to, call, whenEnded));
+        }
+
+        @Override
+        public boolean canConfirmOn(int number) {
+            return true;
+        }
+
+        @Override
+        public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
+            throw new AssertionError("no fork");
+        }
+
+        @Override
+        public void forward(DestinationName outbox, DestinationName target, Consumer<Optional<String>> whenEnded) {
+            throw new AssertionError("no move");
+        }
+
+        @Override
+        public void checkShare(DestinationName name, int number, Consumer<Optional<String>> whenEnded) {
+            throw new AssertionError("no stray share");
+        }
+
+        @Override
+        public void confirmLayout(
+                DestinationName name, int number, boolean create, Consumer<Optional<Map<String, String>>> whenEnded) {
+            throw new AssertionError("no other home");
+        }
+
+        @Override
+        public void readFullestShare(DestinationName name, Consumer<Optional<Map<String, String>>> whenEnded) {
+            throw new AssertionError("no virtual topic");
+        }
+    }
+
+    @BeforeEach
+    void connect() {
+        partition.forwarder = Optional.of(new Others());
+        service = new TestClient(partition, ClientInstanceId.internal(++services), "", false);
+        service.attach();
+        application = TestClient.attached(partition);
+        queue = application.open(TestClient.ORDERS);
+    }
+
+    private void restart() {
+        partition.assertRebuilt();
+        partition.crash(calls::clear);
+        connect();
+    }
+
+    private ClientFrame.Admin prepare(String verb, Map<String, String> arguments) {
+        Map<String, String> all = new HashMap<>(arguments);
+        all.putAll(ORDERS);
+        all.putAll(STEP);
+        all.put(OperationCall.HOME, "2");
+        return service.admin(verb, all);
+    }
+
+    private void prepared(String verb, Map<String, String> arguments) {
+        service.ask(prepare(verb, arguments), ServerFrame.Rows.class);
+    }
+
+    private void tell(OperationCall call, Map<String, String> arguments) {
+        service.tell(service.admin(call.key(), arguments));
+        partition.settle();
+    }
+
+    private void reply(int from, OperationCall expected, Forwarder.Reply reply) {
+        Call call = calls.remove();
+        assertThat(call.partition() + " " + call.call()).isEqualTo(from + " " + expected);
+        call.whenEnded().accept(reply);
+        partition.turn();
+        partition.settle();
+    }
+
+    private void complete(int step) {
+        reply(step, OperationCall.COMMIT, Forwarder.Reply.of(List.of()));
+        reply(step, OperationCall.RELEASE, Forwarder.Reply.of(List.of()));
+    }
+
+    private void sendWithoutWaiting(long producer, String text) {
+        application.tell(application.message(producer, queue, text));
+        partition.settle();
+    }
+
+    private String begin() {
+        return service.rows(OperationCall.BEGIN.key(), Map.of(OperationCall.LOCK, "orders"))
+                .get(0)
+                .getOrDefault(OperationCall.ID, "");
+    }
+
+    @Test
+    void aMessageThatIsAppendedBeforeTheStepRefusesADeletion() {
+        application.tell(application.message(application.producer(1), queue, "early"));
+
+        assertThat(service.failed(prepare("queue.delete", Map.of())).code()).isEqualTo(ErrorCode.IN_USE);
+    }
+
+    @Test
+    void sendsWaitForAPreparedDeletionAndKeepTheirOrderIfItIsGivenUp() {
+        long producer = application.producer(1);
+        prepared("queue.delete", Map.of());
+        sendWithoutWaiting(producer, "first");
+        sendWithoutWaiting(producer, "second");
+        assertThat(partition.depth(queue)).isZero();
+
+        tell(OperationCall.RELEASE, STEP);
+        application.consume(1, queue, 2);
+
+        assertThat(application.takeTexts()).containsExactly("first", "second");
+    }
+
+    @Test
+    void aWaitingSendIsRejectedIfTheDeletionIsCommitted() {
+        long producer = application.producer(1);
+        prepared("queue.delete", Map.of());
+        sendWithoutWaiting(producer, "late");
+
+        tell(OperationCall.COMMIT, STEP);
+
+        assertThat(application.take(ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.DESTINATION_UNKNOWN);
+    }
+
+    @Test
+    void aPreparedDeletionOutlastsARestartAndTheWaitForItIsBounded() {
+        prepared("queue.delete", Map.of());
+        partition.assertRebuilt();
+        partition.crash();
+        application = TestClient.attached(partition);
+        sendWithoutWaiting(application.producer(1), "refused");
+        application.tell(application.consumer(1, 1, queue, "", 1));
+
+        partition.advance(15_000);
+
+        assertThat(application.take(ServerFrame.SendRejected.class).code()).isEqualTo(ErrorCode.RESOURCE_EXHAUSTED);
+        assertThat(application.take(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.IN_USE);
+    }
+
+    @Test
+    void aStepIsReleasedOnlyWhenItsHomeSaysThatTheOperationHasEnded() {
+        prepared("queue.delete", Map.of());
+        for (Forwarder.Reply reply : List.of(
+                Forwarder.Reply.failed(ErrorCode.INTERNAL, "no leader"),
+                Forwarder.Reply.of(List.of(STEP)),
+                Forwarder.Reply.of(List.of()))) {
+            partition.advance(1_000);
+            assertThat(partition.engine.state().operations().prepared()).hasSize(1);
+            reply(2, OperationCall.STATUS, reply);
+        }
+        tell(OperationCall.COMMIT, STEP);
+
+        assertThat(partition.engine.state().operations().prepared()).isEmpty();
+        assertThat(partition.engine.state().destination(queue)).isNotNull();
+    }
+
+    @Test
+    void aRepeatedPurgeTakesOnlyTheMessagesThatItWasPreparedFor() {
+        application.send(application.producer(1), queue, "a", "b", "c");
+        prepared("message.purge", Map.of("limit", "2"));
+        tell(OperationCall.COMMIT, STEP);
+        restart();
+        application.send(application.producer(1), queue, "d");
+
+        tell(OperationCall.COMMIT, STEP);
+        application.consume(1, queue, 4);
+
+        assertThat(application.takeTexts()).containsExactly("c", "d");
+    }
+
+    @Test
+    void theNextLeaderFinishesADecidedOperationAndLaterOnesWaitForIt() {
+        tell(OperationCall.DECIDE, Map.of(OperationCall.ID, begin(), OperationCall.PLAN, "2;3"));
+        restart();
+        tell(OperationCall.BEGIN, Map.of(OperationCall.LOCK, "orders"));
+
+        reply(2, OperationCall.COMMIT, Forwarder.Reply.failed(ErrorCode.INTERNAL, "no leader"));
+        partition.advance(1_000);
+        complete(2);
+        assertThat(service.all(ServerFrame.Rows.class)).isEmpty();
+        complete(3);
+
+        assertThat(service.all(ServerFrame.Rows.class)).hasSize(1);
+        assertThat(partition.engine.state().operations().decided()).isEmpty();
+        partition.assertRebuilt();
+    }
+
+    @Test
+    void theNextLeaderRefusesToDecideWhatItsPredecessorBegan() {
+        String id = begin();
+        restart();
+
+        tell(OperationCall.DECIDE, Map.of(OperationCall.ID, id, OperationCall.PLAN, "2"));
+
+        assertThat(service.take(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.TRANSACTION_UNKNOWN);
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
+    void applicationsCannotMakeTheCalls() {
+        for (OperationCall call : OperationCall.values()) {
+            assertThat(application.failed(application.admin(call.key(), STEP)).code())
+                    .isEqualTo(ErrorCode.INVALID_ARGUMENT);
+        }
+    }
+
+    @Test
+    void belowLevel3NothingIsRecorded() {
+        partition = TestPartition.atLevel(ClusterLevel.L2);
+        connect();
+
+        tell(OperationCall.BEGIN, Map.of());
+
+        assertThat(service.take(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+    }
+}

@@ -1,0 +1,169 @@
+package io.corduroy.client.engine.admin;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.admin.Attempt.Step;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminColumn;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.routing.VirtualQueue;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Turns a request into the steps of an {@link Attempt}. A change that a single record makes is sent as it is. */
+record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer timer) {
+
+    private static final String PARTITIONS = DestinationSetting.PARTITIONS.key();
+
+    private DestinationChanges direct(Steps steps) {
+        return new DestinationChanges(steps, request, true, timer);
+    }
+
+    /** The binding of a virtual-topic queue goes first, or it would create the queue again. Then the home: no client finds the rest. */
+    void delete(DestinationName name) {
+        Steps steps = attempt.steps();
+        steps.stat(
+                name,
+                found -> unbinding(name, unbind -> {
+                    if (found.others().isEmpty() && unbind.isEmpty()) {
+                        direct(attempt.once()).delete(found);
+                    } else if (request.flag(AdminArgument.FORCE)
+                            || !direct(steps).refusesAsUsed(found)) {
+                        attempt.carryOut(List.of(
+                                unbind,
+                                onEach(List.of(found.home()), request.arguments()),
+                                onEach(found.others(), request.arguments())));
+                    }
+                }));
+    }
+
+    private void unbinding(DestinationName name, Consumer<List<Step>> then) {
+        Optional<VirtualQueue> virtual = name.kind().isQueue() ? VirtualQueue.of(name.name()) : Optional.empty();
+        if (virtual.isEmpty()) {
+            then.accept(List.of());
+            return;
+        }
+        Steps steps = attempt.steps();
+        Map<String, String> binding = Map.of(
+                AdminArgument.TOPIC.key(),
+                virtual.get().topic().name(),
+                AdminArgument.SUBSCRIPTION.key(),
+                name.name(),
+                AdminArgument.CLIENT_ID.key(),
+                VirtualQueue.CLIENT_ID,
+                AdminArgument.SHARED.key(),
+                "true",
+                AdminArgument.FORCE.key(),
+                "true");
+        new Steps(steps.engine(), Completion.of(steps::finish, failure -> {
+                    if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
+                        then.accept(List.of());
+                    } else {
+                        steps.completion().onFailed(failure);
+                    }
+                }))
+                .statHome(
+                        virtual.get().topic(),
+                        topic -> then.accept(Step.onEach(topic.shares(), AdminVerb.SUBSCRIPTION_DELETE, binding)));
+    }
+
+    void alter(DestinationName name) {
+        Steps steps = attempt.steps();
+        steps.stat(name, found -> {
+            DestinationChanges changes = direct(steps);
+            if (changes.widens(found)) {
+                changes.prepareWidening(found, this::widen);
+            } else if (found.others().isEmpty() || !changes.keepsLayout(found)) {
+                direct(attempt.once()).alter(found);
+            } else {
+                changes.withAllShares(found, () -> attempt.carryOut(alteration(found)));
+            }
+        });
+    }
+
+    /** The home goes first: a share that is created later gets its settings. */
+    private List<List<Step>> alteration(DestinationInfo destination) {
+        Map<String, String> changes = direct(attempt.steps()).otherSettings();
+        return List.of(onEach(List.of(destination.home()), changes), onEach(destination.others(), changes));
+    }
+
+    /** The added shares are listed and have their subscriptions, but no producer uses them yet. */
+    private void widen(DestinationInfo stream, int count) {
+        boolean onlyWidens = direct(attempt.steps()).otherSettings().size() == 1; // the name
+        List<List<Step>> plan = new ArrayList<>(onlyWidens ? List.of() : alteration(stream));
+        plan.add(onEach(
+                List.of(stream.home()),
+                Map.of(AdminArgument.NAME.key(), stream.name().name(), PARTITIONS, String.valueOf(count))));
+        attempt.carryOut(plan);
+    }
+
+    void createSubscription(DestinationName name) {
+        Steps steps = attempt.steps();
+        RoutingSteps.openIfWildcard(
+                steps,
+                name,
+                () -> steps.statHome(name, topic -> {
+                    if (topic.others().isEmpty()) {
+                        new SubscriptionShares(attempt.once(), request).create(topic);
+                    } else {
+                        steps.openShares(name, () -> createOnShares(topic));
+                    }
+                }));
+    }
+
+    private void createOnShares(DestinationInfo topic) {
+        Steps steps = attempt.steps();
+        attempt.prepare(onEach(topic.shares(), request.arguments()), prepared -> {
+            if (!prepared.missing().isEmpty()) {
+                steps.completion().onFailed(prepared.missing().get(0));
+            } else if (prepared.rows().size() == topic.layout().size()) {
+                new SubscriptionShares(steps, request).refuseAsExisting(topic);
+            } else {
+                attempt.decide();
+            }
+        });
+    }
+
+    void deleteSubscription(DestinationName name) {
+        attempt.steps().statHome(name, topic -> {
+            if (topic.others().isEmpty()) {
+                new SubscriptionShares(attempt.once(), request).statOrDelete(topic);
+                return;
+            }
+            attempt.prepare(onEach(topic.shares(), request.arguments()), prepared -> {
+                if (prepared.missing().size() == topic.layout().size()) {
+                    attempt.steps().completion().onFailed(prepared.missing().get(0));
+                } else {
+                    attempt.decide();
+                }
+            });
+        });
+    }
+
+    /** Purges or moves on one share after the other. With a limit, each share says how many of the rest it will take. */
+    void remove(List<Share> shares, long left) {
+        if (shares.isEmpty() || left <= 0) {
+            attempt.decideCounted(rows -> List.of(
+                    Map.of(AdminColumn.AFFECTED.key(), String.valueOf(SpreadRows.sum(rows, AdminColumn.AFFECTED)))));
+            return;
+        }
+        Map<String, String> arguments = new LinkedHashMap<>(request.arguments());
+        arguments.replace(AdminArgument.LIMIT.key(), String.valueOf(left));
+        attempt.prepare(
+                onEach(shares.subList(0, 1), arguments),
+                prepared -> remove(
+                        shares.subList(1, shares.size()),
+                        left - SpreadRows.sum(prepared.rows(), AdminColumn.AFFECTED)));
+    }
+
+    private List<Step> onEach(List<Share> shares, Map<String, String> arguments) {
+        return Step.onEach(shares, request.verb(), arguments);
+    }
+}
