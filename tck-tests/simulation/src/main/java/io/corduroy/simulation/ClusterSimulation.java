@@ -7,6 +7,7 @@ import io.corduroy.simulation.application.Population;
 import io.corduroy.simulation.application.Scenario;
 import io.corduroy.simulation.cluster.Administrator;
 import io.corduroy.simulation.cluster.ClusterMutant;
+import io.corduroy.simulation.cluster.OperationWorkload;
 import io.corduroy.simulation.cluster.SimulatedCluster;
 import io.corduroy.simulation.cluster.Storms;
 import io.corduroy.simulation.cluster.Widenings;
@@ -103,8 +104,11 @@ public final class ClusterSimulation implements Run {
         cluster.start();
         world.after(chance.oneIn(4) ? 0 : USUAL_START_US, () -> {
             population.start();
-            Workloads.start(
-                    new Stage(world, totals, network, cluster.addresses(), cluster::onAttached), cluster, population);
+            Stage stage = new Stage(world, totals, network, cluster.addresses(), cluster::onAttached);
+            Workloads.start(stage, cluster, population);
+            if (Feature.OPERATIONS.isIn(world.seed())) {
+                population.add(new OperationWorkload(stage, cluster).start());
+            }
             storms.start();
             administrator.start();
             Widenings.start(world, cluster, streams, () -> calm);

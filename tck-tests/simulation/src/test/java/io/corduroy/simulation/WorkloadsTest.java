@@ -57,7 +57,12 @@ class WorkloadsTest {
                                 access,
                                 "consumers closed with NOT_AUTHORIZED",
                                 "redeliveries to a user with a lasting grant")),
-                Arguments.of(Feature.ACCESS, CLUSTER, 4, access));
+                Arguments.of(Feature.ACCESS, CLUSTER, 4, access),
+                Arguments.of(
+                        Feature.OPERATIONS,
+                        CLUSTER,
+                        6,
+                        List.of("operations CONFIRMED", "operations UNKNOWN", "operations judged")));
     }
 
     private static List<String> with(List<String> some, String... more) {

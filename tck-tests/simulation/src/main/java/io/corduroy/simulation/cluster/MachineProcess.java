@@ -177,10 +177,12 @@ final class MachineProcess implements Surroundings {
         }));
     }
 
-    /** Runs a command that involves several partitions; does nothing while the node starts. */
+    /** Runs a command that involves several partitions; fails while the node starts, and if it dies. */
     void operate(AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        if (internal != null) {
-            internal.runAlone(request, completion);
+        if (internal == null) {
+            completion.onFailed(OpenCalls.NODE_DOWN);
+        } else {
+            internal.runAlone(request, calls.add(completion));
         }
     }
 

@@ -100,6 +100,12 @@ public final class PartitionAtRest {
                 .decisions()
                 .forEach(decision ->
                         world.violated("committed by partition " + number + ", and not confirmed by all: " + decision));
+        state.operations()
+                .decided()
+                .forEach(each -> world.violated("decided by partition " + number + ", and not finished: " + each));
+        state.operations()
+                .prepared()
+                .forEach(each -> world.violated("prepared on partition " + number + ", and not released: " + each));
     }
 
     /** What each destination that retains has retained on each of some partitions. */

@@ -6,7 +6,9 @@ import io.corduroy.simulation.world.World;
 public enum Feature {
     ROUTING,
     GROUPS,
-    ACCESS;
+    ACCESS,
+    /** In clusters only. */
+    OPERATIONS;
 
     private static final int ONE_IN = 6;
 

@@ -56,7 +56,26 @@ public final class Publisher {
 
     /** Sends to a resolved destination; {@code ended} gets the failure, if any, and must not call the engine. */
     public void send(MessageModel.Message message, boolean transacted, Consumer<Optional<Failure>> ended) {
-        Route.Target target = targetOf(message.destination);
+        send(
+                message.destination,
+                message.persistent,
+                transacted,
+                new MessageFields().property("number", message.number),
+                ended);
+    }
+
+    /** The same for a persistent message that no model follows. */
+    public void sendEmpty(DestinationName destination, Consumer<Optional<Failure>> ended) {
+        send(destination, true, false, new MessageFields(), ended);
+    }
+
+    private void send(
+            DestinationName destination,
+            boolean persistent,
+            boolean transacted,
+            MessageFields fields,
+            Consumer<Optional<Failure>> ended) {
+        Route.Target target = targetOf(destination);
         connection.engine.send(
                 new SendRequest(
                         ScriptedConnection.SESSION,
@@ -64,14 +83,14 @@ public final class Publisher {
                         target.partition(),
                         sequences.merge(target.partition(), 1L, Long::sum),
                         transacted,
-                        message.persistent,
+                        persistent,
                         4,
                         connection.nowMs(),
                         0,
                         0,
                         "",
                         0,
-                        MessageEncoder.encode(new MessageFields().property("number", message.number))),
+                        MessageEncoder.encode(fields)),
                 new SendCompletion() {
                     @Override
                     public void onConfirmed(ProducerIdentity identity) {

@@ -1,0 +1,223 @@
+package io.corduroy.faults.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.AdminConnection;
+import io.corduroy.client.CorduroyConnectionFactory;
+import io.corduroy.faults.cluster.OperationCases.Case;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ErrorCode;
+import jakarta.jms.Connection;
+import jakarta.jms.JMSException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Operations that span partitions run on three nodes while one of them is paused or killed. Each must take effect on all
+ * partitions or on none, as its response says. {@code -Doperations=200} sets how many must have been under way at a fault.
+ */
+@Tag("full")
+class AtomicOperationsTest {
+    private static final Logger LOG = LoggerFactory.getLogger(AtomicOperationsTest.class);
+    private static final int OPERATIONS = Integer.getInteger("operations", 16);
+    private static final int PER_FAULT = Math.min(OPERATIONS, 2 * OperationCases.KINDS.size());
+    private static final int NODES = 3;
+    private static final int PAUSE_MS = 6_000;
+    private static final int FINISH_S = 20;
+    private static final Set<String> REFUSALS = Arrays.stream(ErrorCode.values())
+            .filter(code -> code != ErrorCode.INTERNAL)
+            .map(ErrorCode::name)
+            .collect(Collectors.toSet());
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final Random random = new Random(seed);
+    private int named;
+
+    private enum Response {
+        DONE,
+        REFUSED,
+        UNKNOWN
+    }
+
+    private record Outcome(Case of, Response response, String text, boolean metFault) {
+        boolean allows(String seen) {
+            return (response != Response.DONE && seen.equals(of.before()))
+                    || (response != Response.REFUSED && seen.equals(of.after()));
+        }
+    }
+
+    @AfterEach
+    void stopThreads() {
+        threads.shutdownNow();
+    }
+
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void eachIsDoneWholeOrNotAtAll() throws Exception {
+        Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "operations-");
+        try (Servers servers = Servers.onLoopback(
+                directory,
+                NODES,
+                List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"),
+                "node.partitions=6",
+                "log.segment-size=8MiB")) {
+            servers.start();
+            List<Outcome> outcomes = new ArrayList<>();
+            for (int round = 0;
+                    round < 2 || outcomes.stream().filter(Outcome::metFault).count() < OPERATIONS;
+                    round++) {
+                awaitHealth(servers);
+                outcomes.addAll(runWithFault(servers, round % 2 == 0));
+            }
+            awaitHealth(servers);
+
+            List<String> wrong = new ArrayList<>();
+            for (int from = 0; from < outcomes.size(); from += PER_FAULT) {
+                wrong.addAll(results(outcomes.subList(from, from + PER_FAULT).stream()
+                        .map(each -> threads.submit(() -> judge(servers.url(), each)))
+                        .toList()));
+            }
+            wrong.removeIf(String::isEmpty);
+            LOG.info(
+                    "seed {}: {} operations, {} wrong; responses of those under way at a fault: {}",
+                    seed,
+                    outcomes.size(),
+                    wrong.size(),
+                    outcomes.stream()
+                            .filter(Outcome::metFault)
+                            .collect(Collectors.groupingBy(Outcome::response, TreeMap::new, Collectors.counting())));
+            assertThat(wrong).as("seed %d, logs in %s", seed, directory).isEmpty();
+        }
+    }
+
+    /** Each node takes a third of the requests, and the fault comes when the first few have been answered. */
+    private List<Outcome> runWithFault(Servers servers, boolean pause) throws Exception {
+        List<Future<Case>> setUps = new ArrayList<>();
+        List<Connection> connections = new ArrayList<>();
+        for (int i = 0; i < PER_FAULT; i++) {
+            Connection connection = connect(servers.urls().get(random.nextInt(NODES)));
+            OperationCases.Kind kind = OperationCases.KINDS.get(named % OperationCases.KINDS.size());
+            OperationCases cases = new OperationCases(connection, "case-" + ++named);
+            connections.add(connection);
+            setUps.add(threads.submit(() -> kind.setUp(cases)));
+        }
+        List<Case> cases = results(setUps);
+
+        CountDownLatch answered = new CountDownLatch(1 + random.nextInt(1 + PER_FAULT / 4));
+        AtomicInteger faults = new AtomicInteger();
+        List<Future<Outcome>> running = new ArrayList<>();
+        for (int i = 0; i < PER_FAULT; i++) {
+            running.add(threads.submit(request(connections.get(i), cases.get(i), answered, faults)));
+        }
+        answered.await();
+        int victim = 1 + random.nextInt(NODES);
+        if (pause) {
+            servers.signal(victim, "STOP");
+            faults.incrementAndGet();
+            Applications.pause(PAUSE_MS);
+            servers.signal(victim, "CONT");
+        } else {
+            servers.kill(victim);
+            faults.incrementAndGet();
+            servers.start(victim);
+        }
+        return results(running);
+    }
+
+    private static Callable<Outcome> request(
+            Connection connection, Case of, CountDownLatch answered, AtomicInteger faults) {
+        return () -> {
+            try {
+                ((AdminConnection) connection).administer(of.verb(), of.arguments());
+                return new Outcome(of, Response.DONE, "", faults.get() > 0);
+            } catch (JMSException e) {
+                LOG.info("{} {}: {} {}", of.verb().key(), of.name(), e.getErrorCode(), e.getMessage());
+                Response response = REFUSALS.contains(e.getErrorCode()) ? Response.REFUSED : Response.UNKNOWN;
+                return new Outcome(of, response, String.valueOf(e.getMessage()), true);
+            } finally {
+                answered.countDown();
+                connection.close();
+            }
+        };
+    }
+
+    /** Returns what is wrong, or nothing. Only an operation with an unknown outcome may still be unfinished. */
+    private static String judge(String url, Outcome outcome) throws JMSException {
+        Case of = outcome.of();
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(FINISH_S);
+        try (Connection connection = connect(url)) {
+            while (true) {
+                String seen;
+                try {
+                    seen = of.look().at(new OperationCases(connection, of.name()));
+                } catch (JMSException e) {
+                    seen = e.toString();
+                }
+                if (outcome.allows(seen)) {
+                    return "";
+                }
+                if (outcome.response() != Response.UNKNOWN || System.nanoTime() > deadlineNs) {
+                    return "%s %s was %s (%s): saw %s; before %s, after %s"
+                            .formatted(
+                                    of.verb().key(),
+                                    of.name(),
+                                    outcome.response(),
+                                    outcome.text(),
+                                    seen,
+                                    of.before(),
+                                    of.after());
+                }
+                Applications.pause(1_000);
+            }
+        }
+    }
+
+    private static Connection connect(String url) throws JMSException {
+        Connection connection = new CorduroyConnectionFactory(url).createConnection();
+        connection.start();
+        return connection;
+    }
+
+    /** Waits until every node sees all replicas in sync and three nodes leading, so that the next fault is the only one. */
+    private static void awaitHealth(Servers servers) {
+        for (String url : servers.urls()) {
+            while (!new Operator(url)
+                    .run(AdminVerb.CLUSTER_STATUS, Map.of()).stream()
+                            .allMatch(row -> row.getOrDefault("offline", "").isEmpty()
+                                    && row.getOrDefault("under-replicated", "").isEmpty()
+                                    && !row.getOrDefault("leads", "").isEmpty())) {
+                Applications.pause(200);
+            }
+        }
+    }
+
+    private static <T> List<T> results(List<Future<T>> futures) throws Exception {
+        List<T> results = new ArrayList<>();
+        for (Future<T> each : futures) {
+            results.add(each.get());
+        }
+        return results;
+    }
+}

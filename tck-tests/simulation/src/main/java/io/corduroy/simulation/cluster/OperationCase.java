@@ -1,0 +1,238 @@
+package io.corduroy.simulation.cluster;
+
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.simulation.history.Outcome;
+import io.corduroy.simulation.script.Publisher;
+import io.corduroy.simulation.script.ScriptedConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One operation on a destination of its own, and the states that its response allows. */
+final class OperationCase {
+    private static final int SHARES = 4;
+    private static final int MESSAGES = 8;
+    private static final int LIMIT = 5;
+    private static final long LOOK_AGAIN_US = 500_000;
+    private static final String NOTHING = "{}";
+
+    private final OperationWorkload workload;
+    private final String name;
+    private final DestinationName queue;
+    private final Kind kind;
+    private final Set<String> allowed = new TreeSet<>();
+    private @Nullable Publisher publisher;
+    private Runnable ended = () -> {};
+    private String seen = "nothing yet";
+
+    private enum Kind {
+        DELETE,
+        DELETE_WHILE_SENDING,
+        PAUSE,
+        PURGE,
+        MOVE,
+        FORK,
+        SUBSCRIBE,
+        UNSUBSCRIBE
+    }
+
+    OperationCase(OperationWorkload workload, String name) {
+        this.workload = workload;
+        this.name = name + "-";
+        this.queue = new DestinationName(DestinationName.Kind.QUEUE, this.name + "a");
+        this.kind = workload.chance.pick(List.of(Kind.values()));
+    }
+
+    /** Calls back when the response has come. */
+    void run(Publisher sender, Runnable whenEnded) {
+        publisher = sender;
+        ended = whenEnded;
+        String a = queue.name();
+        String b = name + "b";
+        String full = "{a=" + MESSAGES + "}";
+        Map<String, String> subscription = Map.of("topic", a, "subscription", name, "shared", "true");
+        String subscribed = "{subscriptions=" + SHARES + "}";
+        switch (kind) {
+            case DELETE ->
+                filled(() -> operate(AdminVerb.QUEUE_DELETE, Map.of("name", a, "force", "true"), full, NOTHING));
+            case DELETE_WHILE_SENDING -> createQueue(a, () -> resolve(this::deleteWhileSending));
+            case PAUSE ->
+                filled(() -> operate(AdminVerb.QUEUE_PAUSE, Map.of("name", a), full, "{a paused=" + MESSAGES + "}"));
+            case PURGE ->
+                filled(() -> operate(
+                        AdminVerb.MESSAGE_PURGE,
+                        Map.of("name", a, "limit", String.valueOf(LIMIT)),
+                        full,
+                        "{a=" + (MESSAGES - LIMIT) + "}"));
+            case MOVE ->
+                filled(() -> createQueue(
+                        b,
+                        () -> operate(
+                                AdminVerb.MESSAGE_MOVE,
+                                Map.of("from", a, "to", b),
+                                "{a=" + MESSAGES + ", b=0}",
+                                "{a=0, b=" + MESSAGES + "}")));
+            case FORK ->
+                filled(() -> operate(
+                        AdminVerb.QUEUE_FORK,
+                        Map.of("name", a, AdminVerb.QUEUE_FORK.required().get(1).key(), b),
+                        full,
+                        "{a=" + MESSAGES + ", b=" + MESSAGES + "}"));
+            case SUBSCRIBE ->
+                createStream(() -> operate(AdminVerb.SUBSCRIPTION_CREATE, subscription, NOTHING, subscribed));
+            case UNSUBSCRIBE ->
+                createStream(() -> workload.create(
+                        AdminVerb.SUBSCRIPTION_CREATE,
+                        subscription,
+                        () -> operate(AdminVerb.SUBSCRIPTION_DELETE, subscription, subscribed, NOTHING)));
+        }
+    }
+
+    private Publisher publisher() {
+        return Objects.requireNonNull(publisher);
+    }
+
+    private void createQueue(String queueName, Runnable then) {
+        Map<String, String> settings = spread(queueName);
+        settings.putAll(Map.of("retention-time", "none", "retention-size", "none", "exclusive", "false"));
+        workload.create(AdminVerb.QUEUE_CREATE, settings, then);
+    }
+
+    private void createStream(Runnable then) {
+        Map<String, String> settings = spread(queue.name());
+        settings.put("stream", "true");
+        workload.create(AdminVerb.TOPIC_CREATE, settings, then);
+    }
+
+    private static Map<String, String> spread(String destination) {
+        return new TreeMap<>(Map.of("name", destination, "partitions", String.valueOf(SHARES), "layout", "even"));
+    }
+
+    private void resolve(Runnable then) {
+        publisher().connection.after(0, () -> publisher().resolve(List.of(queue), then));
+    }
+
+    private void filled(Runnable then) {
+        createQueue(queue.name(), () -> resolve(() -> fill(MESSAGES, then)));
+    }
+
+    /** After a send with an unknown outcome there is nothing to compare with, so the case ends. */
+    private void fill(int missing, Runnable then) {
+        if (missing == 0) {
+            then.run();
+            return;
+        }
+        send(outcome -> {
+            switch (outcome) {
+                case CONFIRMED -> fill(missing - 1, then);
+                case VOID -> publisher().connection.after(LOOK_AGAIN_US, () -> fill(missing, then));
+                default -> ended.run();
+            }
+        });
+    }
+
+    private void send(Consumer<Outcome> then) {
+        ScriptedConnection connection = publisher().connection;
+        publisher().sendEmpty(queue, failure -> connection.after(0, () -> then.accept(Publisher.outcomeOf(failure))));
+    }
+
+    private void operate(AdminVerb verb, Map<String, String> arguments, String before, String after) {
+        workload.operate(verb, arguments, outcome -> {
+            allow(outcome != Outcome.CONFIRMED, before);
+            allow(outcome != Outcome.VOID, after);
+            ended.run();
+        });
+    }
+
+    /** The deletion is not forced, so a confirmed message remains: in this queue, or in one that the send creates again. */
+    private void deleteWhileSending() {
+        Map<String, Outcome> outcomes = new TreeMap<>();
+        Runnable onOutcome = () -> {
+            if (outcomes.size() == 2) {
+                Outcome send = outcomes.get("send");
+                Outcome deletion = outcomes.get("deletion");
+                allow(send != Outcome.CONFIRMED && deletion != Outcome.VOID, NOTHING);
+                allow(send != Outcome.CONFIRMED, "{a=0}");
+                allow(send != Outcome.VOID, "{a=1}");
+                ended.run();
+            }
+        };
+        workload.operate(AdminVerb.QUEUE_DELETE, Map.of("name", queue.name()), outcome -> {
+            outcomes.put("deletion", outcome);
+            onOutcome.run();
+        });
+        long delayUs = workload.chance.delayUs(workload.chance.pick(List.of(2_000L, 20_000L, 100_000L)));
+        publisher()
+                .connection
+                .after(
+                        delayUs,
+                        () -> send(outcome -> {
+                            outcomes.put("send", outcome);
+                            onOutcome.run();
+                        }));
+    }
+
+    private void allow(boolean condition, String state) {
+        if (condition) {
+            allowed.add(state);
+        }
+    }
+
+    /** Looks until it sees an allowed state. A run in which that does not happen never comes to rest. */
+    void judge(Runnable whenRight) {
+        ScriptedConnection connection = publisher().connection;
+        Runnable again = () -> connection.after(LOOK_AGAIN_US, () -> judge(whenRight));
+        connection.after(
+                0,
+                () -> look(new ArrayList<>(connection.engine.partitions()), new TreeMap<>(), state -> {
+                    seen = state;
+                    if (allowed.isEmpty() || allowed.contains(state)) {
+                        workload.stage.totals.count(allowed.isEmpty() ? "operations abandoned" : "operations judged");
+                        connection.engine.close();
+                        whenRight.run();
+                    } else {
+                        again.run();
+                    }
+                }));
+    }
+
+    /** Adds up the messages of the case's queues, or its subscriptions, over the partitions. */
+    private void look(List<Integer> partitions, Map<String, Long> state, Consumer<String> then) {
+        if (partitions.isEmpty()) {
+            then.accept(state.toString());
+            return;
+        }
+        boolean ofStream = kind == Kind.SUBSCRIBE || kind == Kind.UNSUBSCRIBE;
+        ScriptedConnection connection = publisher().connection;
+        connection.engine.admin(
+                partitions.remove(0),
+                (ofStream ? AdminVerb.SUBSCRIPTION_LIST : AdminVerb.QUEUE_LIST).key(),
+                Map.of("pattern", name + "*"),
+                connection.then(
+                        rows -> {
+                            rows.forEach(row -> state.merge(
+                                    ofStream ? "subscriptions" : labelOf(row),
+                                    ofStream ? 1 : Long.parseLong(row.getOrDefault("messages", "")),
+                                    Long::sum));
+                            look(partitions, state, then);
+                        },
+                        failure -> then.accept(failure.toString())));
+    }
+
+    private String labelOf(Map<String, String> row) {
+        return row.getOrDefault("name", "").substring(name.length())
+                + ("true".equals(row.get("paused")) ? " paused" : "");
+    }
+
+    @Override
+    public String toString() {
+        return kind + " of " + queue.name() + " allows " + allowed + ", and shows " + seen;
+    }
+}
