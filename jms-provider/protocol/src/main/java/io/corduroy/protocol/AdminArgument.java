@@ -67,7 +67,7 @@ public enum AdminArgument {
     /** Where a group continues. */
     POSITION("position", Type.RESTRICTION, "earliest, latest, an offset or an ISO-8601 time."),
     /** Which offsets. */
-    ONLY_TOPIC("topic", Type.DESTINATION, "Only this stream, which may be new to the group."),
+    ONLY_TOPIC("topic", Type.DESTINATION, "Only this stream. In a reset, it may be new to the group."),
     /** Which offsets. */
     ONLY_STREAM_PARTITION("stream-partition", Type.RESTRICTION, "Only this partition of each stream, from 0."),
     /** Which connections to list. */

@@ -449,7 +449,7 @@ public enum AdminVerb {
             "List Kafka consumer groups and their lag.",
             Settings.NONE,
             List.of(),
-            List.of(LIMIT),
+            List.of(AdminArgument.ONLY_TOPIC, LIMIT),
             List.of(
                     AdminColumn.GROUP,
                     AdminColumn.GROUP_STATE,

@@ -54,7 +54,9 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
     }
 
     private CompletableFuture<List<Map<String, String>>> list(List<GroupView> all) {
+        Optional<String> topic = request.text(AdminArgument.ONLY_TOPIC);
         List<GroupView> shown = all.stream()
+                .filter(group -> topic.map(group.topics()::contains).orElse(true))
                 .filter(group -> GroupRules.denialToSee(user, group, userName).isEmpty())
                 .sorted(Comparator.comparing(GroupView::name))
                 .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
@@ -65,12 +67,15 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
 
     private Map<String, String> summary(GroupProgress progress) {
         GroupView group = progress.group();
+        Optional<Long> lag = request.text(AdminArgument.ONLY_TOPIC)
+                .map(topic -> Optional.ofNullable(progress.lagByTopic().get(topic)))
+                .orElseGet(() -> progress.lagByTopic().values().stream().reduce(Long::sum));
         return row(
                 group.name(),
                 group.state().label(),
                 group.members().size(),
                 String.join(",", progress.topics()),
-                text(progress.lagByTopic().values().stream().reduce(Long::sum)),
+                text(lag),
                 queries.homeOf(group.name()));
     }
 
