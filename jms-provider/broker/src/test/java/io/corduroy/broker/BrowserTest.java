@@ -2,10 +2,12 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.protocol.BrowseOptions;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import io.corduroy.protocol.frame.ServerFrame;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,10 @@ class BrowserTest {
     private final long producer = client.producer(1);
 
     private void browse(String selector, int credit) {
+        browse(selector, credit, Map.of());
+    }
+
+    private void browse(String selector, int credit, Map<String, String> options) {
         client.done(new ClientFrame.OpenConsumer(
                 1,
                 client.nextRequest(),
@@ -30,7 +36,8 @@ class BrowserTest {
                 selector,
                 credit,
                 Mode.BROWSE,
-                List.of()));
+                List.of(),
+                options));
     }
 
     private void assertAtEnd(boolean expected) {
@@ -48,6 +55,62 @@ class BrowserTest {
 
         assertAtEnd(true);
         assertThat(client.takeTexts()).containsExactly("urgent", "a", "b", "not persistent");
+    }
+
+    @Test
+    void newestFirstLeavesOutWhatIsInFlightAndWhatComesLater() {
+        client.send(producer, queue, "in flight", "a", "b");
+        client.consume(1, queue, 1);
+        client.takeDeliveries();
+
+        browse("", 1, Map.of(BrowseOptions.NEWEST_FIRST, "true"));
+        assertThat(client.takeTexts()).containsExactly("b");
+        client.send(producer, queue, "later");
+        assertAtEnd(false);
+        client.credit(BROWSER, 10);
+
+        assertThat(client.takeTexts()).containsExactly("a");
+        assertAtEnd(true);
+    }
+
+    @Test
+    void newestFirstCrossesAGapOfSeveralChunks() {
+        client.sendAt(4, true, producer, queue, "oldest");
+        client.consume(1, queue, 1);
+        ServerFrame.Deliver oldest = client.takeDeliveries().get(0);
+        for (int i = 0; i < 100; i++) {
+            client.send(producer, queue, Collections.nCopies(130, "gap").toArray(String[]::new));
+        }
+        client.rows("message.purge", Map.of("name", TestClient.ORDERS.name()));
+        client.send(producer, queue, "newest");
+
+        client.done(new ClientFrame.OpenConsumer(
+                1,
+                client.nextRequest(),
+                BROWSER,
+                1,
+                queue,
+                SubscriptionSpec.OF_QUEUE,
+                "",
+                10,
+                Mode.BROWSE_RETAINED,
+                List.of(),
+                Map.of(BrowseOptions.NEWEST_FIRST, "true")));
+
+        assertThat(client.deliveries())
+                .extracting(ServerFrame.Deliver::sequence)
+                .containsExactly(13_001L, oldest.sequence());
+        assertAtEnd(true);
+    }
+
+    @Test
+    void showsOneMessageByItsAddress() {
+        client.send(producer, queue, "a", "b", "c");
+
+        browse("", 10, Map.of(BrowseOptions.ONLY, "4:1"));
+
+        assertThat(client.takeTexts()).containsExactly("b");
+        assertAtEnd(true);
     }
 
     @Test

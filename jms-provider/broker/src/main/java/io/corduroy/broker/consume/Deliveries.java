@@ -3,6 +3,7 @@ package io.corduroy.broker.consume;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
 import io.corduroy.broker.connection.AttachedClients;
+import io.corduroy.broker.delivery.BrowseOrder;
 import io.corduroy.broker.delivery.Browser;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.Dispatcher;
@@ -491,12 +492,12 @@ public final class Deliveries {
         reader.fetch(command, consumer);
     }
 
-    void browse(Subscription subscription, Consumer consumer) {
-        dispatcher.browse(subscription, consumer);
+    void browse(Subscription subscription, Consumer consumer, BrowseOrder order) {
+        dispatcher.browse(subscription, consumer, order);
     }
 
-    void browse(Destination destination, Consumer consumer) {
-        dispatcher.browse(destination, consumer);
+    void browse(Destination destination, Consumer consumer, BrowseOrder order) {
+        dispatcher.browse(destination, consumer, order);
     }
 
     SubscriptionDelivery of(Subscription subscription) {

@@ -2,6 +2,7 @@ package io.corduroy.broker.consume;
 
 import io.corduroy.broker.access.Right;
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.delivery.BrowseOrder;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.RedeliveryPolicy;
 import io.corduroy.broker.delivery.SessionName;
@@ -212,6 +213,15 @@ public final class Subscriptions {
     /** After a reconnection a browser begins anew: there is nothing that it holds. */
     private void browse(AttachedClient client, OpenConsumer command, Destination destination) throws Refused {
         Selector selector = parse(command.selector(), destination);
+        Subscription shown = command.mode() == OpenConsumer.Mode.BROWSE
+                ? destination.subscriptions().get(0)
+                : null;
+        BrowseOrder order;
+        try {
+            order = BrowseOrder.of(command.redelivery(), destination, shown);
+        } catch (InvalidArgumentException e) {
+            throw new Refused(ErrorCode.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
         Consumer before = client.consumers.remove(command.consumerId());
         if (before != null) {
             discard(before);
@@ -226,10 +236,10 @@ public final class Subscriptions {
                 RedeliveryPolicy.OF_DESTINATION);
         client.consumers.put(consumer.id(), consumer);
         client.link.done(command.requestId());
-        if (command.mode() == OpenConsumer.Mode.BROWSE) {
-            deliveries.browse(destination.subscriptions().get(0), consumer);
+        if (shown != null) {
+            deliveries.browse(shown, consumer, order);
         } else {
-            deliveries.browse(destination, consumer);
+            deliveries.browse(destination, consumer, order);
         }
     }
 

@@ -101,13 +101,13 @@ public final class Dispatcher {
     }
 
     /** Lets a consumer look at what a queue has for its consumers. */
-    public void browse(Subscription subscription, Consumer consumer) {
-        consumer.browse(new Browser(this, subscription.destination(), subscription, consumer));
+    public void browse(Subscription subscription, Consumer consumer, BrowseOrder order) {
+        consumer.browse(new Browser(this, subscription.destination(), subscription, consumer, order));
     }
 
     /** Lets a consumer look at everything that a destination has. */
-    public void browse(Destination destination, Consumer consumer) {
-        consumer.browse(new Browser(this, destination, null, consumer));
+    public void browse(Destination destination, Consumer consumer, BrowseOrder order) {
+        consumer.browse(new Browser(this, destination, null, consumer, order));
     }
 
     void enqueue(Turn turn) {

@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
+import io.corduroy.protocol.BrowseOptions;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.codec.FrameCheck;
@@ -71,6 +72,10 @@ final class Consumers {
     private void openAll(ConsumerSpec spec, Completion<Nothing> completion) {
         DestinationState home = openings.destination(spec.destination(), true);
         int shares = openings.layoutOf(home).size();
+        if (spec.mode().isBrowser() && spec.redelivery().containsKey(BrowseOptions.SHARE)) {
+            browseShare(spec, home, shares, completion);
+            return;
+        }
         if ((home.isStream() || home.isWildcard())
                 && !spec.mode().isBrowser()
                 && (shares == 1 || spec.mode() != Mode.EXCLUSIVE)) {
@@ -88,6 +93,20 @@ final class Consumers {
                                     + " partitions and cannot have an exclusive consumer; message groups (JMSXGroupID) keep their order"));
         } else {
             openShares(spec, home, window, 0, closingOnFailure(spec, window, completion));
+        }
+    }
+
+    private void browseShare(ConsumerSpec spec, DestinationState home, int shares, Completion<Nothing> completion) {
+        String text = spec.redelivery().getOrDefault(BrowseOptions.SHARE, "");
+        if (text.matches("\\d{1,9}") && Integer.parseInt(text) < shares) {
+            openShare(
+                    spec,
+                    openings.share(home, Integer.parseInt(text)),
+                    new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1),
+                    completion);
+        } else {
+            completion.onFailed(
+                    Failure.refused(ErrorCode.DESTINATION_UNKNOWN, spec.destination() + " has no partition " + text));
         }
     }
 
