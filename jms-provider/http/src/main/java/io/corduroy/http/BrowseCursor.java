@@ -6,6 +6,7 @@ import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.Nothing;
+import io.corduroy.protocol.BrowseOptions;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -41,21 +42,25 @@ final class BrowseCursor implements AutoCloseable {
 
     private final BlockingClient client;
     private final Query query;
+    private final Optional<ShareBrowsers> newestFirst;
     private volatile Optional<Delivery> next = Optional.empty();
     private boolean open;
     private boolean atEnd;
 
-    /** With {@code streamOptions}, a stream is read by offset. */
-    record Query(DestinationName destination, String selector, boolean retained, Map<String, String> streamOptions) {}
+    /** The options are those of a stream read, or {@link BrowseOptions}. */
+    record Query(DestinationName destination, String selector, boolean retained, Map<String, String> options) {}
 
     BrowseCursor(BlockingClient client, Query query) {
         this.client = client;
         this.query = query;
+        this.newestFirst = query.options().containsKey(BrowseOptions.NEWEST_FIRST)
+                ? Optional.of(new ShareBrowsers(client, query))
+                : Optional.empty();
     }
 
     List<Map<String, Object>> read(long count) {
         if (!open) {
-            openBrowser();
+            newestFirst.ifPresentOrElse(ShareBrowsers::open, this::openBrowser);
             open = true;
         }
         long deadlineNs = System.nanoTime() + PAGE_NS;
@@ -69,7 +74,7 @@ final class BrowseCursor implements AutoCloseable {
             Optional<Map<String, Object>> row = bodyStart(delivery).map(piece -> MessageView.of(delivery, piece));
             row.ifPresent(rows::add);
             jsonBytes += row.map(Json::sizeOf).orElse(0L);
-            client.<Nothing>submit((engine, done) -> engine.taken(CONSUMER, 1), Completion.ignored());
+            client.<Nothing>submit((engine, done) -> engine.taken(delivery.consumerId(), 1), Completion.ignored());
         }
         return rows;
     }
@@ -77,6 +82,7 @@ final class BrowseCursor implements AutoCloseable {
     /** What it has read ahead, and its selector. Any thread. */
     long heldBytes() {
         return client.bufferedBytes()
+                + newestFirst.map(ShareBrowsers::heldBytes).orElse(0L)
                 + next.map(Delivery::sizeBytes).orElse(0)
                 + Footprint.selectorBytes(query.selector());
     }
@@ -98,9 +104,9 @@ final class BrowseCursor implements AutoCloseable {
                 queue && !query.retained()
                         ? ClientFrame.OpenConsumer.Mode.BROWSE
                         : ClientFrame.OpenConsumer.Mode.BROWSE_RETAINED,
-                query.streamOptions().isEmpty() ? PREFETCH : STREAM_PREFETCH,
+                query.options().isEmpty() ? PREFETCH : STREAM_PREFETCH,
                 PREFETCH_BYTES,
-                query.streamOptions());
+                query.options());
         PendingResult.<Nothing>call(client, (engine, done) -> {
             engine.openSession(SESSION);
             engine.start();
@@ -129,7 +135,10 @@ final class BrowseCursor implements AutoCloseable {
 
     /** A stream has no end event: the pass ends when a drain delivers nothing. */
     private Optional<BlockingClient.Event> poll(long timeoutMs) throws InterruptedException {
-        if (query.streamOptions().isEmpty()) {
+        if (newestFirst.isPresent()) {
+            return newestFirst.get().poll(timeoutMs);
+        }
+        if (query.options().isEmpty()) {
             return client.poll(timeoutMs);
         }
         Optional<BlockingClient.Event> prefetched = client.poll(0);
@@ -153,8 +162,8 @@ final class BrowseCursor implements AutoCloseable {
                 int index = i;
                 ByteBuffer piece = PendingResult.call(
                         client,
-                        (engine, done) ->
-                                engine.fetchPiece(CONSUMER, delivery.lane(), delivery.sequence(), index, done));
+                        (engine, done) -> engine.fetchPiece(
+                                delivery.consumerId(), delivery.lane(), delivery.sequence(), index, done));
                 start.put(piece.slice(piece.position(), Math.min(piece.remaining(), start.remaining())));
             }
             return Optional.of(start.flip());

@@ -1,7 +1,9 @@
 package io.corduroy.http;
 
 import io.corduroy.broker.access.Right;
+import io.corduroy.protocol.BrowseOptions;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.Spread;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.admin.AdminAuthorizer.Caller;
@@ -22,6 +24,7 @@ final class MessageBrowsing implements AutoCloseable {
             new Fields.Field("kind", "string", "queue (default) or topic."),
             new Fields.Field("selector", "string", "Only messages that match this JMS selector."),
             new Fields.Field("retained", "boolean", "Include in-flight and retained messages. Always so for a topic."),
+            new Fields.Field("newest-first", "boolean", "Start with the newest message, whatever its priority."),
             new Fields.Field("from", "string", "Read a stream from " + StreamStart.ALLOWED + "."),
             new Fields.Field("stream-partition", "integer", "Read only this partition of a stream, counted from 0."),
             new Fields.Field("count", "integer", "Maximum number of messages, up to 100. Default: 25."),
@@ -52,7 +55,7 @@ final class MessageBrowsing implements AutoCloseable {
                 destination,
                 fields.text("selector").orElse(""),
                 fields.chooses("retained", "false", "true"),
-                streamOptions(fields));
+                fields.chooses("newest-first", "false", "true") ? newestFirst(fields) : streamOptions(fields));
         long count = fields.number("count", 1, 100, 25);
         BrowseCursor cursor = fields.text("cursor")
                 .map(token -> take(new CursorKey(token, caller.user(), query))
@@ -79,6 +82,19 @@ final class MessageBrowsing implements AutoCloseable {
         BlockingClient client = context.clients().get();
         client.limitBuffer(maxBytes, this::trim);
         return new BrowseCursor(client, query);
+    }
+
+    private static Map<String, String> newestFirst(Fields fields) {
+        if (fields.text("from").isPresent()) {
+            throw ApiException.invalid("\"newest-first\" starts at the end; omit \"from\"");
+        }
+        return streamOptions(fields).isEmpty()
+                ? Map.of(BrowseOptions.NEWEST_FIRST, "true")
+                : Map.of(
+                        BrowseOptions.NEWEST_FIRST,
+                        "true",
+                        BrowseOptions.SHARE,
+                        String.valueOf(fields.number("stream-partition", 0, Spread.MOST - 1, 0)));
     }
 
     private static Map<String, String> streamOptions(Fields fields) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageView {
     static final List<Fields.Field> FIELDS = List.of(
             new Fields.Field("id", "string", "JMSMessageID."),
+            new Fields.Field("address", "string", "Where the message is, for message/download. Opaque."),
             new Fields.Field("timestamp", "string", "JMSTimestamp in ISO 8601."),
             new Fields.Field("expires", "string", "JMSExpiration in ISO 8601."),
             new Fields.Field("priority", "integer", "JMSPriority."),
@@ -55,14 +56,21 @@ final class MessageView {
 
     private MessageView() {}
 
+    static String idOf(Delivery delivery) {
+        return delivery.origin()
+                .identity()
+                .orElseGet(
+                        () -> new MessageIdentity(delivery.logId(), delivery.producer(), delivery.producerSequence()))
+                .toString();
+    }
+
     static Map<String, Object> of(Delivery delivery, ByteBuffer bodyStart) {
         Origin origin = delivery.origin();
-        MessageIdentity id = origin.identity()
-                .orElseGet(
-                        () -> new MessageIdentity(delivery.logId(), delivery.producer(), delivery.producerSequence()));
         Map<String, Object> row = Json.object(
                 "id",
-                id.toString(),
+                idOf(delivery),
+                "address",
+                MessageDownloads.addressOf(delivery),
                 "timestamp",
                 time(delivery.timestampMs()),
                 "expires",

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 final class OpenApi {
     private static final Map<String, Object> STRING = Map.of("type", "string");
 
+    private static final Map<String, Object> BINARY = Json.object("type", "string", "format", "binary");
+
     private OpenApi() {}
 
     static Map<String, Object> describe() {
@@ -36,6 +38,13 @@ final class OpenApi {
                 schema(MessageBrowsing.FIELDS, List.of("name")),
                 List.of(),
                 objectOf("rows", arrayOf(schema(MessageView.FIELDS, List.of("id"))), "cursor", STRING));
+        add(
+                paths,
+                "message.download",
+                "Read the whole body of a text, bytes or object message without consuming it.",
+                schema(MessageDownloads.FIELDS, List.of("name", "id", "address")),
+                List.of(),
+                BINARY);
         add(
                 paths,
                 "node.resources",
@@ -182,6 +191,7 @@ final class OpenApi {
     }
 
     private static Map<String, Object> content(Object schema) {
-        return Map.of("application/json", Map.of("schema", schema));
+        return Map.of(
+                schema.equals(BINARY) ? "application/octet-stream" : "application/json", Map.of("schema", schema));
     }
 }

@@ -38,6 +38,8 @@ final class Router implements AutoCloseable {
     private final ThreadPoolExecutor apiThreads = pool("corduroy-http-api", API_THREADS);
     private final ThreadPoolExecutor listThreads = pool("corduroy-http-list", HttpLimits.OF_THIS_HEAP.threads());
     private final ThreadPoolExecutor browseThreads = pool("corduroy-http-browse", HttpLimits.OF_THIS_HEAP.threads());
+    private final ThreadPoolExecutor downloadThreads =
+            pool("corduroy-http-download", HttpLimits.OF_THIS_HEAP.threads());
     private final ThreadPoolExecutor publicThread = pool("corduroy-http-public", 1);
 
     private interface Operation {
@@ -63,6 +65,9 @@ final class Router implements AutoCloseable {
         operations.put(API + "message/send", (caller, body, query) -> sending.send(caller, withoutQuery(body, query)));
         operations.put(
                 API + "message/browse", (caller, body, query) -> browsing.page(caller, withoutQuery(body, query)));
+        MessageDownloads downloads = new MessageDownloads(context, downloadThreads, HttpLimits.OF_THIS_HEAP.threads());
+        operations.put(
+                API + "message/download", (caller, body, query) -> downloads.start(caller, withoutQuery(body, query)));
         assert Routes.all().containsAll(operations.keySet()) : "an operation is missing from the OpenAPI description";
     }
 
@@ -103,7 +108,7 @@ final class Router implements AutoCloseable {
             throw new ApiException(405, "METHOD_NOT_ALLOWED", "use POST with a JSON object as the body");
         }
         RequestGuard.checkSameOrigin(request);
-        return call(request).thenApply(result -> Json.response(200, result));
+        return call(request).thenApply(result -> result instanceof Response raw ? raw : Json.response(200, result));
     }
 
     private boolean isCall(String path) {
@@ -216,6 +221,7 @@ final class Router implements AutoCloseable {
         apiThreads.shutdownNow();
         listThreads.shutdownNow();
         browseThreads.shutdownNow();
+        downloadThreads.shutdownNow();
         publicThread.shutdownNow();
         browsing.close();
     }

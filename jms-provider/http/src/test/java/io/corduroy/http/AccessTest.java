@@ -47,6 +47,9 @@ class AccessTest {
             node.ok("message/browse", "name", "out");
             assertThat(node.post("message/send", "name", "out").status()).isEqualTo(403);
             assertThat(node.post("message/browse", "name", "in").status()).isEqualTo(403);
+            assertThat(node.post("message/download", "name", "in", "id", "x", "address", "0:4:0")
+                            .status())
+                    .isEqualTo(403);
             assertThat(node.post("message/purge", "name", "in").status()).isEqualTo(403);
 
             node.user = "root";

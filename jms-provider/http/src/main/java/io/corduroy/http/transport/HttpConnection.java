@@ -140,7 +140,16 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
     }
 
+    private void restartTimeout() {
+        timeout.cancel(false);
+        timeout = startTimeout();
+    }
+
     private void respond(Response response) {
+        if (response.stream().isPresent()) {
+            new StreamedResponse(channel, response.stream().get(), this::restartTimeout).start(response);
+            return;
+        }
         int bytes = response.body().remaining();
         if (!channel.isActive()) {
             responses.release(bytes);

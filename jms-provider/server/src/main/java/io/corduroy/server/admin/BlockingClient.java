@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
 /**
- * An internal client for threads that may block, with at most one browser. It is not subject to authorization: the caller
+ * An internal client for threads that may block, and for their browsers. It is not subject to authorization: the caller
  * checks the user's rights first.
  */
 public final class BlockingClient implements AutoCloseable {
@@ -29,15 +29,20 @@ public final class BlockingClient implements AutoCloseable {
     private volatile Runnable onBuffered = () -> {};
     private boolean overflowed; // on the loop only
 
-    /** A browsed message, a failure, or with neither the end of the browse. */
-    public record Event(Optional<Delivery> delivery, Optional<Failure> failure) {}
+    /** A browsed message, a failure, or with neither the end of a browser. A failure has no consumer ID. */
+    public record Event(Optional<Delivery> delivery, Optional<Failure> failure, int consumer) {
+        /** With the consumer of the delivery, if there is one. */
+        public Event(Optional<Delivery> delivery, Optional<Failure> failure) {
+            this(delivery, failure, delivery.map(Delivery::consumerId).orElse(0));
+        }
+    }
 
     BlockingClient(Loop loop, InternalClient client, boolean available) {
         this.loop = loop;
         this.client = client;
         this.available = available;
         client.consume(this::buffer, failure -> events.add(new Event(Optional.empty(), Optional.of(failure))));
-        client.whenBrowsed(() -> events.add(new Event(Optional.empty(), Optional.empty())));
+        client.whenBrowsed(consumer -> events.add(new Event(Optional.empty(), Optional.empty(), consumer)));
     }
 
     /**

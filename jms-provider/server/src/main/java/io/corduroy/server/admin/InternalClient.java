@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
 /** A client engine that the node runs itself, on one loop. Its addresses are node numbers. */
@@ -40,7 +41,7 @@ final class InternalClient implements EngineOutbox {
     private Consumer<Delivery> deliveries = delivery -> {};
     private Consumer<Failure> consumerLost = failure -> {};
     private Optional<Cancellable> timer = Optional.empty();
-    private Runnable browsed = () -> {};
+    private IntConsumer browsed = consumerId -> {};
     private boolean open;
     private boolean ended;
 
@@ -96,7 +97,7 @@ final class InternalClient implements EngineOutbox {
         consumerLost = onLost;
     }
 
-    void whenBrowsed(Runnable action) {
+    void whenBrowsed(IntConsumer action) {
         browsed = action;
     }
 
@@ -212,7 +213,7 @@ final class InternalClient implements EngineOutbox {
 
     @Override
     public void onBrowsed(int consumerId) {
-        browsed.run();
+        browsed.accept(consumerId);
     }
 
     @Override

@@ -9,6 +9,7 @@ import jakarta.jms.JMSContext;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.http.HttpResponse;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 final class HttpInputs implements Catalogue {
     private static final String SEND = AdminCalls.API + "message/send";
     private static final String BROWSE = AdminCalls.API + "message/browse";
+    private static final String DOWNLOAD = AdminCalls.API + "message/download";
     private static final List<String> READS =
             List.of("/", "/health/live", "/health/ready", "/metrics", AdminCalls.API + "openapi.json");
     private static final List<String> WITHOUT_ARGUMENTS = Stream.of(
@@ -57,6 +59,8 @@ final class HttpInputs implements Catalogue {
                         "http: unfinished requests and unread responses", Set.copyOf(READS), HttpInputs::unfinished),
                 VerbInputs.input("http: largest sends", Set.of(SEND), HttpInputs::largestSends),
                 VerbInputs.input("http: cursors on large messages", Set.of(BROWSE), HttpInputs::cursors),
+                VerbInputs.input(
+                        "http: unread downloads of a body beyond the heap", Set.of(DOWNLOAD), HttpInputs::downloads),
                 VerbInputs.input("http: messages that grow as JSON", Set.of(BROWSE), HttpInputs::growingMessages));
     }
 
@@ -150,13 +154,50 @@ final class HttpInputs implements Catalogue {
                     jms.createProducer().setProperty("JMSXGroupID", "g" + i).send(jms.createQueue("scans"), body);
                 }
             }
-            String query = AdminCalls.json(Map.of("name", "scans", "count", "1"));
-            AdminCalls.inParallel(Target.size(4, 40), 40, i -> calls.post(BROWSE, query));
+            AdminCalls.inParallel(
+                    Target.size(4, 40),
+                    40,
+                    i -> calls.post(
+                            BROWSE,
+                            AdminCalls.json(Map.of(
+                                    "name", "scans", "count", "1", "newest-first", String.valueOf(i % 2 == 1)))));
             if (partitions == 1) {
                 assertThat(pageThrough(calls, "scans").split("\"id\":", -1)).hasSize(messages + 1);
             }
             calls.must(AdminVerb.QUEUE_DELETE, "name", "scans", "force", "true");
         }
+    }
+
+    /** The body is small when compressed, so only the download has its full size. */
+    private static void downloads(Target target, AdminCalls calls) throws Exception {
+        int length = 160 << 20;
+        try (JMSContext jms = new CorduroyConnectionFactory(target.url() + "?compression=zstd").createContext()) {
+            jms.createProducer().send(jms.createQueue("zeros"), new byte[length]);
+        }
+        Matcher row = Pattern.compile("\"id\":\"[^\"]+\",\"address\":\"[^\"]+\"")
+                .matcher(calls.post(BROWSE, "{\"name\":\"zeros\"}").body());
+        assertThat(row.find()).isTrue();
+        String query = "{\"name\":\"zeros\"," + row.group() + "}";
+        String request = "POST " + DOWNLOAD + " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n"
+                + "Content-Length: " + query.length() + "\r\n\r\n" + query;
+        List<Socket> sockets = new ArrayList<>();
+        try {
+            for (int i = 0; i < CONNECTIONS; i++) {
+                Socket socket = new Socket();
+                sockets.add(socket);
+                socket.connect(target.httpAddress());
+                write(socket, request);
+                assertThat(new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII))
+                        .isIn("HTTP/1.1 200", "HTTP/1.1 503");
+            }
+            assertThat(sockets.get(0).getInputStream().transferTo(OutputStream.nullOutputStream()))
+                    .isGreaterThan(length);
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+        calls.must(AdminVerb.QUEUE_DELETE, "name", "zeros", "force", "true");
     }
 
     private static void growingMessages(Target target, AdminCalls calls) throws Exception {

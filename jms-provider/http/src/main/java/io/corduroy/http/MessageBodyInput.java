@@ -1,0 +1,50 @@
+package io.corduroy.http;
+
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.server.admin.BlockingClient;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+
+/** The stored bytes of a browsed message's body, fetched a piece at a time. Throws {@link ApiException} if the message is gone. */
+final class MessageBodyInput extends InputStream {
+    private final BlockingClient client;
+    private final Delivery delivery;
+    private ByteBuffer piece;
+    private int fetched;
+
+    /** With the part of the body that the delivery itself holds. */
+    MessageBodyInput(BlockingClient client, Delivery delivery, ByteBuffer inline) {
+        this.client = client;
+        this.delivery = delivery;
+        this.piece = delivery.pieces() == 0 ? inline.duplicate() : ByteBuffer.allocate(0);
+    }
+
+    @Override
+    public int read() {
+        return hasMore() ? piece.get() & 0xFF : -1;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) {
+        if (length == 0) {
+            return 0;
+        }
+        if (!hasMore()) {
+            return -1;
+        }
+        int count = Math.min(length, piece.remaining());
+        piece.get(into, offset, count);
+        return count;
+    }
+
+    private boolean hasMore() {
+        while (!piece.hasRemaining() && fetched < delivery.pieces()) {
+            int index = fetched++;
+            piece = PendingResult.call(
+                    client,
+                    (engine, done) -> engine.fetchPiece(
+                            delivery.consumerId(), delivery.lane(), delivery.sequence(), index, done));
+        }
+        return piece.hasRemaining();
+    }
+}

@@ -1,0 +1,144 @@
+package io.corduroy.http;
+
+import io.corduroy.client.engine.ConsumerSpec;
+import io.corduroy.client.engine.Delivery;
+import io.corduroy.client.engine.Nothing;
+import io.corduroy.protocol.BrowseOptions;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
+import io.corduroy.server.admin.BlockingClient;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A browser on each of some shares of a destination, merged by timestamp with the newest first. Each has at most one message
+ * here. One thread at a time.
+ */
+final class ShareBrowsers {
+    private static final int SESSION = 1;
+
+    private final BlockingClient client;
+    private final BrowseCursor.Query query;
+    private final PriorityQueue<Delivery> heads =
+            new PriorityQueue<>(Comparator.comparingLong(Delivery::timestampMs).reversed());
+
+    /** The browsers whose next message, or end, has not arrived. */
+    private final Set<Integer> awaited = new HashSet<>();
+
+    private final Set<Integer> ended = new HashSet<>();
+    private final Set<Integer> partitions = new HashSet<>();
+    private volatile long heldBytes;
+
+    ShareBrowsers(BlockingClient client, BrowseCursor.Query query) {
+        this.client = client;
+        this.query = query;
+    }
+
+    /** Opens the share that the query's options name, or else all. */
+    void open() {
+        // Fails if the destination is missing; opening a browser would create it.
+        PendingResult.<Integer>call(client, (engine, done) -> {
+            engine.openSession(SESSION);
+            engine.start();
+            engine.openDestination(query.destination(), false, done);
+        });
+        String only = query.options().get(BrowseOptions.SHARE);
+        open(only == null ? 0 : Integer.parseInt(only));
+        int share = 1;
+        while (only == null && openIfPresent(share)) {
+            share++;
+        }
+    }
+
+    private boolean openIfPresent(int share) {
+        try {
+            open(share);
+            return true;
+        } catch (ApiException e) {
+            if (e.status() == 404) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private void open(int share) {
+        DestinationName destination = query.destination();
+        boolean queue = destination.kind().isQueue();
+        Map<String, String> options = new HashMap<>(query.options());
+        options.put(BrowseOptions.SHARE, String.valueOf(share));
+        ConsumerSpec spec = new ConsumerSpec(
+                share + 1,
+                SESSION,
+                destination,
+                queue ? SubscriptionSpec.OF_QUEUE : new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false),
+                query.selector(),
+                queue && !query.retained() ? Mode.BROWSE : Mode.BROWSE_RETAINED,
+                1,
+                1,
+                options);
+        PendingResult.<Nothing>call(client, (engine, done) -> engine.openConsumer(spec, done));
+        awaited.add(spec.consumerId());
+    }
+
+    /** As {@link BlockingClient#poll}. The caller reports a message as taken before it asks for the next. */
+    Optional<BlockingClient.Event> poll(long timeoutMs) throws InterruptedException {
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        while (!awaited.isEmpty()) {
+            Optional<BlockingClient.Event> event =
+                    client.poll(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()));
+            if (event.isEmpty() || event.get().failure().isPresent()) {
+                return event;
+            }
+            awaited.remove(event.get().consumer());
+            event.get()
+                    .delivery()
+                    .ifPresentOrElse(this::hold, () -> ended.add(event.get().consumer()));
+        }
+        Optional<Delivery> newest = Optional.ofNullable(heads.poll());
+        measure();
+        newest.map(Delivery::consumerId).filter(id -> !ended.contains(id)).ifPresent(awaited::add);
+        return Optional.of(new BlockingClient.Event(newest, Optional.empty()));
+    }
+
+    private void hold(Delivery delivery) {
+        if (partitions.add(delivery.partition())) {
+            requireOptions(delivery.partition());
+        }
+        heads.add(delivery);
+        measure();
+        if (heldBytes > HttpLimits.OF_THIS_HEAP.cursorBytes()) {
+            throw new ApiException(
+                    ErrorCode.RESOURCE_EXHAUSTED,
+                    "one message from each partition of this destination exceeds the memory for browsing; raise the heap");
+        }
+    }
+
+    /** An older leader would silently browse from the oldest message. */
+    private void requireOptions(int partition) {
+        if (PendingResult.<Integer>call(client, (engine, done) -> done.onDone(engine.version(partition)))
+                < ProtocolVersion.V3) {
+            throw new ApiException(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "the leader of partition " + partition + " runs an older release; upgrade it first");
+        }
+    }
+
+    private void measure() {
+        heldBytes = heads.stream().mapToLong(Delivery::sizeBytes).sum();
+    }
+
+    /** Any thread. */
+    long heldBytes() {
+        return heldBytes;
+    }
+}
