@@ -115,7 +115,7 @@ class ConsoleLogTest {
                     .forEach(n -> jms.createProducer().send(jms.createTopic("<i>s?stream.partition=1"), "event " + n));
         }
         node.ok("subscription/create", "topic", "<i>s", "subscription", "<b>audit", "shared", true);
-        browser.press("<i>s").sees("1\t0\t4\t4", "Messages 1–4", "No durable subscription is behind.");
+        browser.press("<i>s").sees("1\t0\t4\t4", "Messages 1–4", "No durable JMS subscription is behind.");
         browser.press("Add partitions")
                 .type("partitions", "3")
                 .press("confirm", "Add partitions")

@@ -6,21 +6,32 @@ let description;
 /** The user, the node ID and whether the node is part of a cluster. */
 export const session = {};
 
-async function request(path, options) {
+async function request(path, options, asBlob) {
   const response = await fetch(`api/v1/${path}`, options).catch(() => {
     throw new Error('The server is unreachable.');
   });
+  if (response.ok && asBlob) {
+    return response.blob().catch(() => {
+      throw new Error('The download was interrupted. The message may have been consumed.');
+    });
+  }
   const result = await response.json().catch(() => ({message: `${response.status} ${response.statusText}`}));
   if (response.ok) return result;
   if (response.status === 401 && !path.startsWith('session/')) dispatchEvent(new Event('session-ended'));
   throw Object.assign(new Error(result.message), {status: response.status});
 }
 
-export function call(operation, body = {}, query = {}, authorization = sessionStorage.getItem(TOKEN)) {
+function post(body, authorization = sessionStorage.getItem(TOKEN)) {
   const headers = {'Content-Type': 'application/json', 'X-Requested-With': 'console'};
   if (authorization) headers.Authorization = authorization;
-  return request(`${operation}?${new URLSearchParams(query)}`, {method: 'POST', headers, body: JSON.stringify(body)});
+  return {method: 'POST', headers, body: JSON.stringify(body)};
 }
+
+export const call = (operation, body = {}, query = {}, authorization = undefined) =>
+  request(`${operation}?${new URLSearchParams(query)}`, post(body, authorization));
+
+/** The whole body of a message, as a Blob. */
+export const download = message => request('message/download', post(message), true);
 
 export const rowsOf = async (operation, body) => (await call(operation, body)).rows;
 

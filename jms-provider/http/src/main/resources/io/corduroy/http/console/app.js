@@ -1,17 +1,19 @@
 // Signs in, shows the page that the URL fragment names, and keeps it up to date.
 
+import {access} from './access.js';
 import {call, forgetSession, session, signIn} from './api.js';
 import {connections, consumers, transactions} from './clients.js';
 import {queue, queues, topic, topics} from './destinations.js';
 import {closeDialogs, field, form} from './dialogs.js';
 import {fill, h, visible} from './dom.js';
 import {group, groups} from './groups.js';
+import {forgetSamples} from './history.js';
 import {nodes} from './nodes.js';
 import {overview} from './overview.js';
 import {trace} from './trace.js';
 
 const PAGES = new Map(Object.entries(
-  {overview, queues, queue, topics, topic, connections, consumers, groups, group, transactions, trace, nodes}));
+  {overview, queues, queue, topics, topic, connections, consumers, groups, group, transactions, trace, nodes, access}));
 const [MIN_POLL_MS, MAX_POLL_MS] = [2000, 15_000];
 const find = selector => document.querySelector(selector);
 const heading = title => h('h1', {tabindex: -1}, title);
@@ -62,6 +64,7 @@ async function enter(credentials) {
 
 function showSignIn(reason) {
   forgetSession();
+  forgetSamples(); // the next user may have other rights
   signedIn = false;
   parts = [];
   const fields = [
@@ -79,7 +82,9 @@ async function signOut() {
     await call('session/close');
   } finally {
     forgetSession();
-    location.reload(); // also discards the collected data
+    parts = [];
+    forgetSamples();
+    location.reload();
   }
 }
 

@@ -1,7 +1,7 @@
 // Connections, consumers and transactions.
 
 import {action} from './dialogs.js';
-import {badge, link} from './dom.js';
+import {badge, h, link} from './dom.js';
 import {duration, label} from './format.js';
 import {destinationLink} from './routing.js';
 import {actions, amount, table, text} from './table.js';
@@ -12,7 +12,9 @@ const STATUS = {
 };
 const CLIENT = {
   ...text('client-id', 'Client'),
-  cell: row => link('consumers', {connection: row.connection}, row['client-id'] || row.connection),
+  cell: ({connection, 'client-id': name}) => name
+    ? link('consumers', {connection}, name)
+    : h('div', {class: 'client', title: connection}, link('consumers', {connection}, connection)),
 };
 
 const disconnect = (connection, subject) => action('Disconnect', 'connection/close', {

@@ -7,6 +7,7 @@ import {diagnosis} from './diagnosis.js';
 import {action, ask, field} from './dialogs.js';
 import {badge, button, fill, h, panel, tiles} from './dom.js';
 import {duration, number, rateMeter} from './format.js';
+import {groupsOfStream} from './groups.js';
 import {messageBrowser, sendButton} from './messages.js';
 import {forkButton, rewindButton} from './replay.js';
 import {SUBSCRIBER_COLUMNS, bindingNote, destinationLink, isBinding, patternOf, wildcardNote} from './routing.js';
@@ -71,7 +72,11 @@ function destinationPage(kind, name, {title = name, buttons, parts, onStat}) {
   let current;
   const stat = panel(h('div', {class: 'stack'}, figures), () => rowsOf(`${kind}/stat`, {name}), rows => {
     [current] = withRates(rows);
-    fill(figures, tiles({...onStat(current), Consumers: number(current.consumers), Oldest: duration(current['oldest-ms'])}));
+    fill(figures, tiles({
+      ...onStat(current), Consumers: number(current.consumers), Oldest: duration(current['oldest-ms']),
+      ...current.dropped > 0 && {Dropped: number(current.dropped)},
+      ...current['blocked-producers'] > 0 && {'Blocked producers': number(current['blocked-producers'])},
+    }));
   });
   const omit = kind === 'topic' ? ['stream', 'partitions'] : ['stream']; // adding partitions needs a confirmation
   const settings = button('Settings', () => ask(`${kind}/alter`,
@@ -95,7 +100,7 @@ function destinationPage(kind, name, {title = name, buttons, parts, onStat}) {
 }
 
 export function queue({name = ''}) {
-  const charts = trafficCharts();
+  const charts = trafficCharts(`queue ${name}`);
   const browser = messageBrowser('queue', name);
   let verb = 'Pause';
   const pause = button(verb, () => {
@@ -149,8 +154,8 @@ export async function topic({name = ''}) {
       isStream && addPartitionsButton(name),
     ],
     parts: [
-      pattern && wildcardNote(pattern), isStream && offsetTable(name), subscriptionTable(name, isStream),
-      isStream && lagTable(name), !pattern && messageBrowser('topic', name, isStream),
+      pattern && wildcardNote(pattern), isStream && offsetTable(name), isStream && groupsOfStream(name),
+      subscriptionTable(name, isStream), isStream && lagTable(name), !pattern && messageBrowser('topic', name, isStream),
     ],
     onStat: row => ({
       ...isStream && {Partitions: row.partitions},

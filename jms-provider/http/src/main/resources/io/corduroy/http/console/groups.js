@@ -12,14 +12,21 @@ const TONES = {stable: 'good', empty: 'muted'};
 
 const stateBadge = ({'group-state': state}) => badge(label(state), TONES[state.toLowerCase()] ?? 'warn');
 
+const GROUP = {...text('group'), cell: row => link('group', {name: row.group}, row.group)};
+const STATE = {...text('group-state', 'State'), cell: stateBadge};
+
+/** The lag counts only this stream, also for a group that reads others. */
+export const groupsOfStream = topic => table({
+  title: 'Kafka groups', operation: 'group/list', body: {topic}, query: {sort: '-lag'}, keys: ['group'],
+  empty: 'No Kafka group reads this stream.',
+  columns: [GROUP, STATE, amount('members'), amount('lag')],
+});
+
 export const groups = () => ({
   title: 'Kafka groups',
   parts: [table({
     title: 'Consumer groups', operation: 'group/list', keys: ['group'], empty: 'There are no consumer groups.',
-    columns: [
-      {...text('group'), cell: row => link('group', {name: row.group}, row.group)},
-      {...text('group-state', 'State'), cell: stateBadge}, text('topics', 'Streams'), amount('members'), amount('lag'),
-    ],
+    columns: [GROUP, STATE, text('topics', 'Streams'), amount('members'), amount('lag')],
   })],
 });
 

@@ -1,6 +1,7 @@
 // Browsing, inspecting, sending, moving, retrying and purging messages.
 
 import {call} from './api.js';
+import {bodyOf, bodyView} from './body.js';
 import {action, ask, closeDialogs, openDialog} from './dialogs.js';
 import {button, h, link, panel} from './dom.js';
 import {bytes, counted, label, localTime, number, sum} from './format.js';
@@ -38,17 +39,6 @@ function removalButtons(name, what, scope) {
   ];
 }
 
-/** Bytes are shown as text if they are UTF-8, otherwise in hexadecimal. */
-function bodyOf(message) {
-  if (message.base64 == null) return message.text ?? `Cannot be decoded: ${message.error}`;
-  const data = Uint8Array.from(atob(message.base64), c => c.charCodeAt(0));
-  try {
-    return new TextDecoder('utf-8', {fatal: true}).decode(data, {stream: message.truncated});
-  } catch {
-    return Array.from(data, value => value.toString(16).padStart(2, '0')).join(' ');
-  }
-}
-
 function inspect(kind, name, message) {
   const facts = pairs => h('dl', {class: 'facts'}, pairs.map(([key, value]) => [h('dt', {}, key), h('dd', {}, value)]));
   const properties = (message.properties ?? []).map(each => [each.name, [each.value, ' ', h('small', {}, each.type)]]);
@@ -58,9 +48,7 @@ function inspect(kind, name, message) {
       kind === 'queue' && removalButtons(name, 'this message', onlyThis)),
     facts(HEADERS.filter(key => key in message).map(key => [key === 'partition' ? 'Log partition' : label(key), String(message[key])])),
     properties.length > 0 && [h('h3', {}, 'Properties'), facts(properties)],
-    h('h3', {}, `Body (${message['body-type'] ?? 'unknown'}, ${bytes(message['body-bytes'])})`),
-    message.truncated && h('p', {class: 'warn'}, 'Only the first 64 KiB are shown.'),
-    h('pre', {}, bodyOf(message)));
+    bodyView({kind, name}, message));
 }
 
 function excerpt(message) {
@@ -74,6 +62,7 @@ export function messageBrowser(kind, name, isStream) {
   const partition = h('input', {name: 'stream-partition', class: 'short', placeholder: 'All'});
   const selector = h('input', {type: 'search', name: 'filter', 'aria-label': 'Selector', placeholder: "Selector, such as region = 'EU'"});
   const retained = h('input', {type: 'checkbox', name: 'retained', change: restart});
+  const newest = h('input', {type: 'checkbox', name: 'newest-first', change: restart});
   const rows = grid('Messages', [
     ...isStream ? [amount('stream-partition', 'Partition'), offset('offset')] : [],
     {title: 'Sent', cell: row => localTime(row.timestamp)},
@@ -90,8 +79,12 @@ export function messageBrowser(kind, name, isStream) {
 
   function restart(event) {
     event?.preventDefault();
-    const start = isStream && {'from': from.value.trim() || 'earliest', 'stream-partition': partition.value.trim() || undefined};
-    pass = {query: {kind, name, selector: selector.value, retained: retained.checked, ...start}, pages: [], shown: 0, wanted: 0};
+    from.disabled = newest.checked;
+    const start = isStream && {
+      'from': newest.checked ? undefined : from.value.trim() || 'earliest', 'stream-partition': partition.value.trim() || undefined,
+    };
+    const query = {kind, name, selector: selector.value, retained: retained.checked, 'newest-first': newest.checked, ...start};
+    pass = {query, pages: [], shown: 0, wanted: 0};
     return part.refresh();
   }
 
@@ -106,7 +99,7 @@ export function messageBrowser(kind, name, isStream) {
   }
 
   const filter = h('form', {class: 'bar', submit: restart}, h('h2', {}, 'Messages'),
-    kind === 'queue' && h('label', {}, retained, ' In flight and retained'),
+    h('label', {}, newest, ' Newest first'), kind === 'queue' && h('label', {}, retained, ' In flight and retained'),
     isStream && [h('label', {}, 'Partition ', partition), h('label', {}, 'From ', from)], selector, h('button', {}, 'Browse'));
   const part = panel(h('section', {class: 'card'}, filter, rows.element, pages.element), () => load(pass), page => {
     pass.shown = pass.wanted;

@@ -37,6 +37,26 @@ function settings() {
     fill(figures, tiles({'Log partitions': row['partition-count'], 'Replication factor': row['replication-factor']})));
 }
 
+function usage(name, used, total, summary) {
+  const share = Math.round(100 * used / total);
+  return h('span', {class: 'usage'},
+    h('meter', {'aria-label': `${name} used`, value: share, max: 100, low: 80, high: 90, optimum: 0}), `${share}% used`,
+    h('small', {}, summary));
+}
+
+function disk({'disk-free-bytes': free, 'disk-total-bytes': total, detail}) {
+  if (detail) return h('span', {class: 'bad'}, label(detail));
+  return total > 0 ? usage('Disk', total - free, total, `${bytes(free)} free of ${bytes(total)}`) : 'No data directory';
+}
+
+const heap = ({'heap-used-bytes': used, 'heap-max-bytes': max}) =>
+  max ? usage('Heap', used, max, `${bytes(used)} of ${bytes(max)}`) : '–';
+
+const resources = () => table({
+  title: 'Disk and memory', operation: 'node/resources', keys: ['node'],
+  columns: [text('node'), {title: 'Disk', cell: disk}, {title: 'Heap', cell: heap}, amount('direct-bytes', 'Direct buffers', bytes)],
+});
+
 export const nodes = () => ({
   title: 'Nodes and partitions',
   buttons: [
@@ -50,6 +70,7 @@ export const nodes = () => ({
       columns: [text('node'), {title: 'Status', cell: presence}, text('address'), text('leads', 'Leader of'),
         text('under-replicated', 'Out of sync on'), text('release'), text('level'), actions(drain)],
     }),
+    resources(),
     session.clustered && table({
       title: 'Changes in progress', operation: 'cluster/moves', keys: ['move'], empty: 'No change is in progress.',
       columns: [text('move', 'Change'), text('progress')],

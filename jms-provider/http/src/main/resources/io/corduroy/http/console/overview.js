@@ -6,10 +6,9 @@ import {queueTable} from './destinations.js';
 import {badge, fill, h, link, panel, tiles} from './dom.js';
 import {bytes, counted, number, rateMeter, sum} from './format.js';
 
-const charts = trafficCharts(); // the history outlasts visits to other pages
-const withRates = rateMeter();
-
 function totals() {
+  const charts = trafficCharts('overview');
+  const withRates = rateMeter();
   const figures = h('dl', {class: 'tiles'});
   return panel(h('div', {class: 'stack'}, figures, charts.element), () => rowsOf('node/stat'), rows => {
     const [sample] = withRates([{

@@ -20,8 +20,8 @@ export const offsetTable = name => table({
 });
 
 export const lagTable = name => table({
-  title: 'Subscription lag', operation: 'stream/lag', body: {name}, keys: ['subscription', 'client-id', 'stream-partition'],
+  title: 'JMS subscription lag', operation: 'stream/lag', body: {name}, keys: ['subscription', 'client-id', 'stream-partition'],
   prepare: rows => rows.filter(row => row.lag > 0).sort((a, b) => b.lag - a.lag), local: true,
-  empty: 'No durable subscription is behind.',
+  empty: 'No durable JMS subscription is behind.',
   columns: [text('subscription'), text('client-id'), PARTITION, offset('end-offset'), amount('lag')],
 });
