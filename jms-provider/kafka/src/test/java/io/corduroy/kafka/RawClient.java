@@ -33,7 +33,7 @@ final class RawClient implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
     private final ArrayDeque<RequestHeader> sent = new ArrayDeque<>();
-    private int correlationId;
+    private int correlationId = 1 << 30; // as on an old connection
 
     RawClient(String bootstrap) throws IOException {
         ListenAddress address = ListenAddress.parse(bootstrap).orElseThrow();

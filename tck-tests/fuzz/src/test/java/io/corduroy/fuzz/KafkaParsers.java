@@ -55,8 +55,9 @@ final class KafkaParsers {
         MemoryRecords sent = MemoryRecords.readableRecords(bytes);
         MessageBatch stored;
         try {
-            stored = new MessageBatch(
-                    new BatchReader(MAX_BYTES, MAX_BYTES, "").read(sent).messages());
+            BatchReader reader = new BatchReader(MAX_BYTES, MAX_BYTES, MAX_BYTES, "");
+            reader.begin(sent, Integer.MAX_VALUE);
+            stored = new MessageBatch(reader.convert(() -> false).orElseThrow().messages());
         } catch (ApiException e) {
             return false;
         }

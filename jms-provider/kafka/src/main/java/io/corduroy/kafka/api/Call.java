@@ -8,4 +8,5 @@ import io.corduroy.server.listener.NativeSession;
  * @param version of the request and its response
  * @param clientId the client's {@code client.id}; empty if it has none
  */
-public record Call(short version, String clientId, NativeSession session, ConnectionState connection) {}
+public record Call(
+        short version, String clientId, NativeSession session, ConnectionState connection, RequestMemory memory) {}

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -16,7 +17,13 @@ public final class ConnectionState {
     private long heldBytes;
     private boolean closed;
     private boolean librdkafka;
+    private CompletableFuture<?> started = Futures.done();
 
+    /**
+     * The state of a new connection.
+     *
+     * @param budget for records in transit. Above it, requests stop overlapping and fetches shrink, but none waits
+     */
     public ConnectionState(MemoryBudget budget) {
         this.budget = budget;
     }
@@ -38,6 +45,16 @@ public final class ConnectionState {
     /** Defers a task until the current request's response has been written to the socket, or the connection has closed. */
     public void afterResponse(Runnable task) {
         afterResponse.add(task);
+    }
+
+    /** The current request takes effect in later turns, and the next one must not start before that. */
+    public void startsUntil(CompletableFuture<?> allStarted) {
+        started = allStarted;
+    }
+
+    /** Completes when all requests so far have taken effect. */
+    public CompletableFuture<?> started() {
+        return started;
     }
 
     /** Hands over the deferred tasks. */

@@ -1,6 +1,5 @@
 package io.corduroy.kafka.api;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,8 +8,6 @@ import java.util.function.Supplier;
 
 /** Combines the results of a request's parts. */
 public final class Futures {
-
-    private static final int PARALLEL = 16;
 
     private Futures() {}
 
@@ -31,15 +28,10 @@ public final class Futures {
         return all(items.stream().map(action).toList());
     }
 
-    /** As {@link #each}, with a bounded number of actions in progress. */
+    /** As {@link #each}, with a bounded number of actions in progress and in each turn. They must complete on the call's loop. */
     public static <I, T> CompletableFuture<List<T>> throttled(
-            Collection<I> items, Function<I, CompletableFuture<T>> action) {
-        List<CompletableFuture<T>> parts = new ArrayList<>();
-        for (I item : items) {
-            CompletableFuture<?> earlier = parts.size() < PARALLEL ? done() : parts.get(parts.size() - PARALLEL);
-            parts.add(earlier.thenCompose(result -> action.apply(item)));
-        }
-        return all(parts);
+            Call call, Collection<I> items, Function<I, CompletableFuture<T>> action) {
+        return new Throttle<>(call.session().loop(), items.iterator(), action).start();
     }
 
     /** Turns an exception of the action into a failed future. */

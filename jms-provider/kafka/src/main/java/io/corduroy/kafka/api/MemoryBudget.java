@@ -2,10 +2,7 @@ package io.corduroy.kafka.api;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * The heap that records in transit take on all connections. Above the limit, requests stop overlapping and fetches
- * shrink. No request waits for the budget, so a stalled client cannot block others. Any thread.
- */
+/** Counts heap that all connections use for one purpose. Any thread. */
 public final class MemoryBudget {
 
     private final long limitBytes;

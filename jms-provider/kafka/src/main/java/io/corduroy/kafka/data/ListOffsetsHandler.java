@@ -20,8 +20,10 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequestData> {
     @Override
     public CompletableFuture<ListOffsetsResponseData> handle(Call call, ListOffsetsRequestData request) {
         return Futures.throttled(
+                        call,
                         request.topics(),
-                        topic -> Futures.throttled(topic.partitions(), partition -> find(call, topic.name(), partition))
+                        topic -> Futures.throttled(
+                                        call, topic.partitions(), partition -> find(call, topic.name(), partition))
                                 .thenApply(new ListOffsetsTopicResponse().setName(topic.name())::setPartitions))
                 .thenApply(new ListOffsetsResponseData()::setTopics);
     }

@@ -4,6 +4,7 @@ import io.corduroy.kafka.api.ApiHandler;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.FailureLog;
 import io.corduroy.kafka.api.Futures;
+import io.corduroy.kafka.api.KeyedLists;
 import io.corduroy.kafka.record.BatchReader;
 import io.corduroy.kafka.record.ProducedBatch;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -57,25 +58,30 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
             throw Errors.INVALID_REQUIRED_ACKS.exception("acks is " + request.acks() + "; allowed: 0, 1 and -1");
         }
         ServerFrame.Welcome login = call.session().welcome();
-        BatchReader reader =
-                new BatchReader(maxRequestBytes, login.wholeBytes(), login.userIdRequired() ? login.user() : "");
+        BatchReader reader = new BatchReader(
+                maxRequestBytes, login.maxFrameBytes(), login.wholeBytes(), login.userIdRequired() ? login.user() : "");
+        Conversion conversion = new Conversion(call.session().loop(), call.memory(), reader);
         ProduceResponseData response = new ProduceResponseData();
         List<CompletableFuture<PartitionProduceResponse>> results = new ArrayList<>();
+        List<TopicProduceResponse> topics = new ArrayList<>();
         for (TopicProduceData topic : request.topicData()) {
             String name = topic.name();
             TopicProduceResponse ofTopic = new TopicProduceResponse().setName(name);
-            response.responses().add(ofTopic);
+            topics.add(ofTopic);
             for (PartitionProduceData partition : topic.partitionData()) {
                 PartitionProduceResponse result = new PartitionProduceResponse().setIndex(partition.index());
                 ofTopic.partitionResponses().add(result);
-                results.add(Futures.attempt(
-                                () -> append(call, name, partition.index(), reader.read(partition.records())))
+                results.add(conversion
+                        .add(partition.records())
+                        .thenCompose(batch -> append(call, name, partition.index(), batch))
                         .handle((appended, failure) -> failure == null
                                 ? report(call, name, result, appended)
                                 : reject(call, result, OpenShares.onFailure(call, name, failure))));
                 partition.setRecords(MemoryRecords.EMPTY); // the request is kept until its response
             }
         }
+        KeyedLists.fill(response.responses(), topics, TopicProduceResponse::name, TopicProduceResponse::setName);
+        call.connection().startsUntil(conversion.start());
         return Futures.all(results).thenApply(all -> {
             for (PartitionProduceResponse result : all) {
                 if (request.acks() == 0 && result.errorCode() != 0) { // closes the connection: the only way to tell
@@ -91,6 +97,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
             Call call, String topic, int partition, ProducedBatch batch) {
         int bytes = batch.messages().capacity();
         call.connection().hold(bytes);
+        call.memory().holdConverted(bytes);
         boolean resumes =
                 call.connection().isLibrdkafka() && oldestBatches(call).onArrived(topic, partition, batch);
         CompletableFuture<Share> opening = OpenShares.open(call, topic, partition);
@@ -99,9 +106,10 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
                         order.submitted, opening)
                 .handle((ready, failure) -> opening.thenCompose(share -> submit(call, share, batch, resumes)));
         order.submitted = submitted;
-        return submitted
-                .thenCompose(Function.identity())
-                .whenComplete((appended, failure) -> call.connection().hold(-bytes));
+        return submitted.thenCompose(Function.identity()).whenComplete((appended, failure) -> {
+            call.connection().hold(-bytes);
+            call.memory().holdConverted(-bytes);
+        });
     }
 
     private static CompletableFuture<ServerFrame.Appended> submit(

@@ -13,7 +13,6 @@ import io.corduroy.protocol.group.GroupResponse;
 import io.corduroy.protocol.group.GroupWriter;
 import io.corduroy.server.listener.RequestFailure;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -89,12 +88,13 @@ final class Coordinators {
         return Errors.valueOf(response.error().name());
     }
 
-    /** Starts an action for each distinct group, member or topic of a request. */
-    static <I, T> CompletableFuture<List<T>> each(Collection<I> items, Function<I, CompletableFuture<T>> action) {
+    /** Starts an action for each group, member or topic of a request. */
+    static <I, T> CompletableFuture<List<T>> each(
+            Call call, Collection<I> items, Function<I, CompletableFuture<T>> action) {
         if (items.size() > MAX_ITEMS) {
             throw new InvalidRequestException(
                     "the request has " + items.size() + " groups, members or topics; the limit is " + MAX_ITEMS);
         }
-        return Futures.each(new LinkedHashSet<>(items), action);
+        return Futures.throttled(call, items, action);
     }
 }

@@ -2,6 +2,7 @@ package io.corduroy.kafka.group;
 
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
+import io.corduroy.kafka.api.KeyedLists;
 import io.corduroy.protocol.group.GroupError;
 import io.corduroy.protocol.group.GroupMember;
 import io.corduroy.protocol.group.GroupRequest;
@@ -9,8 +10,12 @@ import io.corduroy.protocol.group.GroupRequest.Operation;
 import io.corduroy.protocol.group.GroupState;
 import io.corduroy.protocol.group.GroupView;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
@@ -35,7 +40,7 @@ final class GroupAdminApis {
     private GroupAdminApis() {}
 
     static CompletableFuture<DescribeGroupsResponseData> describe(Call call, DescribeGroupsRequestData request) {
-        return Coordinators.each(request.groups(), name -> describeOne(call, name))
+        return Coordinators.each(call, new LinkedHashSet<>(request.groups()), name -> describeOne(call, name))
                 .thenApply(groups -> new DescribeGroupsResponseData().setGroups(groups));
     }
 
@@ -86,12 +91,13 @@ final class GroupAdminApis {
                 .filter(call.session()::leads)
                 .boxed()
                 .toList();
+        Predicate<String> state = matcher(request.statesFilter());
+        boolean classic = matcher(request.typesFilter()).test(CLASSIC);
         return Futures.each(led, partition -> listAfter(call, partition, "", new ArrayList<>()))
                 .thenApply(lists -> new ListGroupsResponseData()
                         .setGroups(lists.stream()
                                 .flatMap(List::stream)
-                                .filter(group -> matches(request.statesFilter(), group.groupState())
-                                        && matches(request.typesFilter(), CLASSIC))
+                                .filter(group -> classic && state.test(group.groupState()))
                                 .toList()));
     }
 
@@ -116,15 +122,18 @@ final class GroupAdminApis {
                 });
     }
 
-    private static boolean matches(List<String> filter, String value) {
-        return filter.isEmpty() || filter.stream().anyMatch(value::equalsIgnoreCase);
+    private static Predicate<String> matcher(List<String> filter) {
+        Set<String> wanted = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        wanted.addAll(filter);
+        return value -> wanted.isEmpty() || wanted.contains(value);
     }
 
     static CompletableFuture<DeleteGroupsResponseData> delete(Call call, DeleteGroupsRequestData request) {
-        return Coordinators.each(request.groupsNames(), name -> deleteOne(call, name))
+        return Coordinators.each(call, new LinkedHashSet<>(request.groupsNames()), name -> deleteOne(call, name))
                 .thenApply(results -> {
                     DeleteGroupsResponseData data = new DeleteGroupsResponseData();
-                    data.results().addAll(results);
+                    KeyedLists.fill(
+                            data.results(), results, DeletableGroupResult::groupId, DeletableGroupResult::setGroupId);
                     return data;
                 });
     }

@@ -105,7 +105,7 @@ final class MembershipApis {
             return leaveOne(call, request.groupId(), new MemberIdentity().setMemberId(request.memberId()))
                     .thenApply(left -> new LeaveGroupResponseData().setErrorCode(left.errorCode()));
         }
-        return Coordinators.each(request.members(), each -> leaveOne(call, request.groupId(), each))
+        return Coordinators.each(call, request.members(), each -> leaveOne(call, request.groupId(), each))
                 .thenApply(MembershipApis::left);
     }
 

@@ -3,6 +3,7 @@ package io.corduroy.kafka.group;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
+import io.corduroy.kafka.api.KeyedLists;
 import io.corduroy.kafka.topic.Topics;
 import io.corduroy.protocol.group.GroupMember;
 import io.corduroy.protocol.group.GroupOffset;
@@ -165,12 +166,17 @@ final class OffsetApis {
                         request.topics().stream()
                                 .map(OffsetDeleteRequestTopic::name)
                                 .toList())
-                .thenCompose(found -> Futures.each(
+                .thenCompose(found -> Futures.throttled(
+                        call,
                         request.topics(),
                         asked -> deleteOfTopic(call, request.groupId(), asked, found.apply(asked.name()))))
                 .thenApply(results -> {
                     OffsetDeleteResponseData data = new OffsetDeleteResponseData();
-                    data.topics().addAll(results);
+                    KeyedLists.fill(
+                            data.topics(),
+                            results,
+                            OffsetDeleteResponseTopic::name,
+                            OffsetDeleteResponseTopic::setName);
                     return data;
                 });
     }
@@ -205,10 +211,11 @@ final class OffsetApis {
     }
 
     private static CompletableFuture<Function<String, Lookup>> lookUp(Call call, List<String> names) {
-        return Coordinators.each(names, name -> lookUpOne(call, name)).thenApply(found -> {
-            Map<String, Lookup> byName = found.stream().collect(Collectors.toMap(Lookup::name, each -> each));
-            return name -> Objects.requireNonNull(byName.get(name));
-        });
+        return Coordinators.each(call, new LinkedHashSet<>(names), name -> lookUpOne(call, name))
+                .thenApply(found -> {
+                    Map<String, Lookup> byName = found.stream().collect(Collectors.toMap(Lookup::name, each -> each));
+                    return name -> Objects.requireNonNull(byName.get(name));
+                });
     }
 
     private static CompletableFuture<Lookup> lookUpOne(Call call, String name) {

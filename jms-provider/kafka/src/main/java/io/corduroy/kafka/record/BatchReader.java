@@ -6,13 +6,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -24,65 +25,133 @@ public final class BatchReader {
 
     private static final int MAX_HEADERS = 10_000;
     private static final int MIN_RECORD_BYTES = 7;
+    private static final int PLAIN_RECORDS_PER_STEP = 64;
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     /** An entry's head, the message's flags and the length of its group ID. */
     private static final int MAX_PLAIN_HEAD_BYTES = MessageBatch.ENTRY_HEAD_BYTES + 4;
 
     private final Decompression decompression;
+    private final int maxBatchBytes;
     private final int maxRecordBytes;
     private final String sender;
     private long remainingBytes;
-    private ByteBuffer out = ByteBuffer.allocate(0);
+
+    // The batch that is being converted.
+    private ByteBuffer in = NOTHING;
+    private ByteBuffer out = NOTHING;
+    private boolean sharesInput;
+    private long baseTimestampMs;
+    private long producerId;
+    private int producerEpoch;
+    private int baseSequence;
+    private int recordsLeft;
 
     /**
      * A reader for one request.
      *
      * @param maxBytes the limit for all batches together, after decompression
+     * @param maxBatchBytes the limit for one batch, after decompression and again after conversion
      * @param sender the value of JMSXUserID; empty for none
      */
-    public BatchReader(int maxBytes, int maxRecordBytes, String sender) {
-        this.decompression = new Decompression(maxBytes);
+    public BatchReader(int maxBytes, int maxBatchBytes, int maxRecordBytes, String sender) {
+        this.decompression = new Decompression(maxBytes, maxBatchBytes);
+        this.maxBatchBytes = maxBatchBytes;
         this.maxRecordBytes = maxRecordBytes;
         this.sender = sender;
         this.remainingBytes = 2L * maxBytes; // small records grow when they become messages
     }
 
     /**
-     * Converts the records of one partition. The result shares no bytes with them.
+     * Checks and decompresses the records of one partition.
      *
+     * @return false if they have more than {@code allowedBytes}; the call can be repeated with more
      * @throws ApiException with the error for this partition
      */
-    public ProducedBatch read(@Nullable BaseRecords records) {
+    public boolean begin(MemoryRecords records, int allowedBytes) {
         try {
-            MemoryRecords memory = records instanceof MemoryRecords given ? given : MemoryRecords.EMPTY;
-            DefaultRecordBatch batch = onlyBatch(memory);
-            ByteBuffer in = decompression.apply(
+            DefaultRecordBatch batch = onlyBatch(records);
+            ByteBuffer plain = decompression.apply(
                     batch.compressionType(),
-                    memory.buffer()
+                    records.buffer()
                             .slice()
                             .position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD)
-                            .slice());
+                            .slice(),
+                    allowedBytes);
+            if (plain == null) {
+                return false;
+            }
             int count = batch.countOrNull();
             require(
                     count > 0
-                            && count <= in.remaining() / MIN_RECORD_BYTES
+                            && count <= plain.remaining() / MIN_RECORD_BYTES
                             && batch.lastOffset() - batch.baseOffset() + 1 == count,
                     "its record count is wrong");
-            out = ByteBuffer.allocate((int) Math.min(
-                    Math.max(0, remainingBytes), in.remaining() + (long) count * MessageBatch.ENTRY_HEAD_BYTES));
-            long baseTimestampMs = batch.baseTimestamp();
-            for (int i = 0; i < count; i++) {
-                readRecord(in, baseTimestampMs);
+            long expectedBytes = plain.remaining() + (long) count * MessageBatch.ENTRY_HEAD_BYTES;
+            in = plain;
+            out = ByteBuffer.allocate(
+                    (int) Math.min(Math.min(Math.max(0, remainingBytes), maxBatchBytes), expectedBytes));
+            sharesInput = !batch.isCompressed();
+            baseTimestampMs = batch.baseTimestamp();
+            producerId = batch.hasProducerId() ? batch.producerId() : RecordBatch.NO_PRODUCER_ID;
+            producerEpoch = batch.hasProducerId() ? batch.producerEpoch() : 0;
+            baseSequence = batch.hasProducerId() ? batch.baseSequence() : 0;
+            recordsLeft = count;
+            return true;
+        } catch (IOException | RuntimeException e) {
+            throw invalid(e);
+        }
+    }
+
+    /**
+     * Converts records of the batch that has begun, until it ends or it is time to stop.
+     *
+     * @return empty if records are left; the batch shares no bytes with the request
+     * @throws ApiException with the error for this partition
+     */
+    public Optional<ProducedBatch> convert(BooleanSupplier mustStop) {
+        try {
+            while (recordsLeft > 0) {
+                boolean plain = readRecord();
+                recordsLeft--;
+                if (recordsLeft > 0
+                        && (!plain || recordsLeft % PLAIN_RECORDS_PER_STEP == 0)
+                        && mustStop.getAsBoolean()) {
+                    return Optional.empty();
+                }
             }
             require(!in.hasRemaining(), "bytes follow its last record");
-            return batch.hasProducerId()
-                    ? new ProducedBatch(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), out.flip())
-                    : new ProducedBatch(RecordBatch.NO_PRODUCER_ID, 0, 0, out.flip());
-        } catch (ApiException e) {
-            throw e;
-        } catch (IOException | RuntimeException e) {
-            throw new InvalidRecordException("invalid record batch: " + e, e);
+            ProducedBatch batch = new ProducedBatch(producerId, producerEpoch, baseSequence, out.flip());
+            dropBuffers();
+            return Optional.of(batch);
+        } catch (RuntimeException e) {
+            throw invalid(e);
         }
+    }
+
+    /** The memory that the batch which has begun takes. */
+    public long bufferBytes() {
+        return (long) in.capacity() + out.capacity();
+    }
+
+    /** Makes the batch that has begun independent of the request's buffer. */
+    public void copyInput() {
+        if (sharesInput) {
+            sharesInput = false;
+            in = ByteBuffer.wrap(Buffers.toArray(in));
+        }
+    }
+
+    private ApiException invalid(Exception cause) {
+        dropBuffers();
+        return cause instanceof ApiException known
+                ? known
+                : new InvalidRecordException("invalid record batch: " + cause, cause);
+    }
+
+    private void dropBuffers() {
+        in = NOTHING;
+        out = NOTHING;
     }
 
     private static DefaultRecordBatch onlyBatch(MemoryRecords records) {
@@ -99,7 +168,8 @@ public final class BatchReader {
         return batch;
     }
 
-    private void readRecord(ByteBuffer in, long baseTimestampMs) {
+    /** Returns whether it was a plain one, which costs little. */
+    private boolean readRecord() {
         int length = ByteUtils.readVarint(in);
         if (length > maxRecordBytes) {
             throw Errors.MESSAGE_TOO_LARGE.exception(
@@ -114,7 +184,8 @@ public final class BatchReader {
         ByteUtils.readVarint(in); // the offset delta: the broker assigns offsets
         int entryAt = out.position();
         int fieldsAt = in.position();
-        if (!sender.isEmpty() || !copyPlain(in, timestampMs, start + length)) {
+        boolean plain = sender.isEmpty() && copyPlain(timestampMs, start + length);
+        if (!plain) {
             in.position(fieldsAt);
             KafkaRecord record = new KafkaRecord(readField(in), readField(in), readHeaders(in));
             require(in.position() - start == length, "a record's length is wrong");
@@ -126,10 +197,14 @@ public final class BatchReader {
         if (remainingBytes < 0) {
             throw Errors.MESSAGE_TOO_LARGE.exception("the request has too many records; lower max.request.size");
         }
+        if (out.position() > maxBatchBytes) {
+            throw decompression.batchTooLarge();
+        }
+        return plain;
     }
 
     /** Converts a well-formed record that has a value, no headers, and no key or a group ID. False for any other. */
-    private boolean copyPlain(ByteBuffer in, long timestampMs, int end) {
+    private boolean copyPlain(long timestampMs, int end) {
         ByteBuffer key = readField(in);
         int valueBytes = ByteUtils.readVarint(in);
         int valueAt = in.position();

@@ -10,6 +10,7 @@ import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteUtils;
+import org.jspecify.annotations.Nullable;
 
 /** Decompresses the batches of one request, which share a limit. */
 final class Decompression {
@@ -18,31 +19,47 @@ final class Decompression {
     private static final int SNAPPY_STREAM_HEADER_BYTES = 16;
 
     private final int maxBytes;
+    private final int maxBatchBytes;
     private int remainingBytes;
 
-    Decompression(int maxBytes) {
+    Decompression(int maxBytes, int maxBatchBytes) {
+        this.maxBatchBytes = maxBatchBytes;
         this.maxBytes = maxBytes;
         this.remainingBytes = maxBytes;
     }
 
-    ByteBuffer apply(CompressionType type, ByteBuffer compressed) throws IOException {
-        if (type == CompressionType.NONE) {
-            return compressed;
+    /** Null if the records have more than {@code allowedBytes}, but may still be within the limits. */
+    @Nullable
+    ByteBuffer apply(CompressionType type, ByteBuffer compressed, int allowedBytes) throws IOException {
+        boolean plain = type == CompressionType.NONE;
+        int before = remainingBytes;
+        int limit = plain ? maxBatchBytes : Math.min(before, maxBatchBytes);
+        int readBytes = Math.min(limit, allowedBytes);
+        if (!plain) {
+            remainingBytes -= readBytes; // a batch that fails may have cost all of it
         }
-        int limit = remainingBytes;
-        remainingBytes = 0; // a batch that fails may have cost all of it
+        ByteBuffer records = plain ? compressed : decompress(type, compressed, readBytes);
+        if (records != null && records.remaining() <= readBytes) {
+            remainingBytes = plain ? before : before - records.remaining();
+            return records;
+        }
+        if (readBytes == limit) {
+            throw limit == maxBatchBytes ? batchTooLarge() : tooLarge();
+        }
+        remainingBytes = before;
+        return null;
+    }
+
+    /** Beyond the limit it stops, and returns null or one byte more. */
+    private static @Nullable ByteBuffer decompress(CompressionType type, ByteBuffer compressed, int limit)
+            throws IOException {
         if (limit == 0 || (type == CompressionType.SNAPPY && snappyBytes(compressed.slice()) > limit)) {
-            throw tooLarge();
+            return null;
         }
         try (InputStream in = Compression.of(type)
                 .build()
                 .wrapForInput(compressed, RecordBatch.MAGIC_VALUE_V2, BufferSupplier.NO_CACHING)) {
-            byte[] plain = in.readNBytes(limit + 1);
-            if (plain.length > limit) {
-                throw tooLarge();
-            }
-            remainingBytes = limit - plain.length;
-            return ByteBuffer.wrap(plain);
+            return ByteBuffer.wrap(in.readNBytes(limit + 1));
         } catch (LinkageError e) {
             throw Errors.UNSUPPORTED_COMPRESSION_TYPE.exception(
                     "the server cannot load its " + type + " library: " + e);
@@ -68,6 +85,11 @@ final class Decompression {
 
     private static boolean isAtSnappyHeader(ByteBuffer in) {
         return in.remaining() >= SNAPPY_STREAM_HEADER_BYTES && in.getLong(in.position()) == SNAPPY_STREAM_MAGIC;
+    }
+
+    ApiException batchTooLarge() {
+        return Errors.MESSAGE_TOO_LARGE.exception(
+                "a batch is limited to " + maxBatchBytes + " uncompressed bytes; lower batch.size");
     }
 
     private ApiException tooLarge() {

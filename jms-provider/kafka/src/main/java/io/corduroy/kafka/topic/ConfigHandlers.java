@@ -26,9 +26,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes and changes configs. */
 record ConfigHandlers(TopicConfigs configs) {
+    private static final int MAX_DESCRIBED = 10_000;
 
     CompletableFuture<DescribeConfigsResponseData> describe(Call call, DescribeConfigsRequestData request) {
+        if (request.resources().size() > MAX_DESCRIBED) {
+            throw Errors.INVALID_REQUEST.exception("the request has more than " + MAX_DESCRIBED + " resources");
+        }
         return Futures.throttled(
+                        call,
                         request.resources(),
                         resource -> read(call, resource).handle((entries, failure) -> {
                             DescribeConfigsResult result = new DescribeConfigsResult()
@@ -59,6 +64,7 @@ record ConfigHandlers(TopicConfigs configs) {
     /** Configs that the request does not name return to their defaults. */
     CompletableFuture<AlterConfigsResponseData> replace(Call call, AlterConfigsRequestData request) {
         return Outcomes.of(
+                        call,
                         request.resources(),
                         resource -> find(call, resource.resourceType(), resource.resourceName())
                                 .thenCompose(topic -> {
@@ -79,6 +85,7 @@ record ConfigHandlers(TopicConfigs configs) {
     CompletableFuture<IncrementalAlterConfigsResponseData> alter(
             Call call, IncrementalAlterConfigsRequestData request) {
         return Outcomes.of(
+                        call,
                         request.resources(),
                         resource -> find(call, resource.resourceType(), resource.resourceName())
                                 .thenCompose(topic -> {

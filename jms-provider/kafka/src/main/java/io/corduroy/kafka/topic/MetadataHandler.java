@@ -7,6 +7,7 @@ import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.FailureLog;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
+import io.corduroy.kafka.api.KeyedLists;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.cluster.Topology;
 import io.corduroy.server.config.KafkaSettings;
@@ -60,6 +61,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
         List<Topic> found = new ArrayList<>();
         List<MetadataResponseTopic> failed = new ArrayList<>();
         return Futures.throttled(
+                        call,
                         names,
                         name -> (create ? findOrCreate(call, name) : Topics.find(call, name))
                                 .handle((topic, failure) ->
@@ -105,6 +107,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
                             .setPort(broker.port()));
         }
         List<Topology.PartitionReplicas> logs = topology.partitions();
+        List<MetadataResponseTopic> all = new ArrayList<>();
         for (Topic topic : topics) {
             MetadataResponseTopic described = new MetadataResponseTopic().setName(topic.name());
             for (int index = 0; index < topic.partitionCount(); index++) {
@@ -113,9 +116,10 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
                         .add(describe(logs, topic.layout().partitionOf(index), live)
                                 .setPartitionIndex(index));
             }
-            response.topics().add(described);
+            all.add(described);
         }
-        response.topics().addAll(failed);
+        all.addAll(failed);
+        KeyedLists.fill(response.topics(), all, MetadataResponseTopic::name, MetadataResponseTopic::setName);
         return response;
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.kafka.topic;
 
+import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
 import java.util.Collection;
@@ -16,8 +17,12 @@ final class Outcomes {
     private Outcomes() {}
 
     static <I, R> CompletableFuture<List<R>> of(
-            Collection<I> entries, Function<I, CompletableFuture<Void>> action, BiFunction<I, ApiError, R> result) {
+            Call call,
+            Collection<I> entries,
+            Function<I, CompletableFuture<Void>> action,
+            BiFunction<I, ApiError, R> result) {
         return Futures.throttled(
+                call,
                 entries,
                 entry -> Futures.attempt(() -> action.apply(entry))
                         .handle((done, failure) ->

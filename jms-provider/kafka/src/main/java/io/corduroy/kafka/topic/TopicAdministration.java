@@ -3,6 +3,7 @@ package io.corduroy.kafka.topic;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KafkaErrors;
+import io.corduroy.kafka.api.KeyedLists;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.ErrorCode;
@@ -34,10 +35,11 @@ record TopicAdministration(NodeConfig config, TopicConfigs configs) {
     private static final int DEFAULT = -1;
 
     CompletableFuture<CreateTopicsResponseData> createTopics(Call call, CreateTopicsRequestData request) {
-        return Outcomes.of(request.topics(), topic -> create(call, topic, request.validateOnly()), this::created)
+        return Outcomes.of(call, request.topics(), topic -> create(call, topic, request.validateOnly()), this::created)
                 .thenApply(results -> {
                     CreateTopicsResponseData response = new CreateTopicsResponseData();
-                    response.topics().addAll(results);
+                    KeyedLists.fill(
+                            response.topics(), results, CreatableTopicResult::name, CreatableTopicResult::setName);
                     return response;
                 });
     }
@@ -99,6 +101,7 @@ record TopicAdministration(NodeConfig config, TopicConfigs configs) {
     /** Not forced: a stream with JMS subscriptions, which a Kafka client cannot see, stays. */
     CompletableFuture<DeleteTopicsResponseData> deleteTopics(Call call, DeleteTopicsRequestData request) {
         return Outcomes.of(
+                        call,
                         request.topicNames(),
                         name -> Topics.find(call, name)
                                 .thenCompose(topic -> Topics.change(call, AdminVerb.TOPIC_DELETE, name, Map.of())),
@@ -108,13 +111,15 @@ record TopicAdministration(NodeConfig config, TopicConfigs configs) {
                                 .setErrorMessage(error.message()))
                 .thenApply(results -> {
                     DeleteTopicsResponseData response = new DeleteTopicsResponseData();
-                    response.responses().addAll(results);
+                    KeyedLists.fill(
+                            response.responses(), results, DeletableTopicResult::name, DeletableTopicResult::setName);
                     return response;
                 });
     }
 
     CompletableFuture<CreatePartitionsResponseData> createPartitions(Call call, CreatePartitionsRequestData request) {
         return Outcomes.of(
+                        call,
                         request.topics(),
                         topic -> widen(call, topic, request.validateOnly()),
                         (topic, error) -> new CreatePartitionsTopicResult()

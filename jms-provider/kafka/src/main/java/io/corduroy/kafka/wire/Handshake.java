@@ -32,6 +32,8 @@ final class Handshake {
 
     private static final String PLAIN = "PLAIN";
     private static final int MAX_API_VERSIONS_VERSION = 3;
+    private static final int MAX_PRODUCT_LENGTH = 255;
+    private static final int MAX_TOKEN_BYTES = 16 << 10;
 
     private enum State {
         NEW,
@@ -85,7 +87,8 @@ final class Handshake {
     private ApiMessage versions(ApiVersionsRequestData request, short version) {
         if (!request.clientSoftwareName().isEmpty()) {
             connection.onClientSoftware(request.clientSoftwareName());
-            product = "Kafka client " + request.clientSoftwareName() + " " + request.clientSoftwareVersion();
+            String full = "Kafka client " + request.clientSoftwareName() + " " + request.clientSoftwareVersion();
+            product = full.substring(0, Math.min(full.length(), MAX_PRODUCT_LENGTH));
         }
         ApiVersionCollection versions = apis.versions();
         versions.add(upTo(ApiKeys.API_VERSIONS, MAX_API_VERSIONS_VERSION));
@@ -117,6 +120,9 @@ final class Handshake {
         state = State.FAILED;
         if (!expected) {
             throw Errors.ILLEGAL_SASL_STATE.exception("SaslAuthenticate must follow SaslHandshake");
+        }
+        if (request.authBytes().length > MAX_TOKEN_BYTES) {
+            throw Errors.SASL_AUTHENTICATION_FAILED.exception("the token has more than " + MAX_TOKEN_BYTES + " bytes");
         }
         String[] token = new String(request.authBytes(), UTF_8).split("\0", 4);
         if (token.length != 3 || token[1].isEmpty() || !(token[0].isEmpty() || token[0].equals(token[1]))) {

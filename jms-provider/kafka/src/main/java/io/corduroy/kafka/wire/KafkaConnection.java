@@ -5,10 +5,12 @@ import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.ConnectionState;
 import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.kafka.api.MemoryBudget;
+import io.corduroy.kafka.api.RequestMemory;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.NativeSession;
 import io.corduroy.server.login.Authenticator;
 import io.corduroy.server.text.Printable;
+import io.corduroy.transport.Cancellable;
 import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
@@ -24,6 +26,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.RequestHeader;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +44,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private static final int MAX_WAITING_BYTES = 256 * 1024;
     private static final int HEADER_BYTES = 8;
     private static final int DRAIN_TIMEOUT_MS = 30_000;
+    private static final int STALL_MS = 10_000;
 
     private record Exchange(KafkaRequest request, CompletableFuture<? extends ApiMessage> response) {
         boolean isProduce() {
@@ -54,9 +58,12 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private final NativeSession session;
     private final Handshake handshake;
     private final ConnectionState state;
+    private final RequestMemory memory;
     private final ArrayDeque<ByteBuffer> waiting = new ArrayDeque<>();
     private final ArrayDeque<Exchange> running = new ArrayDeque<>();
     private long waitingBytes;
+    private @Nullable Cancellable stallTimer;
+    private long responses;
     private boolean loggingIn;
     private boolean writingRecords;
     private boolean advancing;
@@ -65,11 +72,17 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private boolean ended;
 
     /** Call on the link's loop, when the link opens. */
-    public KafkaConnection(ListenerContext context, Apis apis, MemoryBudget budget, Link<KafkaFrame> link) {
+    public KafkaConnection(
+            ListenerContext context,
+            Apis apis,
+            MemoryBudget records,
+            RequestMemory.Budgets requests,
+            Link<KafkaFrame> link) {
         this.context = context;
         this.apis = apis;
         this.link = link;
-        this.state = new ConnectionState(budget);
+        this.state = new ConnectionState(records);
+        this.memory = new RequestMemory(requests);
         this.session = new NativeSession(context.door(), link, this::end);
         this.handshake = new Handshake(apis, session, state);
     }
@@ -96,6 +109,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             advance();
         } else if (!ended) {
             waitingBytes += bytes.remaining();
+            memory.holdCopy(bytes.remaining());
             waiting.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
             advance();
         }
@@ -138,7 +152,10 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     }
 
     private boolean mayStart(ByteBuffer request) {
-        if (ended || loggingIn || !(disconnected || (link.isWritable() && !writingRecords))) {
+        if (ended
+                || loggingIn
+                || !state.started().isDone()
+                || !(disconnected || (link.isWritable() && !writingRecords))) {
             return false;
         }
         return running.isEmpty()
@@ -160,6 +177,11 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             reject(String.valueOf(e.getMessage()));
             return;
         }
+        if (!memory.admitsParsed(request.footprintBytes())) {
+            reject("the memory for large requests is used up; use fewer partitions per client, or raise the heap");
+            return;
+        }
+        holdParsed(request, request.footprintBytes());
         CompletableFuture<? extends ApiMessage> response;
         try {
             response = dispatch(request);
@@ -168,6 +190,16 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         }
         running.add(new Exchange(request, response));
         response.whenComplete((result, failure) -> advance());
+        if (!state.started().isDone()) {
+            state.started().thenRun(this::advance);
+        }
+    }
+
+    private void holdParsed(KafkaRequest request, long bytes) {
+        memory.holdParsed(bytes);
+        if (request.header().apiKey() == ApiKeys.PRODUCE) {
+            state.hold(bytes); // limits how many overlap
+        }
     }
 
     private CompletableFuture<? extends ApiMessage> dispatch(KafkaRequest request) {
@@ -175,7 +207,8 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         if (Handshake.covers(header.apiKey().id)) {
             return handshake.handle(request);
         }
-        Call call = new Call(header.apiVersion(), Objects.requireNonNullElse(header.clientId(), ""), session, state);
+        Call call = new Call(
+                header.apiVersion(), Objects.requireNonNullElse(header.clientId(), ""), session, state, memory);
         return apis.handler(header.apiKey(), header.apiVersion())
                 .orElseThrow(() -> Errors.UNSUPPORTED_VERSION.exception(
                         "Corduroy does not support " + header.apiKey().name + " version " + header.apiVersion()))
@@ -194,12 +227,15 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
                     respond(running.remove());
                 } else if (waiting.isEmpty() || !mayStart(waiting.element())) {
                     adjustReading();
+                    watchForStall();
                     return;
                 } else if (needsLogin(waiting.element())) {
                     logIn();
                 } else {
-                    waitingBytes -= waiting.element().remaining();
+                    int bytes = waiting.element().remaining();
+                    waitingBytes -= bytes;
                     start(waiting.remove());
+                    memory.holdCopy(-bytes);
                 }
             }
         } catch (RuntimeException e) {
@@ -213,6 +249,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private void adjustReading() {
         boolean full = waiting.size() >= MAX_WAITING
                 || waitingBytes >= MAX_WAITING_BYTES
+                || !state.started().isDone()
                 || (!running.isEmpty() && running.getLast().isProduce() && holdsTooMuch());
         if (disconnected) {
             if (running.stream().noneMatch(Exchange::isProduce)
@@ -225,6 +262,21 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             link.resumeReading();
         }
         paused = full;
+    }
+
+    /** A long poll, a rate limit or a client that does not read must not keep memory for which others wait. */
+    private void watchForStall() {
+        if (stallTimer != null || ended || !memory.holdsMuch()) {
+            return;
+        }
+        long before = responses;
+        stallTimer = link.loop().schedule(STALL_MS, () -> {
+            stallTimer = null;
+            if (responses == before && memory.blocksOthers()) {
+                reject("its requests have stalled while other connections wait for their memory");
+            }
+            watchForStall();
+        });
     }
 
     private void logIn() {
@@ -240,6 +292,8 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
 
     private void respond(Exchange exchange) {
         KafkaRequest request = exchange.request();
+        responses++;
+        holdParsed(request, -request.footprintBytes());
         ApiMessage body;
         try {
             body = exchange.response().join();
@@ -247,7 +301,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             ApiError error = KafkaErrors.of(e);
             // Clients give up after any SASL error, but retry after a disconnection.
             boolean loginUnavailable = handshake.hasFailed() && !(error.exception() instanceof AuthenticationException);
-            if (loginUnavailable || !request.expectsResponse()) {
+            if (loginUnavailable || !request.canReportFailure()) {
                 reject(error.message());
                 return;
             }
@@ -290,6 +344,10 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             waiting.clear();
             running.clear();
             state.close();
+            memory.close();
+            if (stallTimer != null) {
+                stallTimer.cancel();
+            }
             session.close(reason);
             if (link.isOpen()) {
                 link.close(reason);

@@ -12,8 +12,10 @@ import io.corduroy.protocol.message.MessageEncoder;
 import io.corduroy.protocol.message.MessageFields;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -70,7 +72,18 @@ class RecordMappingTest {
     }
 
     private static MessageBatch store(MemoryRecords records) {
-        return new MessageBatch(new BatchReader(LIMIT, LIMIT, "").read(records).messages());
+        return new MessageBatch(
+                read(new BatchReader(LIMIT, 2 * LIMIT, LIMIT, ""), records).messages());
+    }
+
+    /** Stops wherever the reader can. */
+    private static ProducedBatch read(BatchReader reader, MemoryRecords records) {
+        assertThat(reader.begin(records, Integer.MAX_VALUE)).isTrue();
+        Optional<ProducedBatch> batch = reader.convert(() -> true);
+        while (batch.isEmpty()) {
+            batch = reader.convert(() -> true);
+        }
+        return batch.get();
     }
 
     private static List<SimpleRecord> contents(BatchWriter writer) {
@@ -172,18 +185,47 @@ class RecordMappingTest {
         for (String codec : List.of("gzip", "snappy", "lz4", "zstd")) {
             MemoryRecords records =
                     MemoryRecords.withRecords(Compression.of(codec).build(), new SimpleRecord(new byte[LIMIT / 2]));
-            BatchReader reader = new BatchReader(LIMIT, LIMIT, "");
-            reader.read(records);
+            BatchReader reader = new BatchReader(LIMIT, 2 * LIMIT, LIMIT, "");
+            read(reader, records);
 
-            assertThatThrownBy(() -> reader.read(records)).as(codec).isInstanceOf(RecordTooLargeException.class);
+            assertThatThrownBy(() -> read(reader, records)).as(codec).isInstanceOf(RecordTooLargeException.class);
         }
+    }
+
+    @Test
+    void aBatchThatWaitsForMemoryDoesNotUseUpTheLimit() {
+        for (String codec : List.of("none", "gzip", "snappy", "lz4", "zstd")) {
+            MemoryRecords records =
+                    MemoryRecords.withRecords(Compression.of(codec).build(), new SimpleRecord(new byte[LIMIT * 3 / 4]));
+            BatchReader reader = new BatchReader(LIMIT, 2 * LIMIT, LIMIT, "");
+
+            assertThat(reader.begin(records, LIMIT / 2)).as(codec).isFalse();
+
+            assertThat(MessageBatch.count(read(reader, records).messages())).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aConversionContinuesAfterTheRequestsBufferIsReused() {
+        SimpleRecord[] many = new SimpleRecord[200];
+        Arrays.setAll(many, i -> new SimpleRecord(new byte[] {(byte) i}));
+        MemoryRecords records = MemoryRecords.withRecords(Compression.NONE, many);
+        ProducedBatch whole = read(new BatchReader(LIMIT, LIMIT, LIMIT, ""), records);
+        BatchReader reader = new BatchReader(LIMIT, LIMIT, LIMIT, "");
+        reader.begin(records, LIMIT);
+        assertThat(reader.convert(() -> true)).isEmpty();
+
+        reader.copyInput();
+        Arrays.fill(records.buffer().array(), (byte) -1);
+
+        assertThat(reader.convert(() -> false)).contains(whole);
     }
 
     @Test
     void rejectsASnappyBlockByItsDeclaredLength() {
         ByteBuffer block = ByteBuffer.wrap(HexFormat.of().parseHex("f0ffffff0700"));
 
-        assertThatThrownBy(() -> new Decompression(LIMIT).apply(CompressionType.SNAPPY, block))
+        assertThatThrownBy(() -> new Decompression(LIMIT, LIMIT).apply(CompressionType.SNAPPY, block, LIMIT))
                 .isInstanceOf(RecordTooLargeException.class);
     }
 

@@ -1,0 +1,90 @@
+package io.corduroy.kafka.api;
+
+import io.corduroy.transport.BufferBudget;
+
+/** The heap that one connection's requests take, at each of their stages. On the connection's loop only. */
+public final class RequestMemory {
+    /** This much of a request or batch is admitted whatever other connections hold. */
+    public static final int SMALL_BYTES = 64 << 10;
+
+    private static final int MAX_SMALL_BATCHES_BYTES = 4 * SMALL_BYTES;
+
+    /**
+     * What all connections share.
+     *
+     * @param buffers counts copies of requests as input, so that further large requests are not read
+     * @param parsed requests that are running; a large one is refused beyond it
+     * @param converted record batches until they are appended; a large one waits beyond it
+     */
+    public record Budgets(BufferBudget buffers, MemoryBudget parsed, MemoryBudget converted) {}
+
+    private final Budgets budgets;
+    private long copiedBytes;
+    private long parsedBytes;
+    private long convertedBytes;
+    private boolean closed;
+
+    public RequestMemory(Budgets budgets) {
+        this.budgets = budgets;
+    }
+
+    /** Counts a copy of a request's bytes, or releases it if negative. */
+    public void holdCopy(long bytes) {
+        if (!closed) {
+            copiedBytes += bytes;
+            budgets.buffers().chargeInput(bytes);
+        }
+    }
+
+    /** Whether a parsed request of this size may run. */
+    public boolean admitsParsed(long bytes) {
+        return bytes <= SMALL_BYTES || budgets.parsed().excess() == 0;
+    }
+
+    /** Counts a parsed request, or releases it if negative. */
+    public void holdParsed(long bytes) {
+        if (!closed) {
+            parsedBytes += bytes;
+            budgets.parsed().add(bytes);
+        }
+    }
+
+    /** How many bytes of records may be decompressed and converted now. */
+    public int convertibleBytes() {
+        if (budgets.converted().excess() == 0) {
+            return Integer.MAX_VALUE;
+        }
+        return convertedBytes < MAX_SMALL_BATCHES_BYTES ? SMALL_BYTES : 0;
+    }
+
+    /** Counts records that are being converted or appended, or releases them if negative. */
+    public void holdConverted(long bytes) {
+        if (!closed) {
+            convertedBytes += bytes;
+            budgets.converted().add(bytes);
+        }
+    }
+
+    /** Whether it holds enough of the memory that requests wait for to be in their way. */
+    public boolean holdsMuch() {
+        return copiedBytes + convertedBytes > SMALL_BYTES;
+    }
+
+    /** Whether requests wait for memory of which it holds much. */
+    public boolean blocksOthers() {
+        return (copiedBytes > SMALL_BYTES && budgets.buffers().isInputAwaited())
+                || (convertedBytes > SMALL_BYTES && budgets.converted().excess() > 0);
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    /** Releases what is still held. */
+    public void close() {
+        holdCopy(-copiedBytes);
+        holdParsed(-parsedBytes);
+        holdConverted(-convertedBytes);
+        closed = true;
+    }
+}
