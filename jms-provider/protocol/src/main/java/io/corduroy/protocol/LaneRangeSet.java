@@ -54,7 +54,7 @@ public class LaneRangeSet {
     /** The sequence after the last message of a lane; 0 if it has none. */
     public long end(int lane) {
         Lane found = lanes[lane];
-        return found == null || found.head == found.tail ? 0 : found.last[found.tail - 1] + 1;
+        return found == null || found.size == 0 ? 0 : found.last(found.size - 1) + 1;
     }
 
     /** Removes those of these messages that are in it. */
@@ -86,11 +86,28 @@ public class LaneRangeSet {
         List<LaneRange> all = new ArrayList<>();
         for (int number = 0; number < lanes.length; number++) {
             Lane lane = lanes[number];
-            for (int i = lane == null ? 0 : lane.head; lane != null && i < lane.tail; i++) {
-                all.add(new LaneRange(number, lane.first[i], lane.last[i]));
+            for (int i = 0; lane != null && i < lane.size; i++) {
+                all.add(new LaneRange(number, lane.first(i), lane.last(i)));
             }
         }
         return all;
+    }
+
+    /** Those of its messages that lie in a range, in order. */
+    public List<LaneRange> within(LaneRange range) {
+        List<LaneRange> found = new ArrayList<>(1);
+        Lane lane = lanes[range.lane()];
+        if (lane != null) {
+            for (int i = lane.firstEndingAtOrAfter(range.firstSequence());
+                    i < lane.size && lane.first(i) <= range.lastSequence();
+                    i++) {
+                found.add(new LaneRange(
+                        range.lane(),
+                        Math.max(lane.first(i), range.firstSequence()),
+                        Math.min(lane.last(i), range.lastSequence())));
+            }
+        }
+        return found;
     }
 
     private void add(int number, long first, long last) {
@@ -102,7 +119,10 @@ public class LaneRangeSet {
         count += lane.add(first, last);
     }
 
-    /** Disjoint ranges, rising, with gaps between them. Adding at the end and removing at the start take constant time. */
+    /**
+     * Disjoint ranges, rising and not adjacent, in a gap buffer. A change costs its distance from the one before, and adding at
+     * the end costs nothing, so both a queue and a pass over the set take linear time.
+     */
     private static final class Lane {
         private static final int FIRST_CAPACITY = 4;
         /** Arrays up to this length are kept when the lane becomes empty. */
@@ -110,20 +130,39 @@ public class LaneRangeSet {
 
         private long[] first = new long[FIRST_CAPACITY];
         private long[] last = new long[FIRST_CAPACITY];
-        /** The ranges lie from head (inside) to tail (outside). */
-        private int head;
+        private int size;
 
-        private int tail;
+        /** So many unused slots lie before the range with the index {@link #gapAt}. */
+        private int gap;
+
+        private int gapAt;
+
+        private int slot(int index) {
+            return index < gapAt ? index : index + gap;
+        }
+
+        long first(int index) {
+            return first[slot(index)];
+        }
+
+        long last(int index) {
+            return last[slot(index)];
+        }
+
+        private void set(int index, long from, long to) {
+            first[slot(index)] = from;
+            last[slot(index)] = to;
+        }
 
         boolean contains(long from, long to) {
             int at = firstEndingAtOrAfter(to);
-            return at < tail && first[at] <= from;
+            return at < size && first(at) <= from;
         }
 
         /** Returns how many are new. */
         long add(long from, long to) {
-            if (tail > head && last[tail - 1] + 1 == from) { // the usual case: the next one
-                last[tail - 1] = to;
+            if (size > 0 && last(size - 1) + 1 == from) { // the usual case: the next one
+                last[slot(size - 1)] = to;
                 return to - from + 1;
             }
             int begin = firstEndingAtOrAfter(from - 1);
@@ -131,15 +170,14 @@ public class LaneRangeSet {
             long mergedFrom = from;
             long mergedTo = to;
             long had = 0;
-            while (end < tail && first[end] <= to + 1) {
-                mergedFrom = Math.min(mergedFrom, first[end]);
-                mergedTo = Math.max(mergedTo, last[end]);
-                had += last[end] - first[end] + 1;
+            while (end < size && first(end) - 1 <= to) {
+                mergedFrom = Math.min(mergedFrom, first(end));
+                mergedTo = Math.max(mergedTo, last(end));
+                had += last(end) - first(end) + 1;
                 end++;
             }
-            int at = replace(begin, end, 1);
-            first[at] = mergedFrom;
-            last[at] = mergedTo;
+            replace(begin, end, 1);
+            set(begin, mergedFrom, mergedTo);
             return mergedTo - mergedFrom + 1 - had;
         }
 
@@ -148,41 +186,42 @@ public class LaneRangeSet {
             int begin = firstEndingAtOrAfter(from);
             int end = begin;
             long gone = 0;
-            while (end < tail && first[end] <= to) {
-                gone += Math.min(to, last[end]) - Math.max(from, first[end]) + 1;
+            while (end < size && first(end) <= to) {
+                gone += Math.min(to, last(end)) - Math.max(from, first(end)) + 1;
                 end++;
             }
             if (begin == end) {
                 return 0;
             }
-            long leftFirst = first[begin];
-            long rightLast = last[end - 1];
+            long leftFirst = first(begin);
+            long rightLast = last(end - 1);
             int left = leftFirst < from ? 1 : 0;
             int right = rightLast > to ? 1 : 0;
-            int at = replace(begin, end, left + right);
+            replace(begin, end, left + right);
             if (left == 1) {
-                first[at] = leftFirst;
-                last[at] = from - 1;
+                set(begin, leftFirst, from - 1);
             }
             if (right == 1) {
-                first[at + left] = to + 1;
-                last[at + left] = rightLast;
+                set(begin + left, to + 1, rightLast);
             }
-            if (head == tail && first.length > KEPT_CAPACITY) {
-                moveTo(FIRST_CAPACITY);
+            if (size == 0) {
+                gap = 0;
+                if (first.length > KEPT_CAPACITY) {
+                    resize(FIRST_CAPACITY, 0, 0);
+                }
             }
             return gone;
         }
 
-        private int firstEndingAtOrAfter(long sequence) {
-            if (head == tail || last[head] >= sequence) {
-                return head;
+        int firstEndingAtOrAfter(long sequence) {
+            if (size == 0 || last(0) >= sequence) {
+                return 0;
             }
-            int low = head;
-            int high = tail;
+            int low = 0;
+            int high = size;
             while (low < high) {
                 int middle = (low + high) >>> 1;
-                if (last[middle] < sequence) {
+                if (last(middle) < sequence) {
                     low = middle + 1;
                 } else {
                     high = middle;
@@ -191,28 +230,48 @@ public class LaneRangeSet {
             return low;
         }
 
-        /** Makes room for {@code with} ranges in the place of begin (inside) to end (outside), and returns where it is. */
-        private int replace(int begin, int end, int with) {
+        /** Puts {@code with} ranges, which the caller sets, in the place of begin (inside) to end (outside). */
+        private void replace(int begin, int end, int with) {
             int growth = with - (end - begin);
-            if (begin == head && head >= growth) {
-                head -= growth;
-                return head;
+            if (growth == 0) {
+                return;
             }
-            int moved = tail + growth > first.length ? moveTo(2 * (tail - head + growth)) : 0;
-            System.arraycopy(first, end - moved, first, end - moved + growth, tail - (end - moved));
-            System.arraycopy(last, end - moved, last, end - moved + growth, tail - (end - moved));
-            tail += growth;
-            return begin - moved;
+            if (end == size && begin >= gapAt) {
+                if (size + gap + growth > first.length) {
+                    resize(2 * (size + growth), 0, 0);
+                }
+            } else {
+                if (gap < growth) {
+                    resize(2 * (size + growth), end, size / 2 + growth);
+                }
+                moveGapTo(end);
+                gapAt += growth;
+                gap -= growth;
+            }
+            size += growth;
         }
 
-        /** Moves the ranges to the start of new arrays, and returns by how many places. */
-        private int moveTo(int capacity) {
-            int moved = head;
-            first = Arrays.copyOfRange(first, head, head + capacity);
-            last = Arrays.copyOfRange(last, head, head + capacity);
-            head = 0;
-            tail -= moved;
-            return moved;
+        private void moveGapTo(int index) {
+            int low = Math.min(index, gapAt);
+            int from = index < gapAt ? low : low + gap;
+            int to = index < gapAt ? low + gap : low;
+            System.arraycopy(first, from, first, to, Math.abs(index - gapAt));
+            System.arraycopy(last, from, last, to, Math.abs(index - gapAt));
+            gapAt = index;
+        }
+
+        private void resize(int capacity, int newGapAt, int newGap) {
+            moveGapTo(newGapAt);
+            first = resized(first, capacity, newGap);
+            last = resized(last, capacity, newGap);
+            gap = newGap;
+        }
+
+        private long[] resized(long[] old, int capacity, int newGap) {
+            long[] copy = new long[capacity];
+            System.arraycopy(old, 0, copy, 0, gapAt);
+            System.arraycopy(old, gapAt + gap, copy, gapAt + newGap, size - gapAt);
+            return copy;
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -50,6 +51,9 @@ class LaneRangeSetPropertyTest {
         assertThat(ranges.end(4)).isEqualTo(numbers.isEmpty() ? 0 : numbers.last() + 1);
         for (long n = 0; n < 50; n++) {
             assertThat(ranges.contains(4, n)).isEqualTo(numbers.contains(n));
+            assertThat(ranges.within(new LaneRange(4, n, n + 5)).stream()
+                            .flatMapToLong(part -> LongStream.rangeClosed(part.firstSequence(), part.lastSequence())))
+                    .containsExactlyElementsOf(numbers.subSet(n, n + 6));
             assertThat(ranges.containsAll(new LaneRange(4, n, n + 2)))
                     .isEqualTo(numbers.containsAll(List.of(n, n + 1, n + 2)));
         }

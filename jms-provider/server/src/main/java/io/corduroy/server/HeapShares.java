@@ -14,6 +14,7 @@ final class HeapShares {
     private static final long MIB = 1L << 20;
     private static final long MIN_PARTITION_BYTES = 32 * MIB;
     private static final long HEAP_BYTES_PER_CONNECTION = 24 << 10;
+    private static final long HEAP_BYTES_PER_RANGE = 512;
 
     private HeapShares() {}
 
@@ -49,6 +50,11 @@ final class HeapShares {
     /** The memory for unfinished frames and unsent data of all client connections. */
     static BufferBudget clientBuffers(long heapBytes) {
         return new BufferBudget(heapBytes / 16, heapBytes / 3);
+    }
+
+    /** How many ranges a frame may list: one for each message that a consumer can hold, and no fewer on a small heap. */
+    static int maxRanges(long heapBytes) {
+        return (int) Math.min(Integer.MAX_VALUE, Math.max(heapBytes, 128 * MIB) / HEAP_BYTES_PER_RANGE);
     }
 
     /** How many partitions fit into a heap. */

@@ -129,7 +129,9 @@ public final class Node implements AutoCloseable {
         this.storage = storage;
         this.loops = loops;
         this.partitions = host.runners();
-        this.codec = ProtocolCodec.ofServer(NodeLogs.maxFrameBytes(config));
+        this.codec = ProtocolCodec.ofServer(
+                NodeLogs.maxFrameBytes(config),
+                HeapShares.maxRanges(Runtime.getRuntime().maxMemory()));
         this.inVm = new InVmTransport<>(codec, ClientLinks.options(config));
         LinkContext context = new LinkContext(
                 identity.node(),

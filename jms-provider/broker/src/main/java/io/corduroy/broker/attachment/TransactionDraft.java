@@ -9,9 +9,12 @@ import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.state.TransactionName;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.TransactionNumber;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction as far as it was decided about, ahead of what is applied. */
@@ -33,17 +36,15 @@ public final class TransactionDraft {
     /** If so: the other partitions with a part of it. */
     public List<Integer> others = List.of();
 
+    /** The first entries of {@link #acknowledged}, which only grows. Filled when a client resumes. */
+    private final Map<Subscription, LaneRangeSet> index = new HashMap<>(0);
+
+    private int indexedCount;
+
     /** What a consumer held when it was acknowledged: it gets it back if the transaction is rolled back. */
     public record HeldBefore(Subscription subscription, int consumerId, RedeliveryPolicy redelivery, LaneRange range) {
         public boolean isVolatile() {
             return !subscription.isDurable(range.lane());
-        }
-
-        boolean covers(Subscription other, int lane, long sequence) {
-            return subscription == other
-                    && range.lane() == lane
-                    && range.firstSequence() <= sequence
-                    && sequence <= range.lastSequence();
         }
     }
 
@@ -76,7 +77,13 @@ public final class TransactionDraft {
 
     /** Whether it is known to have acknowledged a message; of what an earlier epoch left the state knows more. */
     public boolean hasAcknowledged(Subscription subscription, int lane, long sequence) {
-        return acknowledged.stream().anyMatch(held -> held.covers(subscription, lane, sequence));
+        for (; indexedCount < acknowledged.size(); indexedCount++) {
+            HeldBefore held = acknowledged.get(indexedCount);
+            index.computeIfAbsent(held.subscription(), missing -> new LaneRangeSet())
+                    .add(held.range());
+        }
+        LaneRangeSet found = index.get(subscription);
+        return found != null && found.contains(lane, sequence);
     }
 
     /** Whether it is not for its client, nor for this partition, to roll it back. */

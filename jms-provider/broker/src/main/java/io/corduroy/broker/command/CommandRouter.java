@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Brings each command to who decides about it, in the name of the client that it came from. */
 public final class CommandRouter implements ClientFrame.CommandHandler {
+    /** Commands that may follow an Attach before its response; released clients send none. */
+    private static final int MAX_DEFERRED = 8;
+
     private final int partition;
     private final PartitionSettings config;
     private final PartitionState state;
@@ -101,6 +104,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     public void route(AttachedClient client, ClientFrame.Command command) {
         if (!client.attached && !(command instanceof ClientFrame.Attach)) {
             if (client.attaching
+                    && client.deferred.size() < MAX_DEFERRED
                     && !(command instanceof ClientFrame.Send)
                     && !(command instanceof ClientFrame.SendPiece)) {
                 client.deferred.add(KeptCommand.copyOf(command)); // it came on the heels of Attach

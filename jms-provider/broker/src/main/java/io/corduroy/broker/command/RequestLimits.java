@@ -16,7 +16,7 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import org.jspecify.annotations.Nullable;
 
-/** Applies the {@link MemoryLimits} to the commands that create destinations, subscriptions, producers and consumers. */
+/** Applies the {@link MemoryLimits} to the commands that create destinations, subscriptions, sessions, producers and consumers. */
 public final class RequestLimits {
     /** A lane counts the subscriptions that need a message in 15 bits. */
     static final int MAX_SUBSCRIPTIONS_PER_TOPIC = 32_000;
@@ -24,11 +24,17 @@ public final class RequestLimits {
     private static final int ENDPOINT_BYTES = 800;
     private static final int REGISTRATION_BYTES = 48;
 
+    /** A session that neither sends nor consumes, or a suspended XA branch, with its transaction. */
+    private static final int EXTRA_BYTES = 2_048;
+
+    private static final int FREE_EXTRA_SESSIONS = 16;
+
     public final MemoryLimits memory;
     private final boolean autoCreate;
     private final PartitionState state;
     private final Journal journal;
     private final AttachedClients clients;
+    private final RangeLimit ranges;
     private int subscriptionsThisTurn;
     private int unappliedSubscriptions;
 
@@ -38,6 +44,7 @@ public final class RequestLimits {
         this.state = state;
         this.journal = journal;
         this.clients = clients;
+        this.ranges = new RangeLimit(state, config.memoryBytes());
         this.memory = new MemoryLimits(partition, config.memoryBytes(), state, this::sessions, journal::nowMs);
     }
 
@@ -46,6 +53,15 @@ public final class RequestLimits {
     String admit(AttachedClient client, ClientFrame.Command command) {
         if (client.instance.isInternal() && !(command instanceof ClientFrame.Admin)) {
             return null; // it moves messages that were admitted before
+        }
+        String tooMany = ranges.refusal(client, command);
+        if (tooMany != null) {
+            return tooMany;
+        }
+        int extras = extrasBefore(client, command);
+        if (extras > 0) {
+
+            return unlessResuming(client, memory.admitEndpoint(EXTRA_BYTES, extras));
         }
         if (command instanceof ClientFrame.OpenDestination open) {
             return admitDestination(open);
@@ -57,6 +73,44 @@ public final class RequestLimits {
             return admitConsumer(client, open);
         }
         return command instanceof ClientFrame.Admin admin ? admitAdmin(admin) : null;
+    }
+
+    /**
+     * If a command of a transaction may add a session or branch that no producer or consumer accounts for: how many of its
+     * kind there are. Otherwise 0.
+     */
+    private static int extrasBefore(AttachedClient client, ClientFrame.Command command) {
+        if (command instanceof ClientFrame.Acknowledge acknowledge) {
+            return acknowledge.transaction() == 0
+                    ? 0
+                    : extrasBefore(client, acknowledge.sessionId(), acknowledge.transaction());
+        } else if (command instanceof ClientFrame.Commit commit) {
+            return extrasBefore(client, commit.sessionId(), 0);
+        } else if (command instanceof ClientFrame.Rollback rollback) {
+            return extrasBefore(client, rollback.sessionId(), 0);
+        } else if (command instanceof ClientFrame.Prepare prepare) {
+            return extrasBefore(client, prepare.sessionId(), prepare.transaction());
+        }
+        return command instanceof ClientFrame.PrepareBranch prepare
+                ? extrasBefore(client, prepare.sessionId(), prepare.transaction())
+                : 0;
+    }
+
+    /** @param begun the transaction that the command begins unless it is known; 0 for none */
+    private static int extrasBefore(AttachedClient client, int sessionId, long begun) {
+        AttachedClient.SessionSide session = client.sessions.get(sessionId);
+        if (session == null) {
+            return Math.max(0, extraSessions(client) - FREE_EXTRA_SESSIONS);
+        }
+        boolean known = begun == 0
+                || session.ofBranches.get(begun) != null
+                || (session.draft != null && session.draft.number == begun);
+        return known ? 0 : session.ofBranches.size();
+    }
+
+    private static int extraSessions(AttachedClient client) {
+        int producers = client.client == null ? 0 : client.client.producerCount();
+        return Math.max(0, client.sessions.size() - client.consumers.size() - producers);
     }
 
     /** What a client had open before a reconnection or failover was admitted once, and is not taken from it. */
@@ -124,7 +178,8 @@ public final class RequestLimits {
 
     private int openCount(AttachedClient client) {
         return Math.max(client.consumers.size(), state.dispatchHistory().registrationCount(client.client()))
-                + client.client().producerCount();
+                + client.client().producerCount()
+                + extraSessions(client);
     }
 
     private Usage sessions() {
@@ -135,6 +190,8 @@ public final class RequestLimits {
                     + (long) REGISTRATION_BYTES * state.dispatchHistory().registrationCount(durable));
             AttachedClient client = clients.find(durable.instance());
             if (client != null) {
+                usage.add((long) EXTRA_BYTES * extraSessions(client));
+                client.sessions.forEach(session -> usage.add((long) EXTRA_BYTES * session.ofBranches.size()));
                 client.consumers.forEach(
                         consumer -> usage.add(ENDPOINT_BYTES + Footprint.selectorBytes(consumer.selectorText())));
             }

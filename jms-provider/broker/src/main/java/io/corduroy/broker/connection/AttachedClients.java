@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -312,29 +313,34 @@ public final class AttachedClients {
     }
 
     public void onCloseSession(AttachedClient client, CloseSession command) {
-        close(client, client.session(command.sessionId()));
+        int id = command.sessionId();
+        close(client, client.session(id), () -> {
+            closeConsumers(client.consumers, client.consumers.select(consumer -> consumer.session() == id));
+            closeConsumers(client.stale, client.stale.select(consumer -> consumer.session() == id));
+        });
         journal.doneWhenApplied(client.link, command.requestId());
     }
 
-    private void close(AttachedClient client, AttachedClient.SessionSide session) {
+    private void close(AttachedClient client, AttachedClient.SessionSide session, Runnable closeConsumers) {
         if (client.client != null) {
             sessions().rollBack(client, session);
         }
-        closeConsumers(client.consumers, session.id);
-        closeConsumers(client.stale, session.id);
+        closeConsumers.run();
         client.sessions.remove(session.id);
         if (client.client != null) {
             sessions().endSession(client.client, session);
         }
     }
 
-    private void closeConsumers(NumberMap<Consumer> consumers, int session) {
-        consumers.forEach(consumer -> {
-            if (consumer.session() == session) {
-                sessions().closeConsumer(consumer);
-                consumers.remove(consumer.id());
-            }
-        });
+    private void closeConsumers(NumberMap<Consumer> all, List<Consumer> closing) {
+        for (Consumer consumer : closing) {
+            sessions().closeConsumer(consumer);
+            all.remove(consumer.id());
+        }
+    }
+
+    private static Map<Integer, List<Consumer>> bySession(NumberMap<Consumer> consumers) {
+        return consumers.select(any -> true).stream().collect(Collectors.groupingBy(Consumer::session));
     }
 
     public void onDisconnected(AttachedClient client, boolean orderly) {
@@ -356,7 +362,12 @@ public final class AttachedClients {
         client.connected = false;
         client.detaching = true;
         client.heldBack.clear();
-        client.sessions.forEach(session -> close(client, session));
+        Map<Integer, List<Consumer>> current = bySession(client.consumers);
+        Map<Integer, List<Consumer>> stale = bySession(client.stale);
+        client.sessions.forEach(session -> close(client, session, () -> {
+            closeConsumers(client.consumers, current.getOrDefault(session.id, List.of()));
+            closeConsumers(client.stale, stale.getOrDefault(session.id, List.of()));
+        }));
         client.consumers.forEach(sessions()::closeConsumer);
         client.stale.forEach(sessions()::closeConsumer);
         if (client.client != null) {

@@ -2,7 +2,6 @@ package io.corduroy.broker.delivery;
 
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.SelectorProgress;
-import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.ProtocolVersion;
@@ -11,9 +10,7 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.selector.Selector;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +29,8 @@ public final class Consumer implements Holder {
     private long[] scannedTo = {};
     /** By lane, the first that would be for it, and could not be given to it when it was looked at. */
     private long[] skippedFrom = {};
-    /** By {@link Subscription#key}, what was taken back from its session while that has it; nearly always nothing. */
-    private Set<Long> former = Set.of();
+    /** What was taken back from its session while that has it; nearly always nothing. */
+    private @Nullable LaneRangeSet former;
 
     private final List<Long> drains = new ArrayList<>(0);
     private @Nullable SubscriptionDelivery delivery;
@@ -324,6 +321,11 @@ public final class Consumer implements Holder {
         return order.held.toList();
     }
 
+    /** What it holds of a range, in order. */
+    public List<LaneRange> heldWithin(LaneRange range) {
+        return order.held.within(range);
+    }
+
     // Former deliveries
 
     /**
@@ -331,31 +333,28 @@ public final class Consumer implements Holder {
      * before the session has settled the former delivery, since what it says of a message would be taken for the new one.
      */
     public void addFormer(int lane, long sequence) {
-        if (former.isEmpty()) {
-            former = new HashSet<>();
+        if (former == null) {
+            former = new LaneRangeSet();
         }
-        former.add(Subscription.key(lane, sequence));
+        former.add(lane, sequence);
     }
 
     /** Whether its session has a former delivery of a message, and has not settled it. */
     public boolean hasFormer(int lane, long sequence) {
-        return !former.isEmpty() && former.contains(Subscription.key(lane, sequence));
+        return former != null && former.contains(lane, sequence);
     }
 
     /** What its session has is the latest delivery after all. */
     void removeFormer(int lane, long sequence) {
-        if (!former.isEmpty()) {
-            former.remove(Subscription.key(lane, sequence));
+        if (former != null) {
+            former.remove(lane, sequence, sequence);
         }
     }
 
     /** Its session has acknowledged messages, or given them back. */
     public void settleFormer(List<LaneRange> ranges) {
-        if (!former.isEmpty()) {
-            former.removeIf(key -> ranges.stream()
-                    .anyMatch(range -> range.lane() == Subscription.laneOf(key)
-                            && range.firstSequence() <= Subscription.sequenceOf(key)
-                            && Subscription.sequenceOf(key) <= range.lastSequence()));
+        if (former != null) {
+            former.removeAll(ranges);
         }
     }
 

@@ -31,6 +31,11 @@ final class DeliveryBudget {
         usedBytes += bytes;
     }
 
+    /** Resuming clients may exceed the limit, which may have been higher when they got their messages, up to twice. */
+    boolean allowsClaim() {
+        return usedBytes < 2 * limitBytes;
+    }
+
     /** Whether a consumer that accounts for this many unsettled messages may get another. */
     boolean allowsMoreThan(long messages) {
         return messages < GUARANTEED_MESSAGES || messages * MESSAGE_BYTES < SHARE_OF_FREE * (limitBytes - usedBytes);

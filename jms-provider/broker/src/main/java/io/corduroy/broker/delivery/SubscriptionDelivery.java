@@ -122,6 +122,11 @@ public final class SubscriptionDelivery
         }
     }
 
+    /** Whether the memory allows a resuming consumer to hold one more message. */
+    public boolean hasRoomForClaim() {
+        return dispatcher.budget.allowsClaim();
+    }
+
     /** A consumer holds as much of its claims as it can. */
     public void onClaimed(Consumer consumer, List<LaneRange> claimed) {
         if (consumer.order.onClaimed(claimed)) {

@@ -120,6 +120,10 @@ public final class GroupCoordinator {
             reply.accept(list(client, request.group()));
             return;
         }
+        if (GroupWriter.sizeOf(request.member()) > MAX_PART_BYTES) { // before its subscription is parsed
+            reply.accept(GroupResponse.of(GroupError.GROUP_MAX_SIZE_REACHED));
+            return;
+        }
         Group known = groups.get(request.group());
         Group group = known != null ? known : new Group(GroupView.empty(request.group()), context);
         GroupError error = check(client, request, group);

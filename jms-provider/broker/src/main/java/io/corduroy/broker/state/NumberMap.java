@@ -1,7 +1,10 @@
 package io.corduroy.broker.state;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +88,19 @@ public final class NumberMap<V> {
                 visitor.accept(value);
             }
         }
+    }
+
+    /** Those that match, in rising order of the numbers. Only they are sorted. */
+    @SuppressWarnings("unchecked")
+    public List<V> select(Predicate<? super V> filter) {
+        TreeMap<Long, V> found = new TreeMap<>();
+        for (int slot = 0; slot < keys.length; slot++) {
+            V value = (V) values[slot];
+            if (value != null && filter.test(value)) {
+                found.put(keys[slot], value);
+            }
+        }
+        return List.copyOf(found.values());
     }
 
     /** The numbers, rising: a new array. */

@@ -1,9 +1,12 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.LaneRangeSet;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction that is not decided: what was sent and acknowledged in it, in order. */
@@ -14,6 +17,12 @@ public final class Transaction {
     private final long number;
     private final Sends durableSends = new Sends();
     private final List<Acknowledgment> acknowledgments = new ArrayList<>();
+
+    /** The first of {@link #acknowledgments}, which only grow, by subscription. Filled when a client resumes. */
+    private final Map<Integer, LaneRangeSet> index = new HashMap<>(0);
+
+    private int indexedCount;
+
     private @Nullable Prepared prepared;
 
     /** Messages acknowledged in one subscription. */
@@ -164,15 +173,13 @@ public final class Transaction {
 
     /** Whether a delivery was acknowledged in it. */
     public boolean acknowledges(Subscription subscription, int lane, long sequence) {
-        for (Acknowledgment each : acknowledgments) {
-            for (LaneRange range : each.ranges()) {
-                boolean within = range.firstSequence() <= sequence && sequence <= range.lastSequence();
-                if (within && range.lane() == lane && each.subscription() == subscription.id()) {
-                    return true;
-                }
-            }
+        for (; indexedCount < acknowledgments.size(); indexedCount++) {
+            Acknowledgment each = acknowledgments.get(indexedCount);
+            index.computeIfAbsent(each.subscription(), missing -> new LaneRangeSet())
+                    .addAll(each.ranges());
         }
-        return false;
+        LaneRangeSet found = index.get(subscription.id());
+        return found != null && found.contains(lane, sequence);
     }
 
     /** Told of what was acknowledged in a transaction. */

@@ -20,11 +20,12 @@ import io.corduroy.protocol.stream.Streams;
 import io.corduroy.selector.Selector;
 import io.corduroy.selector.SelectorException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,9 @@ public final class StreamReads {
     private final Access access;
     private final int maxResponseBytes;
     private final long maxRequests;
-    private final ArrayDeque<Runnable> ready = new ArrayDeque<>();
+    /** The next step of each read or search. A read that ends takes its step out. */
+    private final Map<Object, Runnable> ready = new LinkedHashMap<>();
+
     private final ParkedReads parked = new ParkedReads(this::schedule);
     private final Set<PendingRead> unwritable = new LinkedHashSet<>();
     private final Map<PendingRead.Key, PendingRead> reads = new HashMap<>();
@@ -170,7 +173,8 @@ public final class StreamReads {
         parked.resumeDue(journal.nowMs());
         budget.renew();
         for (int i = 0; leased && i < STEPS_PER_RUN && !budget.isSpent() && !ready.isEmpty(); i++) {
-            ready.remove().run();
+            Objects.requireNonNull(ready.remove(ready.keySet().iterator().next()))
+                    .run();
         }
         return leased && !ready.isEmpty();
     }
@@ -229,12 +233,12 @@ public final class StreamReads {
     }
 
     private void scheduleSearch(TimeSearch search) {
-        ready.add(() -> search.step(() -> scheduleSearch(search)));
+        ready.put(search, () -> search.step(() -> scheduleSearch(search)));
     }
 
     private void schedule(PendingRead read) {
         unwritable.remove(read);
-        ready.add(() -> step(read));
+        ready.put(read, () -> step(read));
     }
 
     private void step(PendingRead read) {
@@ -350,6 +354,7 @@ public final class StreamReads {
 
     private void end(PendingRead read, ServerFrame response) {
         read.ended = true;
+        ready.remove(read);
         parked.remove(read);
         unwritable.remove(read);
         reads.remove(read.key(), read);

@@ -161,15 +161,15 @@ public final class Transactions {
      */
     private @Nullable TransactionDraft ofEarlierEpoch(AttachedClient client, AttachedClient.SessionSide session) {
         Transaction[] latest = new Transaction[1];
-        state.transactions().forEach(open -> {
-            if (open.client() == client.client
-                    && open.session() == session.id
-                    && !TransactionNumber.isOfBranch(open.number())
-                    && open.number() > session.decidedTransaction
-                    && (latest[0] == null || latest[0].number() < open.number())) {
-                latest[0] = open;
-            }
-        });
+        state.transactions()
+                .select(open -> open.client() == client.client && open.session() == session.id)
+                .forEach(open -> {
+                    if (!TransactionNumber.isOfBranch(open.number())
+                            && open.number() > session.decidedTransaction
+                            && (latest[0] == null || latest[0].number() < open.number())) {
+                        latest[0] = open;
+                    }
+                });
         if (latest[0] == null) {
             return null;
         }

@@ -43,9 +43,11 @@ final class FieldReader {
     private static final SubscriptionSpec.Kind[] SUBSCRIPTION_KINDS = SubscriptionSpec.Kind.values();
 
     private final ByteBuffer in;
+    private final int maxRanges;
 
     /** Moves the position of this buffer, whatever its byte order was. */
-    FieldReader(ByteBuffer frame) {
+    FieldReader(ByteBuffer frame, int maxRanges) {
+        this.maxRanges = maxRanges;
         in = frame.order(ByteOrder.BIG_ENDIAN);
     }
 
@@ -211,7 +213,7 @@ final class FieldReader {
     }
 
     List<LaneRange> ranges() throws MalformedFrameException {
-        int count = count("ranges", SHORTEST_RANGE_BYTES);
+        int count = count("ranges", SHORTEST_RANGE_BYTES, maxRanges);
         List<LaneRange> ranges = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             ranges.add(range());
@@ -224,7 +226,7 @@ final class FieldReader {
         if (in.remaining() == 0) {
             return List.of();
         }
-        int count = count("partitions", 1);
+        int count = count("partitions", 1, Limits.PARTITIONS);
         List<Integer> partitions = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             partitions.add(number("partition"));
@@ -248,10 +250,7 @@ final class FieldReader {
     }
 
     Map<String, String> arguments() throws MalformedFrameException {
-        int count = count("arguments", SHORTEST_ARGUMENT_BYTES);
-        if (count > Limits.ARGUMENTS) {
-            throw new MalformedFrameException(count + " arguments, at most " + Limits.ARGUMENTS + " are allowed");
-        }
+        int count = count("arguments", SHORTEST_ARGUMENT_BYTES, Limits.ARGUMENTS);
         Map<String, String> arguments = new LinkedHashMap<>();
         for (int i = 0; i < count; i++) {
             String name = string("name of an argument", Limits.NAME_BYTES);
@@ -328,6 +327,14 @@ final class FieldReader {
         } catch (MalformedMessageException e) {
             throw new MalformedFrameException(field + ": " + e.getMessage(), e);
         }
+    }
+
+    private int count(String field, int shortestBytes, int max) throws MalformedFrameException {
+        int count = count(field, shortestBytes);
+        if (count > max) {
+            throw new MalformedFrameException(count + " " + field + ", at most " + max + " are allowed");
+        }
+        return count;
     }
 
     /** A count of things that have a shortest length: the rest of the frame says how many there can be. */

@@ -75,6 +75,18 @@ final class FrameSize {
         if (frame instanceof ServerFrame.DestinationOpened opened) {
             return clamp(FIXED_BYTES + sizeOf(opened.settings()));
         }
+        if (frame instanceof ServerFrame.Failed failed) {
+            return FIXED_BYTES + failed.text().length();
+        }
+        if (frame instanceof ServerFrame.SendRejected rejected) {
+            return FIXED_BYTES + rejected.text().length();
+        }
+        if (frame instanceof ClientFrame.Processing processing) {
+            return withRanges(processing.ranges());
+        }
+        if (frame instanceof ClientFrame.Read read) {
+            return FIXED_BYTES + read.selector().length();
+        }
         if (frame instanceof ServerFrame.Branches branches) {
             return clamp(FIXED_BYTES + (long) BRANCH_BYTES * branches.branches().size());
         }

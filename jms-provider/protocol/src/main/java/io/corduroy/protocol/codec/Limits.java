@@ -17,5 +17,8 @@ final class Limits {
     /** Arguments of an administrative command. */
     static final int ARGUMENTS = 256;
 
+    /** Participants of a transaction: as many as a cluster can have partitions. */
+    static final int PARTITIONS = 256;
+
     private Limits() {}
 }

@@ -18,13 +18,15 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
 
     private final FrameType.Sender peer;
     private final int maxFrameBytes;
+    private final int maxRanges;
 
-    private ProtocolCodec(FrameType.Sender peer, int maxFrameBytes) {
+    private ProtocolCodec(FrameType.Sender peer, int maxFrameBytes, int maxRanges) {
         if (maxFrameBytes < 1) {
             throw new IllegalArgumentException("maxFrameBytes is " + maxFrameBytes + ", must be positive");
         }
         this.peer = peer;
         this.maxFrameBytes = maxFrameBytes;
+        this.maxRanges = maxRanges;
     }
 
     /**
@@ -33,7 +35,16 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
      * @param maxFrameBytes the longest frame in either direction
      */
     public static ProtocolCodec ofServer(int maxFrameBytes) {
-        return new ProtocolCodec(FrameType.Sender.CLIENT, maxFrameBytes);
+        return ofServer(maxFrameBytes, Integer.MAX_VALUE);
+    }
+
+    /**
+     * The same with a limit for lists of ranges, which take twelve times their size once they are decoded.
+     *
+     * @param maxRanges a frame with more is malformed
+     */
+    public static ProtocolCodec ofServer(int maxFrameBytes, int maxRanges) {
+        return new ProtocolCodec(FrameType.Sender.CLIENT, maxFrameBytes, maxRanges);
     }
 
     /**
@@ -42,7 +53,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
      * @param maxFrameBytes the longest frame in either direction
      */
     public static ProtocolCodec ofClient(int maxFrameBytes) {
-        return new ProtocolCodec(FrameType.Sender.SERVER, maxFrameBytes);
+        return new ProtocolCodec(FrameType.Sender.SERVER, maxFrameBytes, Integer.MAX_VALUE);
     }
 
     @Override
@@ -68,7 +79,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
 
     @Override
     public Frame decode(ByteBuffer bytes) throws MalformedFrameException {
-        FieldReader in = new FieldReader(bytes);
+        FieldReader in = new FieldReader(bytes, maxRanges);
         FrameType type = FrameType.of(in.octet("frame type"));
         try {
             if (!type.isSaidBy(peer)) {

@@ -8,6 +8,9 @@ import java.util.function.Supplier;
 
 /** Decodes what {@link GroupWriter} encodes, copying all bytes. Malformed input is an {@link IllegalArgumentException}. */
 public final class GroupReader {
+    /** A group has no room for as many members or offsets. */
+    private static final int MAX_ITEMS = 32_768;
+
     private final ByteBuffer in;
 
     /** Advances the position of a big-endian buffer. */
@@ -66,7 +69,12 @@ public final class GroupReader {
 
     private <T> List<T> list(Supplier<T> reader) {
         List<T> items = new ArrayList<>();
-        for (int left = length(); left > 0; left--) {
+        int count = length();
+        if (count > MAX_ITEMS) {
+            throw new IllegalArgumentException(
+                    "a list in group data has " + count + " entries; the limit is " + MAX_ITEMS);
+        }
+        for (int left = count; left > 0; left--) {
             items.add(reader.get());
         }
         return items;

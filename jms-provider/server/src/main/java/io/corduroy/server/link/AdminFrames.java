@@ -17,9 +17,15 @@ import io.corduroy.transport.Link;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Translates between a link's administrative frames and the {@link AdminEndpoint}. */
-record AdminFrames(AdminEndpoint endpoint, FrameCodec<Frame> codec, ClientLogin client, Link<Frame> link) {
+record AdminFrames(
+        AdminEndpoint endpoint,
+        FrameCodec<Frame> codec,
+        ClientLogin client,
+        Link<Frame> link,
+        Consumer<ServerFrame> responses) {
     /** Answers a request, unless it is permitted and addressed to a partition; returns whether it is taken care of. */
     boolean handle(ClientFrame.Admin asked) {
         if (asked.partition() != 0 && client.instance().isInternal()) {
@@ -63,10 +69,10 @@ record AdminFrames(AdminEndpoint endpoint, FrameCodec<Frame> codec, ClientLogin 
     private void answer(ClientFrame.Admin asked, List<Map<String, String>> rows, boolean readOnly) {
         new RowPages(0, asked.requestId(), client.protocolVersion(), codec.maxFrameBytes())
                 .frames(rows, readOnly && !link.isWritable())
-                .forEach(link::send);
+                .forEach(responses);
     }
 
     private void refuse(ClientFrame.Admin asked, ErrorCode code, String text) {
-        link.send(new ServerFrame.Failed(asked.partition(), asked.requestId(), code, text));
+        responses.accept(new ServerFrame.Failed(asked.partition(), asked.requestId(), code, text));
     }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Who is connected: one link per client instance, one instance per client identifier (Jakarta Messaging 3.1, 6.1.2). Touched once
@@ -23,6 +24,9 @@ final class ClientRegistry {
 
     /** Counts and limits the connections of each user. */
     volatile NodeAccess access = new NodeAccess();
+
+    /** What the {@link Handover}s of all links have passed to other loops, and these have not executed yet. */
+    final AtomicLong handedOverBytes = new AtomicLong();
 
     /** What came of a wish to enter. */
     enum Entry {

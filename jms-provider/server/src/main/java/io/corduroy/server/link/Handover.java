@@ -1,7 +1,16 @@
 package io.corduroy.server.link;
 
 import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.LaneRange;
+import io.corduroy.protocol.frame.ClientFrame.Acknowledge;
+import io.corduroy.protocol.frame.ClientFrame.Append;
 import io.corduroy.protocol.frame.ClientFrame.Command;
+import io.corduroy.protocol.frame.ClientFrame.Credit;
+import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
+import io.corduroy.protocol.frame.ClientFrame.Processing;
+import io.corduroy.protocol.frame.ClientFrame.Release;
+import io.corduroy.protocol.frame.ClientFrame.Send;
+import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import io.corduroy.server.partition.PartitionDoor;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,18 +28,29 @@ final class Handover {
     private static final long HIGH_BYTES = 2 * 1024 * 1024;
     private static final long LOW_BYTES = 512 * 1024;
 
+    /** The weight of a command whose cost can grow with the partition's state. It limits how many a task runs. */
+    private static final int RARE_COMMAND_BYTES = 8 * 1024;
+
+    private static final int MESSAGE_BYTES = 32;
+
+    /** Beyond this much from all links together, each link waits for its own burst. */
+    private static final long ALL_HIGH_BYTES = Runtime.getRuntime().maxMemory() / 32;
+
     private final ClientInstanceId client;
+    private final AtomicLong allUnderWayBytes;
     private final ReadingPauses pauses;
     private final Executor linkLoop;
     private final AtomicLong underWayBytes = new AtomicLong();
     private volatile boolean paused;
+    private volatile long resumeAtBytes;
 
     // Owned by the link's loop.
     private List<Command> burst = new ArrayList<>();
     private int burstBytes;
     private @Nullable PartitionDoor destination;
 
-    Handover(ClientInstanceId client, ReadingPauses pauses, Executor linkLoop) {
+    Handover(ClientInstanceId client, ReadingPauses pauses, Executor linkLoop, AtomicLong allUnderWayBytes) {
+        this.allUnderWayBytes = allUnderWayBytes;
         this.client = client;
         this.pauses = pauses;
         this.linkLoop = linkLoop;
@@ -43,10 +63,35 @@ final class Handover {
             destination = door;
         }
         burst.add(command);
-        burstBytes += bytes;
+        burstBytes += Math.max(bytes, workOf(command));
         if (burstBytes >= BURST_BYTES) {
             flush();
         }
+    }
+
+    /** The work of a command, as the bytes of sends that cost as much. */
+    private static int workOf(Command command) {
+        if (command instanceof Acknowledge acknowledge) {
+            return workOf(acknowledge.ranges());
+        } else if (command instanceof Release release) {
+            return workOf(release.ranges());
+        } else if (command instanceof OpenConsumer open) {
+            return Math.max(RARE_COMMAND_BYTES, workOf(open.held()));
+        }
+        boolean frequent = command instanceof Send
+                || command instanceof Credit
+                || command instanceof Processing
+                || command instanceof SendPiece
+                || command instanceof Append;
+        return frequent ? 0 : RARE_COMMAND_BYTES;
+    }
+
+    private static int workOf(List<LaneRange> ranges) {
+        long messages = 0;
+        for (LaneRange range : ranges) {
+            messages += Math.min(range.lastSequence() - range.firstSequence(), HIGH_BYTES);
+        }
+        return (int) Math.min(messages * MESSAGE_BYTES, HIGH_BYTES + 1);
     }
 
     /** Sends off what was collected: at the end of a turn, and before anything else is told to a partition. */
@@ -59,20 +104,23 @@ final class Handover {
         int bytes = burstBytes;
         burst = new ArrayList<>();
         burstBytes = 0;
-        if (underWayBytes.addAndGet(bytes) > HIGH_BYTES) {
+        boolean crowded = allUnderWayBytes.addAndGet(bytes) > ALL_HIGH_BYTES && bytes >= RARE_COMMAND_BYTES;
+        if (underWayBytes.addAndGet(bytes) > HIGH_BYTES || crowded) {
+            resumeAtBytes = crowded ? 0 : LOW_BYTES;
             paused = true;
             pauses.add(ReadingPauses.HANDOVER);
         }
         door.loop().execute(() -> {
             commands.forEach(command -> door.execute(client, command));
-            if (underWayBytes.addAndGet(-bytes) <= LOW_BYTES && paused) {
+            allUnderWayBytes.addAndGet(-bytes);
+            if (underWayBytes.addAndGet(-bytes) <= resumeAtBytes && paused) {
                 linkLoop.execute(this::resume);
             }
         });
     }
 
     private void resume() {
-        if (underWayBytes.get() <= LOW_BYTES) {
+        if (underWayBytes.get() <= resumeAtBytes) {
             paused = false;
             pauses.remove(ReadingPauses.HANDOVER);
         }

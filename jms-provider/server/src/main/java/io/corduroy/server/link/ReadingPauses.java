@@ -15,6 +15,9 @@ final class ReadingPauses {
     /** Its user has exceeded the rate limit. */
     static final int RATE = 1_002;
 
+    /** It has too many requests in progress; see {@link RequestWindow}. */
+    static final int WINDOW = 1_003;
+
     private final Link<?> link;
     private final BitSet reasons = new BitSet();
 

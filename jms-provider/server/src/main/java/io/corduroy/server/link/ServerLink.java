@@ -95,6 +95,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private @Nullable ReadingPauses pauses;
     private @Nullable Handover handover;
     private @Nullable LinkQuota quota;
+    private volatile @Nullable RequestWindow window;
     private State state = State.STRANGER;
     private int farewellsMissing;
     private long clockSentNs;
@@ -323,7 +324,8 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         state = State.OPEN;
         counters.accepted.increment();
         ClientLogin client = Objects.requireNonNull(login);
-        handover = new Handover(client.instance(), pauses(), open.loop());
+        handover = new Handover(client.instance(), pauses(), open.loop(), registry.handedOverBytes);
+        window = kind == Kind.TCP ? new RequestWindow(pauses()) : null;
         open.raiseFrameLimit();
         open.send(new ServerFrame.Welcome(
                 version,
@@ -362,8 +364,12 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             return;
         }
         int number = command.partition();
+        if (window != null) {
+            window.onCommand(command);
+        }
         if (command instanceof ClientFrame.Admin asked
-                && new AdminFrames(admin, context.codec(), Objects.requireNonNull(login), link()).handle(asked)) {
+                && new AdminFrames(admin, context.codec(), Objects.requireNonNull(login), link(), this::respond)
+                        .handle(asked)) {
             return;
         }
         if (command instanceof ClientFrame.Attach attach && context.isNotYetActive(number)) {
@@ -390,6 +396,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             attach(new AttachedPort(door, attach.requestId()));
         }
         if (attached[number] == null) {
+            if (window != null) {
+                window.onDetached(number);
+            }
             if (!left.get(number)) {
                 refuseNow(ErrorCode.PROTOCOL, name(command) + " before Attach to partition " + number);
             }
@@ -477,7 +486,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             if (unawaited.contains(frame)) {
                 link().sendSoon(frame);
             } else {
-                link().send(frame);
+                respond(frame);
             }
         }
 
@@ -532,6 +541,9 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
         void disconnect(boolean orderly) {
             attached[door.number()] = null;
+            if (window != null) {
+                window.onDetached(door.number());
+            }
             owesFarewell = orderly;
             ClientLogin client = Objects.requireNonNull(login);
             onLoopOf(door, () -> door.disconnect(client.instance(), this, orderly));
@@ -548,6 +560,15 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                 farewellsMissing--;
                 closeWhenAllSaidFarewell();
             }
+        }
+    }
+
+    /** Any thread. */
+    private void respond(ServerFrame frame) {
+        link().send(frame);
+        RequestWindow open = window;
+        if (open != null && open.mayAwait(frame)) {
+            onLoop(() -> open.onResponse(frame.partition(), frame.requestId()));
         }
     }
 
