@@ -29,7 +29,9 @@ class OperationFormatsTest {
             Map.of("name", "a"));
 
     private static String hex(ByteBuffer bytes) {
-        return HexFormat.of().formatHex(bytes.array(), bytes.position(), bytes.limit());
+        byte[] copy = new byte[bytes.remaining()];
+        bytes.get(copy);
+        return HexFormat.of().formatHex(copy);
     }
 
     @Test
