@@ -135,7 +135,7 @@ final class LikePattern {
     /** Whether the text starts with the first segment and ends with the last. */
     boolean matchesEnds(String text) {
         int at = endOfPrefix(text);
-        return firstGap == symbols.length ? at == text.length() : at >= 0 && startOfSuffix(text) >= at;
+        return firstGap == symbols.length ? at == text.length() : (at >= 0 && startOfSuffix(text) >= at);
     }
 
     /** Continues a search over about so many characters; unknown if it needs more. */

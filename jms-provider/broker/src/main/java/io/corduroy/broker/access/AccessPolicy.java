@@ -2,7 +2,6 @@ package io.corduroy.broker.access;
 
 import io.corduroy.protocol.AdminColumn;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -42,7 +41,9 @@ public record AccessPolicy(long version, boolean enforced, List<Entry> entries) 
     public AccessPolicy {
         entries = entries.stream()
                 .distinct()
-                .sorted(Comparator.comparing(Entry::line))
+                .map(entry -> Map.entry(entry.line(), entry))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
                 .toList();
     }
 

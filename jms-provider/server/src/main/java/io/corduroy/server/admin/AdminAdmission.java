@@ -12,15 +12,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds what the administration service holds: the unanswered requests by a budget, and the tables by their number. Any thread. */
+/** Bounds what the administration service holds: the unanswered requests by a budget, and the costly ones by their number. Any thread. */
 final class AdminAdmission {
-    /** A table can be as large as a partition's destinations, several times over. */
-    private static final int CONCURRENT_TABLES = 2;
-
     private final AdminBudget budget;
-    private final FairQueue<Runnable> waiting = new FairQueue<>();
-    private int runningTables;
-    private boolean starting;
+
+    /** A table can be as large as a partition's destinations, several times over. */
+    private final Gate tables = new Gate();
+
+    /** Each of these requests goes through all access rules. They must not wait for a list that waits for a partition. */
+    private final Gate accessRules = new Gate();
 
     AdminAdmission(long heapBytes) {
         budget = new AdminBudget(heapBytes);
@@ -32,20 +32,22 @@ final class AdminAdmission {
             completion.onFailed(new Failure(Failure.Kind.REFUSED, ErrorCode.RESOURCE_EXHAUSTED, AdminBudget.EXHAUSTED));
             return;
         }
+        Gate gate = request.verb().isOfAccessRules() ? accessRules : isTable(request) ? tables : null;
         AtomicBoolean ended = new AtomicBoolean();
         Consumer<Runnable> end = report -> {
             if (!ended.getAndSet(true)) {
                 release(user, request);
                 report.run();
-                startWaiting();
+                if (gate != null) {
+                    gate.leave();
+                }
             }
         };
         Completion<T> counted = Completion.of(
                 result -> end.accept(() -> completion.onDone(result)),
                 failure -> end.accept(() -> completion.onFailed(failure)));
-        if (isTable(request)) {
-            enqueue(user, () -> start.accept(counted));
-            startWaiting();
+        if (gate != null) {
+            gate.enter(user, () -> start.accept(counted));
         } else {
             start.accept(counted);
         }
@@ -64,26 +66,44 @@ final class AdminAdmission {
 
     private synchronized void release(String user, AdminRequest request) {
         budget.release(user, request);
-        runningTables -= isTable(request) ? 1 : 0;
     }
 
-    private synchronized void enqueue(String user, Runnable start) {
-        waiting.add(user, start);
-    }
+    /** Lets two requests run at once. */
+    private static final class Gate {
+        private static final int CONCURRENT = 2;
 
-    /** A loop, because a request that ends at once would otherwise start the next one recursively. */
-    private void startWaiting() {
-        for (Runnable next = takeNext(false); next != null; next = takeNext(true)) {
-            next.run();
+        private final FairQueue<Runnable> waiting = new FairQueue<>();
+        private int running;
+        private boolean starting;
+
+        void enter(String user, Runnable start) {
+            synchronized (this) {
+                waiting.add(user, start);
+            }
+            startWaiting();
         }
-    }
 
-    private synchronized @Nullable Runnable takeNext(boolean continuing) {
-        if (starting && !continuing) {
-            return null;
+        void leave() {
+            synchronized (this) {
+                running--;
+            }
+            startWaiting();
         }
-        starting = runningTables < CONCURRENT_TABLES && !waiting.isEmpty();
-        runningTables += starting ? 1 : 0;
-        return starting ? waiting.remove() : null;
+
+        /** A loop, because a request that ends at once would otherwise start the next one recursively. */
+        private void startWaiting() {
+            for (Runnable next = takeNext(false); next != null; next = takeNext(true)) {
+                next.run();
+            }
+        }
+
+        private synchronized @Nullable Runnable takeNext(boolean continuing) {
+            if (starting && !continuing) {
+                return null;
+            }
+            starting = running < CONCURRENT && !waiting.isEmpty();
+            running += starting ? 1 : 0;
+            return starting ? waiting.remove() : null;
+        }
     }
 }

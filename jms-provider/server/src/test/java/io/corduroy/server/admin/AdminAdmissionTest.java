@@ -48,6 +48,14 @@ class AdminAdmissionTest {
         assertThat(ended).hasSize(40_001);
     }
 
+    @Test
+    void accessRulesAreLimitedApartFromLists() {
+        Stream.of("list", "list", "list").forEach(user -> start(user, LIST));
+        Stream.of("acl", "acl", "acl").forEach(user -> start(user, new AdminRequest(AdminVerb.ACL_ENABLE, Map.of())));
+
+        assertThat(started).containsExactly("list", "list", "acl", "acl");
+    }
+
     private void start(String user, AdminRequest request) {
         admission.run(user, request, recording(), completion -> {
             started.add(user);

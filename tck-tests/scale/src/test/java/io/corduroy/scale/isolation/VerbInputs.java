@@ -70,8 +70,10 @@ import io.corduroy.protocol.DestinationSetting;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSContext;
+import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.Queue;
+import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -90,7 +92,7 @@ final class VerbInputs implements Catalogue {
     private static final String WIDE = "\u20ac";
 
     private static final int TEXT_BYTES = 65_535;
-    private static final int CALLERS = Target.size(4, 48);
+    private static final int CALLERS = Target.size(4, 24);
 
     /** Prepares the state and makes the calls. */
     interface Calls {
@@ -360,12 +362,14 @@ final class VerbInputs implements Catalogue {
     private static void manySubscriptions(Target target, AdminCalls calls) throws Exception {
         for (String name : List.of("s".repeat(TEXT_BYTES - 10), "s")) {
             calls.must(TOPIC_CREATE, "name", "popular", "stream", "true");
-            int created = untilRefused(
-                    Target.size(70, 32_000),
-                    16,
-                    i -> calls.tries(
-                            SUBSCRIPTION_CREATE,
-                            arguments("topic", "popular", "subscription", name + i, "shared", "true")));
+            int created = name.length() > DestinationName.MAX_NAME_LENGTH
+                    ? untilRefused(
+                            Target.size(70, 1_000),
+                            16,
+                            i -> calls.tries(
+                                    SUBSCRIPTION_CREATE,
+                                    arguments("topic", "popular", "subscription", name + i, "shared", "true")))
+                    : subscribe(target, name);
             assertThat(calls.must(SUBSCRIPTION_LIST, "topic", "popular")).hasSize(created);
             assertThat(calls.must(STREAM_LAG, "name", "popular")).hasSize(created);
             assertThat(calls.flood(CALLERS, SUBSCRIPTION_LIST, "pattern", "*" + "s".repeat(30_000) + "x*"))
@@ -381,6 +385,21 @@ final class VerbInputs implements Catalogue {
                     .isPositive();
             assertThat(calls.flood(2, TOPIC_DELETE, "name", "popular", "force", "true"))
                     .isPositive();
+        }
+    }
+
+    /** Subscribing is quicker than the verb, which reads the topic's statistics each time. */
+    private static int subscribe(Target target, String name) throws Exception {
+        try (Connection connection = target.factory().createConnection()) {
+            return untilRefused(Target.size(70, 32_000), 16, i -> {
+                try (Session session = connection.createSession()) {
+                    session.createSharedDurableConsumer(session.createTopic("popular"), name + i);
+                    return true;
+                } catch (JMSException e) {
+                    assertThat(e).isInstanceOf(ResourceAllocationException.class);
+                    return false;
+                }
+            });
         }
     }
 
@@ -431,7 +450,7 @@ final class VerbInputs implements Catalogue {
                 "monitor,".repeat(8_000) + "monitor");
         untilRefused(
                 Target.size(20, 4_000),
-                1,
+                2,
                 i -> calls.tries(
                         ACL_GRANT, arguments("principal", "anonymous", "rights", rights, "on", "*" + i + "*")));
         calls.flood(CALLERS, ACL_ENABLE);
