@@ -94,13 +94,14 @@ public final class Deliveries {
                     "consumer " + command.consumerId() + " is not open and holds nothing");
             return;
         }
-        consumer.onSeen(command.ranges());
+        List<LaneRange> ranges = Ranges.normalized(command.ranges());
+        consumer.onSeen(ranges);
         long withOthers = 0;
         if (command.transaction() == 0) {
-            withOthers = acknowledge(client, consumer, delivery, command.ranges());
-            consumer.settleFormer(command.ranges());
+            withOthers = acknowledge(client, consumer, delivery, ranges);
+            consumer.settleFormer(ranges);
         } else {
-            acknowledgeIn(client, command, consumer, delivery);
+            acknowledgeIn(client, command, consumer, delivery, ranges);
         }
         delivery.forgetIfIdle(consumer);
         endIfUnused(delivery);
@@ -154,31 +155,22 @@ public final class Deliveries {
             SubscriptionDelivery delivery,
             List<LaneRange> ranges,
             RangeBuilder accepted) {
-        long withOthers = 0;
-        for (LaneRange range : ranges) {
-            LaneProgress progress = delivery.subscription().lane(range.lane());
-            if (progress == null) {
-                continue;
+        long[] withOthers = {0};
+        Ranges.forEachPending(delivery.subscription(), ranges, (progress, lane, s) -> {
+            Holder owner = delivery.owner(lane, s);
+            if (owner instanceof SessionName) {
+                return; // its acknowledgment is on the way already
             }
-            for (long s = progress.nextPending(range.firstSequence());
-                    s >= 0 && s <= range.lastSequence();
-                    s = progress.nextPending(s + 1)) {
-                Holder owner = delivery.owner(range.lane(), s);
-                if (owner instanceof SessionName) {
-                    continue; // its acknowledgment is on the way already
-                }
-                if (mayAcknowledge(client, consumer, owner)
-                        && !(owner == Holder.Nobody.RESTING
-                                && redelivery.isReturning(delivery.subscription(), range.lane(), s))
-                        && !isWithheldFrom(client, delivery.subscription(), range.lane(), s)) {
-                    take(progress, s);
-                    accepted.add(range.lane(), s);
-                } else {
-                    withOthers++;
-                }
+            if (mayAcknowledge(client, consumer, owner)
+                    && !(owner == Holder.Nobody.RESTING && redelivery.isReturning(delivery.subscription(), lane, s))
+                    && !isWithheldFrom(client, delivery.subscription(), lane, s)) {
+                take(progress, s);
+                accepted.add(lane, s);
+            } else {
+                withOthers[0]++;
             }
-        }
-        return withOthers;
+        });
+        return withOthers[0];
     }
 
     /** What another consumer of the client has now it will show to its application. */
@@ -223,13 +215,17 @@ public final class Deliveries {
     }
 
     private void acknowledgeIn(
-            AttachedClient client, Acknowledge command, Consumer consumer, SubscriptionDelivery delivery) {
+            AttachedClient client,
+            Acknowledge command,
+            Consumer consumer,
+            SubscriptionDelivery delivery,
+            List<LaneRange> ranges) {
         TransactionDraft draft = transactions.draft(client, command.sessionId(), command.transaction());
         if (draft == null) {
             return; // decided already: this is a repetition
         }
         Subscription subscription = delivery.subscription();
-        List<LaneRange> held = heldOf(consumer, command.ranges());
+        List<LaneRange> held = heldOf(consumer, ranges);
         List<LaneRange> durable = held.stream()
                 .filter(range -> subscription.isDurable(range.lane()))
                 .toList();
@@ -251,16 +247,11 @@ public final class Deliveries {
     /** Of the ranges, what the consumer holds: others may have got the rest while its client was lost. */
     private static List<LaneRange> heldOf(Consumer consumer, List<LaneRange> ranges) {
         RangeBuilder held = new RangeBuilder();
+        // A client may name as much as it likes; no more is looked at than the consumer holds.
         for (LaneRange range : ranges) {
-            // A client may name as much as it likes; no more is looked at than the consumer holds.
-            boolean longer = range.lastSequence() - range.firstSequence() >= consumer.heldCount();
-            for (LaneRange each : longer ? consumer.heldRanges() : List.of(range)) {
-                long first = Math.max(range.firstSequence(), each.firstSequence());
-                long last = Math.min(range.lastSequence(), each.lastSequence());
-                for (long s = first; s <= last && each.lane() == range.lane(); s++) {
-                    if (consumer.holds(range.lane(), s)) {
-                        held.add(range.lane(), s);
-                    }
+            for (LaneRange part : consumer.heldWithin(range)) {
+                for (long s = part.firstSequence(); s <= part.lastSequence(); s++) {
+                    held.add(part.lane(), s);
                 }
             }
         }
@@ -271,15 +262,16 @@ public final class Deliveries {
 
     public void onRelease(AttachedClient client, Release command) {
         Consumer consumer = client.consumers.get(command.consumerId());
+        List<LaneRange> ranges = Ranges.normalized(command.ranges());
         if (consumer != null && command.seen()) {
-            consumer.onSeen(command.ranges());
+            consumer.onSeen(ranges);
             RedeliveryPolicy policy = consumer.redelivery();
             returnCounted(
                     consumer,
-                    heldOf(consumer, command.ranges()),
+                    heldOf(consumer, ranges),
                     command.unsolicited() ? policy.withoutDelay().withoutLimit() : policy);
         } else if (consumer != null) {
-            List<LaneRange> held = heldOf(consumer, command.ranges());
+            List<LaneRange> held = heldOf(consumer, ranges);
             SubscriptionDelivery delivery = consumer.delivery();
             boolean endsRecall = !command.unsolicited() && !isRepeatedByVersion1(client);
             if (delivery != null) {
@@ -293,7 +285,7 @@ public final class Deliveries {
             }
         }
         if (consumer != null) {
-            consumer.settleFormer(command.ranges());
+            consumer.settleFormer(ranges);
         }
         journal.doneWhenApplied(client.link, command.requestId());
     }
@@ -384,7 +376,7 @@ public final class Deliveries {
     public void onClose(Consumer consumer, List<LaneRange> kept) {
         LaneRangeSet unseen = new LaneRangeSet();
         unseen.addAll(consumer.heldRanges());
-        unseen.removeAll(kept);
+        unseen.removeAll(Ranges.normalized(kept));
         returnUnseen(consumer, unseen.toList());
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery != null) {
@@ -422,24 +414,23 @@ public final class Deliveries {
         if (delivery == null) {
             return;
         }
-        if (!command.held().isEmpty() && client.refusedClaims > 0) {
+        List<LaneRange> claims = Ranges.normalized(command.held());
+        boolean hadCredit = !command.redelivery().containsKey(OpenConsumer.NO_CREDIT_YET_OPTION);
+        delivery.onClaiming(consumer, claims, hadCredit && clients.isAwaited(client));
+        boolean[] accepted = {!claims.isEmpty()};
+        Ranges.forEachPending(delivery.subscription(), claims, (progress, lane, s) -> {
+            if (progress.isTaken(s) || delivery.hasRoomForClaim(consumer)) {
+                claim(client, delivery, progress, consumer, new LaneRange(lane, s, s));
+            } else {
+                consumer.addFormer(lane, s); // as if it came too late
+                accepted[0] = false;
+            }
+        });
+        if (accepted[0] && client.refusedClaims > 0) {
             client.refusedClaims--;
         }
-        boolean hadCredit = !command.redelivery().containsKey(OpenConsumer.NO_CREDIT_YET_OPTION);
-        delivery.onClaiming(consumer, command.held(), hadCredit && clients.isAwaited(client));
-        for (LaneRange range : command.held()) {
-            LaneProgress progress = delivery.subscription().lane(range.lane());
-            if (progress == null) {
-                continue;
-            }
-            for (long s = progress.nextPending(range.firstSequence());
-                    s >= 0 && s <= range.lastSequence();
-                    s = progress.nextPending(s + 1)) {
-                claim(client, delivery, progress, consumer, new LaneRange(range.lane(), s, s));
-            }
-        }
         delivery.onSeenBefore(consumer, SeenClaims.of(command));
-        delivery.onClaimed(consumer, command.held());
+        delivery.onClaimed(consumer, claims);
     }
 
     /**

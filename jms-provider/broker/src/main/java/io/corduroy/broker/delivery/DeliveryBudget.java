@@ -17,6 +17,10 @@ final class DeliveryBudget {
 
     private long limitBytes;
     private long usedBytes;
+    private long messages;
+
+    /** Never lowered, since clients may still hold what they got under a higher limit. */
+    private long claimLimitBytes;
 
     /** @param memoryBytes the partition's share of the heap */
     DeliveryBudget(long memoryBytes) {
@@ -25,19 +29,25 @@ final class DeliveryBudget {
 
     void resize(long memoryBytes) {
         limitBytes = memoryBytes / 8;
+        claimLimitBytes = Math.max(claimLimitBytes, limitBytes + limitBytes / 8);
     }
 
     void use(long bytes) {
         usedBytes += bytes;
     }
 
-    /** Resuming clients may exceed the limit, which may have been higher when they got their messages, up to twice. */
-    boolean allowsClaim() {
-        return usedBytes < 2 * limitBytes;
+    /** Messages have been dispatched, or settled if negative. */
+    void count(int change) {
+        messages += change;
+    }
+
+    /** Whether a resuming consumer that holds so many may claim another. Dispatch stays below this, so honest claims fit. */
+    boolean allowsClaim(int held) {
+        return held < GUARANTEED_MESSAGES || messages * MESSAGE_BYTES < claimLimitBytes;
     }
 
     /** Whether a consumer that accounts for this many unsettled messages may get another. */
-    boolean allowsMoreThan(long messages) {
-        return messages < GUARANTEED_MESSAGES || messages * MESSAGE_BYTES < SHARE_OF_FREE * (limitBytes - usedBytes);
+    boolean allowsMoreThan(long held) {
+        return held < GUARANTEED_MESSAGES || held * MESSAGE_BYTES < SHARE_OF_FREE * (limitBytes - usedBytes);
     }
 }

@@ -24,6 +24,7 @@ final class Holdings implements GroupReader.Learner {
     private int withConsumers;
     private int resting;
     private long chargedBytes;
+    private int chargedMessages;
     private boolean deleted;
 
     /** Who has to act. */
@@ -113,6 +114,9 @@ final class Holdings implements GroupReader.Learner {
                         + (long) resting * DeliveryBudget.DELAY_BYTES;
         budget.use(bytes - chargedBytes);
         chargedBytes = bytes;
+        int messages = deleted ? 0 : handedOut.size();
+        budget.count(messages - chargedMessages);
+        chargedMessages = messages;
     }
 
     void onDeleted() {

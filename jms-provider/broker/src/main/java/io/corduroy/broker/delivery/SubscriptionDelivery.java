@@ -123,8 +123,8 @@ public final class SubscriptionDelivery
     }
 
     /** Whether the memory allows a resuming consumer to hold one more message. */
-    public boolean hasRoomForClaim() {
-        return dispatcher.budget.allowsClaim();
+    public boolean hasRoomForClaim(Consumer consumer) {
+        return dispatcher.budget.allowsClaim(consumer.heldCount());
     }
 
     /** A consumer holds as much of its claims as it can. */
