@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** A server process on loopback with a 128 MiB heap, one partition, and the HTTP and Kafka listeners. */
 final class Target implements AutoCloseable {
@@ -79,6 +80,17 @@ final class Target implements AutoCloseable {
     /** What the server has logged so far. */
     String log() throws IOException {
         return new String(Files.readAllBytes(process.log()), StandardCharsets.UTF_8);
+    }
+
+    /** Waits until the server logs a text after so many characters of its log. */
+    void awaitLog(String text, int from) throws IOException, InterruptedException {
+        long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+        while (log().indexOf(text, from) < 0) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new AssertionError("the server did not log: " + text);
+            }
+            Thread.sleep(50);
+        }
     }
 
     @Override

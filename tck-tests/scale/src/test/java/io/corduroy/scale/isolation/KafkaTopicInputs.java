@@ -1,0 +1,139 @@
+package io.corduroy.scale.isolation;
+
+import static io.corduroy.scale.isolation.KafkaInputs.MAX_ENTRIES;
+import static io.corduroy.scale.isolation.KafkaInputs.MAX_KEYED_ENTRIES;
+import static io.corduroy.scale.isolation.KafkaInputs.ask;
+import static io.corduroy.scale.isolation.KafkaInputs.colliding;
+import static io.corduroy.scale.isolation.KafkaInputs.input;
+import static io.corduroy.scale.isolation.KafkaInputs.list;
+import static io.corduroy.scale.isolation.KafkaPeer.CLOSED;
+import static io.corduroy.scale.isolation.Target.size;
+
+import io.corduroy.kafka.api.KeyedLists;
+import io.corduroy.scale.isolation.KafkaPeer.Request;
+import io.corduroy.scale.isolation.Peer.Crowd;
+import java.util.List;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+
+/** The Kafka APIs that describe and administer topics. */
+final class KafkaTopicInputs {
+    private static final byte TOPIC = ConfigResource.Type.TOPIC.id();
+    private static final int TOPICS = size(200, MAX_KEYED_ENTRIES);
+
+    private KafkaTopicInputs() {}
+
+    static List<CostlyInput> all() {
+        return List.of(
+                input("Metadata", "the most names, which collide", KafkaTopicInputs::names),
+                input("DescribeConfigs", "the most resources", KafkaTopicInputs::describe),
+                input("AlterConfigs IncrementalAlterConfigs", "the most resources", KafkaTopicInputs::alter),
+                input(
+                                "CreateTopics CreatePartitions Metadata DeleteTopics",
+                                "the most topics",
+                                KafkaTopicInputs::topics)
+                        .spoilingServer());
+    }
+
+    private static String names(Target target) throws Exception {
+        List<MetadataRequestTopic> topics =
+                list(size(2_000, MAX_ENTRIES), i -> new MetadataRequestTopic().setName(colliding(i)));
+        return ask(
+                        target,
+                        new MetadataRequestData()
+                                .setAllowAutoTopicCreation(false)
+                                .setTopics(topics),
+                        9)
+                .is("UNKNOWN_TOPIC_OR_PARTITION")
+                .toString();
+    }
+
+    private static String describe(Target target) throws Exception {
+        DescribeConfigsResource resource = new DescribeConfigsResource()
+                .setResourceType(TOPIC)
+                .setResourceName(KafkaInputs.create(target, "described", 1));
+        ask(target, new DescribeConfigsRequestData().setResources(list(MAX_ENTRIES, i -> resource)), 2)
+                .is("INVALID_REQUEST");
+        return ask(target, new DescribeConfigsRequestData().setResources(list(size(500, 10_000), i -> resource)), 2)
+                .is("NONE")
+                .toString();
+    }
+
+    private static String alter(Target target) throws Exception {
+        String topic = KafkaInputs.create(target, "altered", 1);
+        AlterConfigsRequestData replace = new AlterConfigsRequestData();
+        IncrementalAlterConfigsRequestData change = new IncrementalAlterConfigsRequestData();
+        KeyedLists.fill(
+                replace.resources(),
+                list(
+                        TOPICS,
+                        i -> new AlterConfigsRequestData.AlterConfigsResource()
+                                .setResourceType(TOPIC)
+                                .setResourceName(topic)),
+                each -> topic,
+                (each, name) -> each.setResourceName(name));
+        KeyedLists.fill(
+                change.resources(),
+                list(TOPICS, i -> changes()),
+                each -> topic,
+                (each, name) -> each.setResourceName(name));
+        return Tally.sum(List.of(ask(target, replace, 2), ask(target, change, 1)))
+                .is("NONE")
+                .toString();
+    }
+
+    private static IncrementalAlterConfigsRequestData.AlterConfigsResource changes() {
+        var resource = new IncrementalAlterConfigsRequestData.AlterConfigsResource().setResourceType(TOPIC);
+        resource.configs()
+                .addAll(list(
+                        6,
+                        i -> new IncrementalAlterConfigsRequestData.AlterableConfig()
+                                .setName("retention.ms")
+                                .setValue("60000")));
+        return resource;
+    }
+
+    private static String topics(Target target) throws Exception {
+        CreateTopicsRequestData create = new CreateTopicsRequestData();
+        CreatePartitionsRequestData widen = new CreatePartitionsRequestData();
+        KeyedLists.fill(
+                create.topics(),
+                list(
+                        TOPICS,
+                        i -> new CreatableTopic()
+                                .setName(colliding(i))
+                                .setNumPartitions(1)
+                                .setReplicationFactor((short) -1)),
+                CreatableTopic::name,
+                CreatableTopic::setName);
+        KeyedLists.fill(
+                widen.topics(),
+                list(
+                        TOPICS,
+                        i -> new CreatePartitionsTopic()
+                                .setName(colliding(i))
+                                .setCount(size(2, 64))
+                                .setAssignments(null)),
+                CreatePartitionsTopic::name,
+                CreatePartitionsTopic::setName);
+        Tally created = ask(target, create, 5).isAmong("NONE", "POLICY_VIOLATION");
+        Tally widened = ask(target, widen, 2).isAmong("NONE", "POLICY_VIOLATION", "UNKNOWN_TOPIC_OR_PARTITION");
+        Request all = Request.of(new MetadataRequestData().setTopics(null), 9);
+        try (Crowd<KafkaPeer> crowd = KafkaInputs.crowd(target, size(4, 50))) {
+            Tally.sum(crowd.each(peer -> peer.ask(all))).isAmong("NONE", CLOSED);
+        }
+        ask(target, new DeleteTopicsRequestData().setTopicNames(list(TOPICS, KafkaInputs::colliding)), 5)
+                .isAmong("NONE", "UNKNOWN_TOPIC_OR_PARTITION");
+        return created + " " + widened;
+    }
+}
