@@ -150,6 +150,14 @@ class ReferenceTest {
             {"Prepared transactions per partition", "broker.transaction.Transactions.PREPARED_AT_MOST"},
             {"Heuristic outcomes per partition", "broker.transaction.XABranches.HEURISTIC_AT_MOST"},
             {"Duplicate IDs per partition", "broker.state.DuplicateWindow.MOST_OF_ALL"},
+            {"Participants of a transaction", "protocol.codec.Limits.PARTITIONS"},
+            {
+                "Administrative, group and XA recovery requests in progress per connection",
+                "server.link.RequestWindow.MAX_REQUESTS"
+            },
+            {"List entries in a Kafka request", "kafka.wire.RequestReader.MAX_ENTRIES"},
+            {"Topics in a Kafka request to produce, create or alter", "kafka.wire.RequestReader.MAX_MASKED_ENTRIES"},
+            {"Bytes in a Kafka request besides its records", "kafka.wire.RequestReader.MAX_COPIED_BYTES"},
             {"Characters in a user name", "server.login.Users.MAX_NAME"},
             {"Pending authentications per node", "server.login.FileAuthenticator.MAX_WAITING"},
             {"Pending authentications per client host", "server.login.FileAuthenticator.MAX_WAITING_OF_HOST"},
