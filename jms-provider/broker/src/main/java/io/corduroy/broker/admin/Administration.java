@@ -47,6 +47,7 @@ public final class Administration {
             AdminVerb.TOPIC_STAT,
             AdminVerb.SUBSCRIPTION_STAT,
             AdminVerb.STREAM_OFFSETS,
+            AdminVerb.STREAM_LAG,
             AdminVerb.MESSAGE_PURGE,
             AdminVerb.MESSAGE_MOVE,
             AdminVerb.MESSAGE_RETRY,
@@ -200,8 +201,9 @@ public final class Administration {
             case QUEUE_LIST, TOPIC_LIST -> listings.add(user, asked, destinations.list(asked));
             case QUEUE_STAT, TOPIC_STAT -> destinations.statDestination(asked);
             case TOPIC_LAYOUT -> asked.answer(layouts.rows(asked.request().text(AdminArgument.NAME)));
-            case STREAM_OFFSETS, STREAM_LAG ->
-                streams.respond(asked, destinations.destination(asked, AdminArgument.NAME));
+            case STREAM_LAG ->
+                listings.add(user, asked, streams.lags(destinations.destination(asked, AdminArgument.NAME)));
+            case STREAM_OFFSETS -> streams.respond(asked, destinations.destination(asked, AdminArgument.NAME));
             case SUBSCRIPTION_LIST -> listings.add(user, asked, subscriptions.list(asked));
             case SUBSCRIPTION_CREATE -> subscriptions.createSubscription(asked);
             case SUBSCRIPTION_DELETE -> subscriptions.deleteSubscription(asked);

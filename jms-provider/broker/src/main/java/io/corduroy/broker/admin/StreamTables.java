@@ -11,9 +11,12 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.protocol.stream.Streams;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The offsets of a stream partition, and the lag of its subscriptions. */
 final class StreamTables {
@@ -27,19 +30,47 @@ final class StreamTables {
         this.reads = reads;
     }
 
-    /** Responds to {@link AdminVerb#STREAM_OFFSETS} or {@link AdminVerb#STREAM_LAG}. */
-    void respond(Asked asked, Destination stream) throws InvalidArgumentException {
-        AdminRequest request = asked.request();
+    /** The rows of {@link AdminVerb#STREAM_LAG}, oldest subscription first. */
+    Listing.Source<Subscription> lags(Destination stream) throws InvalidArgumentException {
+        requireStream(stream);
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(Consumer<Subscription> action) {
+                stream.subscriptions().stream().filter(Subscription::isDurable).forEach(action);
+            }
+
+            @Override
+            public String name(Subscription item) {
+                return item.spec().name();
+            }
+
+            @Override
+            public Comparator<Subscription> order() {
+                return Comparator.comparingInt(Subscription::id);
+            }
+
+            @Override
+            public Object identity(Subscription item) {
+                return item;
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Subscription item) {
+                return item.isDeleted() ? Optional.empty() : Optional.of(lag(item));
+            }
+        };
+    }
+
+    private static void requireStream(Destination stream) throws InvalidArgumentException {
         if (!stream.settings().stream()) {
             throw new InvalidArgumentException(StreamReads.notAStream(stream));
         }
-        if (request.verb() == AdminVerb.STREAM_LAG) {
-            asked.answer(stream.subscriptions().stream()
-                    .filter(Subscription::isDurable)
-                    .map(this::lag)
-                    .toList());
-            return;
-        }
+    }
+
+    /** Responds to {@link AdminVerb#STREAM_OFFSETS}. */
+    void respond(Asked asked, Destination stream) throws InvalidArgumentException {
+        requireStream(stream);
+        AdminRequest request = asked.request();
         StreamStart at = StreamStart.parse(request.text(AdminArgument.AT).orElse("latest"));
         reads.search(stream, at.isOffset() ? Streams.LATEST : at.value(), (found, timestampMs) -> {
             Map<AdminColumn, String> cells = cells(stream);
