@@ -280,9 +280,11 @@ final class VerbInputs implements Catalogue {
                     .isPositive();
             assertThat(calls.flood(2, MESSAGE_RETRY, "name", "scanned", "selector", selector))
                     .isPositive();
-            assertThat(calls.flood(
-                            2, QUEUE_FORK, "name", "scanned", "new", "fork" + selector.length(), "selector", selector))
-                    .isPositive();
+            calls.must(QUEUE_FORK, "name", "scanned", "new", "fork" + selector.length(), "selector", selector);
+            String fork = AdminCalls.json(
+                    arguments("name", "scanned", "new", "posted" + selector.length(), "selector", selector));
+            assertThat(calls.post(AdminCalls.path(QUEUE_FORK), fork).statusCode())
+                    .isEqualTo(200);
         }
         calls.flood(Target.size(16, 128), MESSAGE_PURGE, "name", "scanned", "selector", "a+".repeat(32_000) + "a = 1");
         assertThat(calls.flood(CALLERS, MESSAGE_TRACE, "id", id)).isPositive();
