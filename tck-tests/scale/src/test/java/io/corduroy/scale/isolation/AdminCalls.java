@@ -84,6 +84,13 @@ final class AdminCalls implements AutoCloseable {
         return rows;
     }
 
+    /** Makes a call as a frame and then over HTTP; both must succeed. */
+    void mustBothWays(AdminVerb verb, String... namesAndValues) throws JMSException, IOException, InterruptedException {
+        must(verb, namesAndValues);
+        assertThat(post(path(verb), json(arguments(namesAndValues))).statusCode())
+                .isEqualTo(200);
+    }
+
     /** Returns whether the call was answered. */
     boolean tries(AdminVerb verb, Map<String, String> arguments) {
         try {

@@ -292,22 +292,19 @@ final class VerbInputs implements Catalogue {
         assertThat(calls.flood(CALLERS, QUEUE_DIAGNOSE, "name", "scanned")).isPositive();
         assertThat(calls.must(MESSAGE_PURGE, "name", "scanned").get(0)).containsEntry("affected", "2");
         for (String selector : selectors) {
-            assertThat(calls.flood(2, QUEUE_REWIND, "name", "scanned", "to", "earliest", "selector", selector))
-                    .isPositive();
-            assertThat(calls.flood(
-                            2,
-                            SUBSCRIPTION_REWIND,
-                            "topic",
-                            "fan-out",
-                            "subscription",
-                            "s2",
-                            "shared",
-                            "true",
-                            "to",
-                            "earliest",
-                            "selector",
-                            selector))
-                    .isPositive();
+            calls.mustBothWays(QUEUE_REWIND, "name", "scanned", "to", "earliest", "selector", selector);
+            calls.mustBothWays(
+                    SUBSCRIPTION_REWIND,
+                    "topic",
+                    "fan-out",
+                    "subscription",
+                    "s2",
+                    "shared",
+                    "true",
+                    "to",
+                    "earliest",
+                    "selector",
+                    selector);
         }
         calls.must(TOPIC_DELETE, "name", "fan-out", "force", "true");
         calls.flood(2, QUEUE_DELETE, "name", "scanned", "force", "true");
