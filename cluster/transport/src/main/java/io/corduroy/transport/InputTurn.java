@@ -14,13 +14,17 @@ final class InputTurn {
 
     private final Loop loop;
     private boolean running;
-    private final Runnable end = () -> running = false;
+    private final Runnable end = this::end;
     private long number;
     private long startNs;
     private long bytes;
 
     InputTurn(Loop loop) {
         this.loop = loop;
+    }
+
+    private void end() {
+        running = false;
     }
 
     /** One link's part of each turn. */

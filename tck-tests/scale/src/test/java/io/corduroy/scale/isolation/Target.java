@@ -4,6 +4,7 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.harness.BrokerProcess;
 import io.corduroy.transport.LocalPorts;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -48,15 +49,16 @@ final class Target implements AutoCloseable {
     }
 
     InetSocketAddress clientAddress() {
-        return new InetSocketAddress(HOST, URI.create(url()).getPort());
+        return new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), URI.create(url()).getPort());
     }
 
     InetSocketAddress kafkaAddress() {
-        return new InetSocketAddress(HOST, kafkaPort);
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), kafkaPort);
     }
 
     InetSocketAddress httpAddress() {
-        return new InetSocketAddress(HOST, httpPort);
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), httpPort);
     }
 
     /** The URI of a path such as {@code /metrics}. */
