@@ -2,6 +2,7 @@ package io.corduroy.kafka.group;
 
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.Brokers;
+import io.corduroy.kafka.api.Turnstile;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
@@ -18,9 +19,16 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The APIs of consumer groups, with their versions. */
 public final class GroupApis {
+    /** A short request for all offsets or groups can take several MiB until it is answered. */
+    private static final long HEAP_BYTES_PER_READER = 32 << 20;
+
+    private static final int MIN_READERS = 2;
+
     private GroupApis() {}
 
     public static void register(Apis apis, Brokers brokers) {
+        Turnstile readers =
+                new Turnstile((int) Math.max(MIN_READERS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_READER));
         apis.add(
                 ApiKeys.FIND_COORDINATOR,
                 0,
@@ -32,10 +40,15 @@ public final class GroupApis {
         apis.add(ApiKeys.HEARTBEAT, 0, 3, HeartbeatRequestData.class, MembershipApis::heartbeat);
         apis.add(ApiKeys.LEAVE_GROUP, 0, 3, LeaveGroupRequestData.class, MembershipApis::leave);
         apis.add(ApiKeys.OFFSET_COMMIT, 2, 7, OffsetCommitRequestData.class, OffsetApis::commit);
-        apis.add(ApiKeys.OFFSET_FETCH, 1, 7, OffsetFetchRequestData.class, OffsetApis::fetch);
+        apis.add(ApiKeys.OFFSET_FETCH, 1, 7, OffsetFetchRequestData.class, readers.before(OffsetApis::fetch));
         apis.add(ApiKeys.OFFSET_DELETE, 0, 0, OffsetDeleteRequestData.class, OffsetApis::delete);
-        apis.add(ApiKeys.DESCRIBE_GROUPS, 0, 6, DescribeGroupsRequestData.class, GroupAdminApis::describe);
-        apis.add(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, GroupAdminApis::list);
+        apis.add(
+                ApiKeys.DESCRIBE_GROUPS,
+                0,
+                6,
+                DescribeGroupsRequestData.class,
+                readers.before(GroupAdminApis::describe));
+        apis.add(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, readers.before(GroupAdminApis::list));
         apis.add(ApiKeys.DELETE_GROUPS, 0, 2, DeleteGroupsRequestData.class, GroupAdminApis::delete);
     }
 }

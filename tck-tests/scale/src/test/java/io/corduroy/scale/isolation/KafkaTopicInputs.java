@@ -31,6 +31,9 @@ final class KafkaTopicInputs {
     private static final byte TOPIC = ConfigResource.Type.TOPIC.id();
     private static final int TOPICS = size(200, MAX_KEYED_ENTRIES);
 
+    /** Each takes several writes in a row. Widening so many reaches the limit for destinations. */
+    private static final int CHANGED = 100;
+
     private KafkaTopicInputs() {}
 
     static List<CostlyInput> all() {
@@ -71,7 +74,7 @@ final class KafkaTopicInputs {
 
     private static String alter(Target target) throws Exception {
         String topic = KafkaInputs.create(target, "altered", 1);
-        AlterConfigsRequestData replace = new AlterConfigsRequestData();
+        AlterConfigsRequestData replace = new AlterConfigsRequestData().setValidateOnly(true);
         IncrementalAlterConfigsRequestData change = new IncrementalAlterConfigsRequestData();
         KeyedLists.fill(
                 replace.resources(),
@@ -119,7 +122,7 @@ final class KafkaTopicInputs {
         KeyedLists.fill(
                 widen.topics(),
                 list(
-                        TOPICS,
+                        Math.min(TOPICS, CHANGED),
                         i -> new CreatePartitionsTopic()
                                 .setName(colliding(i))
                                 .setCount(size(2, 64))
@@ -132,7 +135,11 @@ final class KafkaTopicInputs {
         try (Crowd<KafkaPeer> crowd = KafkaInputs.crowd(target, size(4, 50))) {
             Tally.sum(crowd.each(peer -> peer.ask(all))).isAmong("NONE", CLOSED);
         }
-        ask(target, new DeleteTopicsRequestData().setTopicNames(list(TOPICS, KafkaInputs::colliding)), 5)
+        ask(
+                        target,
+                        new DeleteTopicsRequestData()
+                                .setTopicNames(list(TOPICS, i -> colliding(i < CHANGED ? i : TOPICS + i))),
+                        5)
                 .isAmong("NONE", "UNKNOWN_TOPIC_OR_PARTITION");
         return created + " " + widened;
     }
