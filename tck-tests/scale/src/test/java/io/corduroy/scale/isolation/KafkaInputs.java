@@ -255,8 +255,9 @@ final class KafkaInputs implements Catalogue {
     private static String mostTopics(Target target) throws Exception {
         ask(target, produceToTopics(MAX_KEYED_ENTRIES + 1), 8).is(CLOSED);
         ask(target, produceToTopics(MAX_KEYED_ENTRIES).setAcks((short) 2), 8).is(CLOSED);
+        // Look-ups beyond the budget for administrative requests get the retriable error.
         return ask(target, produceToTopics(MAX_KEYED_ENTRIES), 8)
-                .is("UNKNOWN_TOPIC_OR_PARTITION")
+                .isAmong("UNKNOWN_TOPIC_OR_PARTITION", "KAFKA_STORAGE_ERROR")
                 .toString();
     }
 
