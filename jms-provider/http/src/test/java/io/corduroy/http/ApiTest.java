@@ -156,6 +156,15 @@ class ApiTest {
     }
 
     @Test
+    void aBlockingQueueRejectsASendInsteadOfHoldingAWorker() {
+        node.ok("queue/create", "name", "blocking", "max-messages", 1, "overflow", "block");
+        node.ok("message/send", "name", "blocking");
+
+        assertThat(node.post("message/send", "name", "blocking").field("code")).isEqualTo("RESOURCE_EXHAUSTED");
+        assertThat(node.ok("queue/stat", "name", "blocking").column("messages")).containsExactly("1");
+    }
+
+    @Test
     void pagesShowEveryMessageOfAPartitionedQueueOnce() {
         node.ok("queue/create", "name", "spread", "partitions", 3);
         List<String> sent = IntStream.range(0, 250).mapToObj(String::valueOf).toList();

@@ -152,7 +152,7 @@ final class LikePattern {
         int limit = search.at + (int) Math.min(characters, end - search.at);
         while (search.segment < lastGap) {
             int gap = gapFrom(search.segment);
-            boolean found = masks != null && isMasked(search.segment, gap)
+            boolean found = (masks != null && isMasked(search.segment, gap))
                     ? findMasked(masks, text, search, gap, limit)
                     : findLiteral(text, search, gap, limit);
             if (!found) {
