@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,8 +44,11 @@ final class PublicApiTest {
                         .getAccessModifier()
                         .getOldModifier()
                         .equals(Optional.of(AccessModifier.PACKAGE_PROTECTED))));
-        List<JApiClass> broken = classes.stream()
-                .filter(each -> each.getOldClass().isPresent())
+        List<JApiClass> reachable = reachableOf(classes);
+        assertThat(reachable)
+                .extracting(JApiClass::getFullyQualifiedName)
+                .contains("io.corduroy.protocol.frame.ClientFrame$Hello", "io.corduroy.selector.Selector");
+        List<JApiClass> broken = reachable.stream()
                 .filter(each -> promised.contains(each.getFullyQualifiedName()))
                 .filter(each -> !each.isBinaryCompatible() || !each.isSourceCompatible())
                 .toList();
@@ -51,6 +56,24 @@ final class PublicApiTest {
                 .extracting(JApiClass::getFullyQualifiedName)
                 .as(() -> new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate())
                 .isEmpty();
+    }
+
+    /** The released types that a program can name. Members of a package-private interface are public only in the class file. */
+    private static List<JApiClass> reachableOf(List<JApiClass> classes) {
+        List<JApiClass> released =
+                classes.stream().filter(each -> each.getOldClass().isPresent()).toList();
+        Set<String> visible = released.stream()
+                .filter(each -> !each.getAccessModifier()
+                        .getOldModifier()
+                        .equals(Optional.of(AccessModifier.PACKAGE_PROTECTED)))
+                .map(JApiClass::getFullyQualifiedName)
+                .collect(Collectors.toSet());
+        return released.stream()
+                .filter(each -> {
+                    String name = each.getFullyQualifiedName();
+                    return !name.contains("$") || visible.contains(name.substring(0, name.indexOf('$')));
+                })
+                .toList();
     }
 
     @Test

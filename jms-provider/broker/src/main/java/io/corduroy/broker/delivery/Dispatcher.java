@@ -100,6 +100,16 @@ public final class Dispatcher {
         return large.bodyBytes();
     }
 
+    /** Lets a consumer look at what a queue has for its consumers, in the order of delivery. */
+    public void browse(Subscription subscription, Consumer consumer) {
+        browse(subscription, consumer, new DeliveryOrder(subscription.destination(), subscription));
+    }
+
+    /** Lets a consumer look at everything that a destination has, in the order of delivery. */
+    public void browse(Destination destination, Consumer consumer) {
+        browse(destination, consumer, new DeliveryOrder(destination, null));
+    }
+
     /** Lets a consumer look at what a queue has for its consumers. */
     public void browse(Subscription subscription, Consumer consumer, BrowseOrder order) {
         consumer.browse(new Browser(this, subscription.destination(), subscription, consumer, order));
