@@ -42,8 +42,6 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
     private final Outcome outcome;
     private final long[] next = new long[LaneRange.LANES];
     private final long[] ends = new long[LaneRange.LANES];
-    private final MessageRecord message = new MessageRecord();
-    private final SelectorView view = new SelectorView();
     private final SelectorProgress evaluation = new SelectorProgress();
     private @Nullable Predicate<Origin> origins;
     private @Nullable BiConsumer<long[], Long> counted;
@@ -173,17 +171,18 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
             throw new IllegalStateException("lane " + lane + " no longer exists");
         }
         long sequence = next[lane];
-        boolean filters = selector != null || origins != null;
-        if (filters) {
+        Verdict verdict = Verdict.MATCH;
+        if (selector != null || origins != null) {
             long position = progress.lane().positionOf(sequence);
             RecordBatch batch = port.cached(lane, position);
             if (batch == null) {
                 dispatcher.awaitRead(this, lane, position);
                 return false;
             }
+            MessageRecord message = new MessageRecord();
             message.read(batch.record(progress.lane().recordIndexOf(sequence)), batch.baseTimestampMs());
+            verdict = test(lane, progress, sequence, message);
         }
-        Verdict verdict = filters ? test(lane, progress, sequence) : Verdict.MATCH;
         next[lane] = verdict == Verdict.UNDECIDED ? sequence : sequence + 1;
         if (verdict == Verdict.MATCH) {
             if (counted != null) {
@@ -203,20 +202,20 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
         return true;
     }
 
-    private Verdict test(int lane, LaneProgress progress, long sequence) {
+    private Verdict test(int lane, LaneProgress progress, long sequence, MessageRecord message) {
         Origin origin = port.origin(subscription.destination(), progress.lane(), sequence, message);
-        view.of(message, port.logId()).movedFrom(origin);
+        SelectorView view = new SelectorView().of(message, port.logId()).movedFrom(origin);
         Verdict verdict = evaluation.test(selector, lane, sequence, view, chores.budget);
         if (verdict != Verdict.MATCH || origins == null) {
             return verdict;
         }
         chores.budget.charge(view.headerBytes());
-        return origins.test(origin.isElsewhere() ? origin : statedOrigin()) ? Verdict.MATCH : Verdict.NO_MATCH;
+        return origins.test(origin.isElsewhere() ? origin : statedOrigin(message)) ? Verdict.MATCH : Verdict.NO_MATCH;
     }
 
     /** A dead letter that was migrated or imported has not moved here, and names its origin in a property. */
-    private Origin statedOrigin() {
-        return view.of(message, port.logId()).value(Origin.DESTINATION_PROPERTY) instanceof String stated
+    private Origin statedOrigin(MessageRecord message) {
+        return new SelectorView().of(message, port.logId()).value(Origin.DESTINATION_PROPERTY) instanceof String stated
                         && STATED_ORIGIN.matcher(stated).matches()
                         && !stated.equals(
                                 Origin.textOf(subscription.destination().name()))

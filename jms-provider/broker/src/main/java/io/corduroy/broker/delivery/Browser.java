@@ -25,8 +25,8 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
 
     private final Consumer consumer;
     private final BrowseOrder order;
-    private final MessageRecord message = new MessageRecord();
-    private final SelectorView view = new SelectorView();
+    private final MessageRecord message;
+    private final SelectorView view;
     private boolean ended;
     private boolean queued;
     private boolean reading;
@@ -38,6 +38,8 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
             Consumer consumer,
             BrowseOrder order) {
         this.dispatcher = dispatcher;
+        this.message = dispatcher.message;
+        this.view = dispatcher.view;
         this.destination = destination;
         this.subscription = subscription;
         this.consumer = consumer;

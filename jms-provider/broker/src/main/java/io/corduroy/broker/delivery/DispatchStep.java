@@ -45,8 +45,8 @@ final class DispatchStep {
     private final Suspects suspects;
     private final DispatchTimers timers;
     private final DispatchMarks marks;
-    private final MessageRecord message = new MessageRecord();
-    private final SelectorView view = new SelectorView();
+    private final MessageRecord message;
+    private final SelectorView view;
 
     final Scan scan;
     final SelectorIndex index;
@@ -72,6 +72,8 @@ final class DispatchStep {
             Suspects suspects,
             DispatchTimers timers) {
         this.dispatcher = dispatcher;
+        this.message = dispatcher.message;
+        this.view = dispatcher.view;
         this.delivery = delivery;
         this.subscription = delivery.subscription();
         this.holdings = holdings;

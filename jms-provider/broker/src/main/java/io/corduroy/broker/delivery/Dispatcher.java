@@ -4,6 +4,7 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.LargeMessage;
 import io.corduroy.broker.state.SelectorBudget;
+import io.corduroy.broker.state.SelectorView;
 import io.corduroy.broker.state.Subscription;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -24,6 +25,13 @@ public final class Dispatcher {
     final GroupOwners groupOwners;
     final SelectorIndex.Budget indexBudget;
     final SelectorBudget selectorBudget = new SelectorBudget();
+
+    /** Shared by all turns: it refers to a whole log batch, which an idle subscription or browser must not keep. */
+    final MessageRecord message = new MessageRecord();
+
+    /** Shared like {@link #message}. */
+    final SelectorView view = new SelectorView();
+
     private final ArrayDeque<Turn> ready = new ArrayDeque<>();
 
     /** Turns that spent the selector budget. One of them runs per round, so that they do not delay the others. */

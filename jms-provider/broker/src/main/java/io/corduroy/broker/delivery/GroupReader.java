@@ -14,7 +14,6 @@ final class GroupReader implements Dispatcher.ReadWaiter {
     private final Subscription subscription;
     private final HandedOut handedOut;
     private final Learner learner;
-    private final MessageRecord message = new MessageRecord();
     /** Those to look at, from {@link #next} on. */
     private long[] keys = {};
 
@@ -71,6 +70,7 @@ final class GroupReader implements Dispatcher.ReadWaiter {
             dispatcher.awaitRead(this, lane, position);
             return false;
         }
+        MessageRecord message = new MessageRecord();
         message.read(batch.record(progress.lane().recordIndexOf(sequence)), batch.baseTimestampMs());
         learner.onGroup(key, Groups.of(message.groupId()), Groups.isClosedBy(message));
         return true;

@@ -27,7 +27,6 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
     private final Dispatcher dispatcher;
     private final Consumer.ConsumerLink link;
     private final ArrayDeque<Asked> asked = new ArrayDeque<>();
-    private final PieceRecord piece = new PieceRecord();
     private boolean queued;
     private boolean reading;
 
@@ -109,6 +108,7 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
             readAhead();
             return false;
         }
+        PieceRecord piece = new PieceRecord();
         piece.read(batch.record(message.recordIndexOf(command.piece())));
         link.send(new ServerFrame.Piece(dispatcher.port.partition(), command.requestId(), piece.bytes()));
         return true;

@@ -30,7 +30,6 @@ final class MessageSearch {
 
     private final LogWork work;
     private final MessageIdentity id;
-    private final MessageRecord message = new MessageRecord();
     private final ArrayDeque<LaneEntry> cursors = new ArrayDeque<>();
     private final ArrayDeque<Destination> destinations = new ArrayDeque<>();
 
@@ -104,6 +103,7 @@ final class MessageSearch {
         if (record.get(record.position()) != RecordType.MESSAGE) {
             return;
         }
+        MessageRecord message = new MessageRecord();
         message.read(record.slice(), storedMs);
         if (message.identity(work.state.logId()).equals(id)) {
             // Only the head is kept, so that the batch can leave the memory.

@@ -31,8 +31,6 @@ final class Selection {
     private final Subscription subscription;
     private final ReplayKind kind;
     private final List<Selector> selectors = new ArrayList<>();
-    private final MessageRecord message = new MessageRecord();
-    private final SelectorView view = new SelectorView();
     private final SelectorProgress evaluation = new SelectorProgress();
     private final SelectorBudget budget = new SelectorBudget();
     private long expiredCount;
@@ -122,9 +120,11 @@ final class Selection {
         }
 
         private Verdict test(Lane lane, RecordBatch batch) {
+            MessageRecord message = new MessageRecord();
             message.read(batch.record(lane.recordIndexOf(next)), batch.baseTimestampMs());
             Origin origin = work.port.origin(subscription.destination(), lane, next, message);
-            view.of(message, work.state.logId()).movedFrom(origin);
+            SelectorView view =
+                    new SelectorView().of(message, work.state.logId()).movedFrom(origin);
             Verdict verdict = Verdict.MATCH;
             for (int i = 0; i < selectors.size() && verdict == Verdict.MATCH; i++) {
                 verdict = evaluation.test(selectors.get(i), number, next, view, budget);

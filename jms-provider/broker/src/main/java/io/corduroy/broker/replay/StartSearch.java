@@ -35,7 +35,6 @@ final class StartSearch {
     private final LogWork work;
     private final Destination destination;
     private final BiConsumer<ErrorCode, String> failure;
-    private final MessageRecord message = new MessageRecord();
     private final ArrayDeque<Integer> unresolved = new ArrayDeque<>();
 
     StartSearch(LogWork work, Destination destination, BiConsumer<ErrorCode, String> failure) {
@@ -190,6 +189,7 @@ final class StartSearch {
             }
             ByteBuffer record = batch.record(lane.recordIndexOf(sequence));
             long storedMs = batch.baseTimestampMs() + RelocatedRecord.skipHead(record);
+            MessageRecord message = new MessageRecord();
             message.read(record, storedMs);
             if (storedMs > timeMs || message.deliveryTimeMs() >= timeMs) {
                 unresolved.remove();
