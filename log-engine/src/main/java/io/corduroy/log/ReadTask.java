@@ -3,6 +3,7 @@ package io.corduroy.log;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * A read of neighbouring batches from one segment. Immutable; run it on a reader thread and hand what comes of it to {@link PartitionLog#onRead} or
@@ -66,12 +67,22 @@ public final class ReadTask {
      * @throws CorruptLogException if the batch at the position is damaged
      */
     public Result run() throws IOException {
+        return run(bytes -> {});
+    }
+
+    /**
+     * As {@link #run()}, for a caller that limits the heap of concurrent reads.
+     *
+     * @param reserve is told how much more heap the read is about to allocate, and may block
+     */
+    public Result run(LongConsumer reserve) throws IOException {
         long limit = Math.min(endPosition, position + Math.max(readAheadBytes, 1));
         int window = (int) Math.min(Math.max(readAheadBytes, ONE_BATCH_BYTES), endPosition - position);
         // The last batch goes on behind the limit, and what follows it is not needed: most of it will be read with the
         // next.
         SegmentScanner scanner =
                 new SegmentScanner(file.open(), base, endPosition - base, window, position + window - base);
+        scanner.beforeAllocating(bytes -> reserve.accept(2 * bytes)); // a window, and the batches copied from it
         List<RecordBatch> batches = new ArrayList<>();
         long next = position;
         long epoch = 0;

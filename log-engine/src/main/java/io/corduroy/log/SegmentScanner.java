@@ -4,6 +4,7 @@ import io.corduroy.log.storage.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /** Reads batches of one segment file through a window, trusting nothing it finds. */
 final class SegmentScanner {
@@ -13,6 +14,7 @@ final class SegmentScanner {
     private final int windowBytes;
     private final long aheadEnd;
 
+    private LongConsumer beforeAllocating = bytes -> {};
     private byte[] window = new byte[0];
     private long windowStart;
     private int windowLength;
@@ -34,6 +36,11 @@ final class SegmentScanner {
         this.base = base;
         this.fileBytes = fileBytes;
         this.windowBytes = windowBytes;
+    }
+
+    /** Sets a listener for the size of each new window. */
+    void beforeAllocating(LongConsumer listener) {
+        beforeAllocating = listener;
     }
 
     /**
@@ -58,7 +65,18 @@ final class SegmentScanner {
             throw new BadBatch("a batch of epoch " + epoch, "epoch " + leastEpoch + " or later");
         }
         int[] offsets = BatchFormat.recordOffsets(window, at, length);
-        return new RecordBatch(Arrays.copyOfRange(window, at, at + length), length, offsets);
+        return new RecordBatch(take(at, length), length, offsets);
+    }
+
+    /** A batch that fills the window takes its array, which saves a copy of every large batch. */
+    private byte[] take(int at, int length) {
+        if (length < window.length) {
+            return Arrays.copyOfRange(window, at, at + length);
+        }
+        byte[] whole = window;
+        window = new byte[0];
+        windowLength = 0;
+        return whole;
     }
 
     /** The next position, from one on, at which a header or an {@link EndMark} claims to be of that very position; -1 if there is none. Looks at every byte. */
@@ -102,6 +120,7 @@ final class SegmentScanner {
             long ahead = Math.min(windowBytes, aheadEnd - offset);
             int wanted = (int) Math.min(Math.max(length, ahead), fileBytes - offset);
             if (window.length < wanted) {
+                beforeAllocating.accept(wanted);
                 window = new byte[wanted];
             }
             windowStart = offset;

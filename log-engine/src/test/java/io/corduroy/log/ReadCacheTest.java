@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.corduroy.log.sim.SimulatedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What a read leaves in memory. */
@@ -37,6 +38,19 @@ class ReadCacheTest {
         log.onRead(log.read(0, 32 << 10).run());
 
         assertThat(log.cached(0)).isNotNull();
+    }
+
+    @Test
+    void aReadReservesTheMemoryOfABatchBeyondItsReadAhead() throws IOException {
+        PartitionLog log = Driver.open(new SimulatedDisk(1).storage(), LogConfig.durable());
+        String large = "x".repeat(900_000);
+        Driver.store(log, large);
+        AtomicLong reserved = new AtomicLong();
+
+        ReadTask.Result result = log.read(0, 1).run(reserved::addAndGet);
+
+        assertThat(Driver.texts(result.batches().get(0))).containsExactly(large);
+        assertThat(reserved.get()).isBetween(900_000L, 2_000_000L);
     }
 
     @Test

@@ -97,12 +97,22 @@ final class EngineDisk {
 
     void read(LogName name, ReadTask task) {
         PartitionEngine asking = turns.asking();
-        threads.read().submit(() -> turns.soon(asking, outcome(name, task)));
+        threads.read().submit(() -> {
+            ReadMemory.Lease lease = threads.readMemory().lease();
+            Step outcome = outcome(name, task, lease);
+            turns.soon(() -> {
+                try {
+                    turns.now(asking, outcome);
+                } finally {
+                    lease.release();
+                }
+            });
+        });
     }
 
-    private static Step outcome(LogName name, ReadTask task) {
+    private static Step outcome(LogName name, ReadTask task, ReadMemory.Lease lease) {
         try {
-            ReadTask.Result result = task.run();
+            ReadTask.Result result = task.run(lease::reserve);
             return running -> running.onRead(name, result);
         } catch (IOException e) {
             return running -> running.onReadFailed(name, task, e);
