@@ -21,7 +21,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * One Fetch request. It reads its partitions a few at a time, which bounds the memory in use. If all are at their end and
- * the response is below the client's minimum, it waits on each and reads those again that get records.
+ * the response is below the client's minimum, it waits on each and reads those again that get records. While
+ * the memory for responses is full, it waits likewise for room.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // failures of the callbacks complete the response
 final class FetchOperation {
@@ -36,29 +37,35 @@ final class FetchOperation {
 
     private static final int MAX_HALVINGS = 3;
 
+    private static final int ROOM_CHECK_MS = 10;
+
     private final ConnectionState connection;
     private final Loop loop;
     private final int minBytes;
-    private final int maxBytes;
+    private final ResponseMemory memory;
+    private final ResponseMemory.Account records;
     private final long deadlineNs;
     private final FetchResponseData response = new FetchResponseData();
     private final CompletableFuture<FetchResponseData> done = new CompletableFuture<>();
     private final List<PartitionFetch> partitions = new ArrayList<>();
     private final ArrayDeque<PartitionFetch> toRead = new ArrayDeque<>();
     private final ArrayDeque<PartitionFetch> toAwait = new ArrayDeque<>();
+    private final List<PartitionFetch> withoutRoom = new ArrayList<>();
     private CompletableFuture<?> lastRead = Futures.done();
     private int reading;
-    private int sizeBytes;
     private int heldBytes;
     private boolean mayWait;
+    private boolean awaitsRoom;
 
-    FetchOperation(Call call, ReadAhead ahead, FetchRequestData request) {
+    FetchOperation(Call call, ReadAhead ahead, ResponseMemory memory, FetchRequestData request) {
         if (request.sessionEpoch() > 0) {
             throw Errors.FETCH_SESSION_ID_NOT_FOUND.exception();
         }
         connection = call.connection();
         loop = call.session().loop();
-        maxBytes = Math.max(1, request.maxBytes());
+        int maxBytes = Math.max(1, request.maxBytes());
+        this.memory = memory;
+        records = memory.new Account(maxBytes);
         minBytes = Math.min(request.minBytes(), Math.min(maxBytes, ENOUGH_BYTES));
         deadlineNs = loop.nowNs() + TimeUnit.MILLISECONDS.toNanos(request.maxWaitMs());
         for (FetchTopic topic : request.topics()) {
@@ -76,6 +83,7 @@ final class FetchOperation {
     CompletableFuture<FetchResponseData> start() {
         connection.afterResponse(() -> {
             hold(-heldBytes);
+            records.release();
             partitions.forEach(PartitionFetch::release);
         });
         toRead.addAll(partitions);
@@ -91,7 +99,7 @@ final class FetchOperation {
             return;
         }
         long waitMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - loop.nowNs());
-        if (!mayWait || sizeBytes >= minBytes || waitMs <= 0) {
+        if (!mayWait || hasEnough() || waitMs <= 0) {
             partitions.forEach(PartitionFetch::finish);
             done.complete(response);
             return;
@@ -99,6 +107,14 @@ final class FetchOperation {
         while (!toAwait.isEmpty()) {
             await(toAwait.remove(), (int) waitMs);
         }
+        if (!withoutRoom.isEmpty() && !awaitsRoom) {
+            awaitRoom();
+        }
+    }
+
+    /** A long poll must not keep records while memory is low. */
+    private boolean hasEnough() {
+        return records.sizeBytes() >= minBytes || (records.sizeBytes() > 0 && connection.isMemoryLow());
     }
 
     /** Results are added in the order of the request, which clients rotate so that no partition starves. */
@@ -111,14 +127,30 @@ final class FetchOperation {
             reading--;
             hold(-bytes);
             if (failure == null) {
-                int added = partition.add(fetched, roomBytes(), sizeBytes == 0);
-                sizeBytes += added;
-                hold(added);
+                hold(records.fill((roomBytes, atLeastOne) -> partition.add(fetched, roomBytes, atLeastOne)));
             } else {
                 partition.fail(failure);
             }
-            mayWait &= partition.isAtEnd();
-            toAwait.add(partition);
+            if (records.sizeBytes() == 0 && partition.hasMore() && memory.isFull()) {
+                withoutRoom.add(partition);
+            } else {
+                mayWait &= partition.isAtEnd();
+                toAwait.add(partition);
+            }
+        });
+    }
+
+    private void awaitRoom() {
+        awaitsRoom = true;
+        CompletableFuture<Boolean> due = new CompletableFuture<>();
+        loop.schedule(ROOM_CHECK_MS, () -> due.complete(true));
+        after(due, (result, failure) -> {
+            awaitsRoom = false;
+            mayWait &= !records.isReleased();
+            if (!memory.isFull()) {
+                toRead.addAll(withoutRoom);
+                withoutRoom.clear();
+            }
         });
     }
 
@@ -133,21 +165,18 @@ final class FetchOperation {
     }
 
     private int nextReadBytes() {
+        int sizeBytes = records.sizeBytes();
         long excess = connection.memoryExcess();
         if (excess == 0) {
-            return sizeBytes >= ENOUGH_BYTES ? 0 : Math.min(roomBytes(), PartitionFetch.MAX_BYTES);
+            return sizeBytes >= ENOUGH_BYTES ? 0 : Math.min(records.roomBytes(), PartitionFetch.MAX_BYTES);
         }
         int allowedBytes = LOW_MEMORY_BYTES >> Math.min(excess - 1, MAX_HALVINGS);
-        return Math.min(roomBytes(), Math.max(0, allowedBytes - sizeBytes));
+        return Math.min(records.roomBytes(), Math.max(0, allowedBytes - sizeBytes));
     }
 
     private void hold(int bytes) {
         heldBytes += bytes;
         connection.hold(bytes);
-    }
-
-    private int roomBytes() {
-        return Math.max(0, maxBytes - sizeBytes);
     }
 
     /** A step that is already complete continues in a later task, so that {@link #advance} is never re-entered. */

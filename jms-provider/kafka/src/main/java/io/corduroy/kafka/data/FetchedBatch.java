@@ -8,7 +8,10 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
-/** The records of one partition for a Fetch response, and the buffer that holds them until {@link #release}. */
+/**
+ * The records of one partition for a Fetch response, and the buffer that holds them until {@link #release}. An empty batch has no buffer, because
+ * budgets count only records, and a request can name thousands of partitions.
+ */
 final class FetchedBatch {
     private static final int MIN_POOLED_BYTES = BufferPool.BUFFER_BYTES / 8;
 
@@ -19,22 +22,23 @@ final class FetchedBatch {
     private static final int ADDED_BYTES = 4;
 
     private final BufferPool pool;
-    private BatchWriter writer;
+    private long emptyOffset;
+    private @Nullable BatchWriter writer;
     private @Nullable ByteBuffer pooled;
     private @Nullable MemoryRecords built;
     private boolean released;
 
     FetchedBatch(BufferPool pool, long baseOffset) {
         this.pool = pool;
-        this.writer = new BatchWriter(baseOffset);
+        this.emptyOffset = baseOffset;
     }
 
     long nextOffset() {
-        return writer.nextOffset();
+        return writer == null ? emptyOffset : writer.nextOffset();
     }
 
     int sizeBytes() {
-        return writer.sizeBytes();
+        return writer == null ? 0 : writer.sizeBytes();
     }
 
     /**
@@ -47,17 +51,26 @@ final class FetchedBatch {
             return;
         }
         built = null;
-        BatchWriter into = writer;
+        if (writer == null) {
+            writer = new BatchWriter(emptyOffset);
+        }
+        write(writer, fetched, limitBytes, atLeastOne);
+        if (sizeBytes() == 0) {
+            dropBuffer();
+        }
+    }
+
+    private void write(BatchWriter into, Fetched fetched, int limitBytes, boolean atLeastOne) {
         StoredMessages.Visitor visitor = (timestampMs, bytes, at, length) -> into.add(
                 timestampMs, bytes, at, length, atLeastOne && into.sizeBytes() == 0 ? Integer.MAX_VALUE : limitBytes);
         StoredMessages stored = fetched.stored().orElse(null);
         if (stored != null) {
-            reserve(stored.sizeBytes() + fetched.count() * ADDED_BYTES, limitBytes);
+            reserve(into, fetched, stored.sizeBytes() + fetched.count() * ADDED_BYTES, limitBytes);
             stored.forEach(visitor);
             return;
         }
         ByteBuffer packed = fetched.messages();
-        reserve(packed.remaining() - fetched.count() * SAVED_BYTES, limitBytes);
+        reserve(into, fetched, packed.remaining() - fetched.count() * SAVED_BYTES, limitBytes);
         StreamCursor cursor = new StreamCursor(packed, fetched.offset());
         boolean fits = true;
         while (fits && cursor.next()) {
@@ -69,23 +82,25 @@ final class FetchedBatch {
         }
     }
 
-    private void reserve(int expectedBytes, int limitBytes) {
-        if (pooled != null) {
+    private void reserve(BatchWriter into, Fetched fetched, int expectedBytes, int limitBytes) {
+        int roomBytes = limitBytes - into.sizeBytes();
+        // A single record beyond the limit is either left out or gets a buffer of its own size.
+        if (pooled != null || (fetched.count() == 1 && expectedBytes > roomBytes)) {
             return;
         }
-        int bytes = Math.min(expectedBytes, limitBytes - writer.sizeBytes());
+        int bytes = Math.min(expectedBytes, roomBytes);
         pooled = bytes >= MIN_POOLED_BYTES ? pool.take().orElse(null) : null;
         if (pooled == null) {
-            writer.reserve(bytes);
+            into.reserve(bytes);
         } else {
-            writer.moveTo(pooled);
+            into.moveTo(pooled);
         }
     }
 
     /** Writes the header and its checksum, once unless records follow. The result is valid until the next change. */
     MemoryRecords build() {
         if (built == null) {
-            built = writer.build();
+            built = writer == null ? MemoryRecords.EMPTY : writer.build();
         }
         return built;
     }
@@ -94,7 +109,12 @@ final class FetchedBatch {
     void release() {
         released = true;
         built = null;
-        writer = new BatchWriter(writer.nextOffset());
+        dropBuffer();
+    }
+
+    private void dropBuffer() {
+        emptyOffset = nextOffset();
+        writer = null;
         if (pooled != null) {
             pool.release(pooled);
             pooled = null;

@@ -135,12 +135,14 @@ final class PartitionFetch {
         return !failed && batch.nextOffset() >= result.highWatermark();
     }
 
+    /** Whether the partition has records beyond those collected. */
+    boolean hasMore() {
+        return !failed && !isAtEnd();
+    }
+
     void finish() {
         result.setRecords(batch.build());
-        readsAhead = !failed
-                && batch.sizeBytes() > 0
-                && !isAtEnd()
-                && !call.connection().isMemoryLow();
+        readsAhead = hasMore() && batch.sizeBytes() > 0 && !call.connection().isMemoryLow();
     }
 
     /** The response has been written, or the connection has closed. */

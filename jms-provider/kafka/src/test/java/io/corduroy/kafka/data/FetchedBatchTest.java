@@ -29,12 +29,16 @@ class FetchedBatchTest {
     }
 
     private static FetchedBatch fill(FetchedBatch batch, int bodyBytes) {
+        return fill(batch, bodyBytes, true);
+    }
+
+    private static FetchedBatch fill(FetchedBatch batch, int bodyBytes, boolean atLeastOne) {
         ByteBuffer message =
                 MessageEncoder.encode(new MessageFields().body(BodyType.BYTES, ByteBuffer.allocate(bodyBytes)));
         batch.add(
                 new Fetched(1, 1, 0, 1, 0, 1, ByteBuffer.allocate(0), Optional.of(new OneMessage(message))),
                 LIMIT,
-                true);
+                atLeastOne);
         return batch;
     }
 
@@ -64,6 +68,15 @@ class FetchedBatchTest {
         assertThat(batch.sizeBytes()).isZero();
         assertThat(pool.take()).isPresent();
         assertThat(pool.take()).isEmpty();
+    }
+
+    @Test
+    void aRecordThatDoesNotFitLeavesTheBatchWithoutABuffer() {
+        FetchedBatch batch = fill(new FetchedBatch(pool, 7), 2 * LIMIT, false);
+
+        assertThat(batch.sizeBytes()).isZero();
+        assertThat(batch.nextOffset()).isEqualTo(7);
+        assertThat(pool.take()).isPresent();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.corduroy.scale.isolation;
 
 import static io.corduroy.scale.isolation.KafkaPeer.CLOSED;
 import static io.corduroy.scale.isolation.Target.size;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.kafka.api.KeyedLists;
 import io.corduroy.scale.isolation.KafkaPeer.Request;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -32,6 +34,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -46,6 +49,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchResponse;
 
 /** The APIs of the Kafka listener. Here are the inputs for connections and records. */
 final class KafkaInputs implements Catalogue {
@@ -276,12 +281,30 @@ final class KafkaInputs implements Catalogue {
         String topic = create(target, "kafka-unread", 1);
         ask(target, produce(topic, 4, records(Compression.NONE, 1, 1_000_000)), 8)
                 .is("NONE");
-        ByteBuffer requests = Request.of(fetch(topic, 4, 0), 11).repeated(20);
+        // Each response holds its first record while the other partitions are read.
+        ByteBuffer requests = Request.of(fetch(topic, 50, 60_000), 11).repeated(20);
         try (Crowd<KafkaPeer> crowd = crowd(target, size(50, 200))) {
             int logged = target.log().length();
             crowd.stuff(requests);
             target.awaitLog("the memory for unsent data", logged);
+            assertThat(fetchedBytes(target, topic))
+                    .as("the records for a consumer that reads")
+                    .isGreaterThan(1_000_000);
             return "some are disconnected";
+        }
+    }
+
+    /** Retries as a client does, since any response with a backlog closes its connection beyond the budget. */
+    private static int fetchedBytes(Target target, String topic) throws IOException {
+        while (true) {
+            try (KafkaPeer peer = new KafkaPeer(target.kafkaAddress())) {
+                Optional<AbstractResponse> response = peer.call(Request.of(fetch(topic, 1, 120_000), 11));
+                if (response.isPresent()) {
+                    FetchResponseData data = (FetchResponseData) response.get().data();
+                    return FetchResponse.recordsSize(
+                            data.responses().get(0).partitions().get(0));
+                }
+            }
         }
     }
 
