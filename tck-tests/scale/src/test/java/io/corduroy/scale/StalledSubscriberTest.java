@@ -30,7 +30,7 @@ class StalledSubscriberTest {
 
     @Test
     void otherDestinationsAreUnaffected() throws Exception {
-        try (Stage stage = new Stage("stalled", List.of("-Xmx" + HEAP_MIB + "m"));
+        try (Stage stage = startedStage();
                 JMSContext screen = stage.factory().createContext();
                 JMSContext feed = stage.factory().createContext()) {
             Topic prices = screen.createTopic("prices");
@@ -61,6 +61,12 @@ class StalledSubscriberTest {
             assertThat(sent).isBetween((long) AT_LEAST, 10L * AT_LEAST - 1);
             stage.passed();
         }
+    }
+
+    private static Stage startedStage() throws Exception {
+        Stage stage = new Stage("stalled", List.of("-Xmx" + HEAP_MIB + "m"));
+        stage.server.start();
+        return stage;
     }
 
     private static void fillAndDrain(JMSContext connection, int deliveryMode) {
