@@ -38,7 +38,6 @@ import io.corduroy.transport.InVmTransport;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Loop;
-import io.corduroy.transport.Loops;
 import io.corduroy.transport.MultiplexedTransport;
 import io.corduroy.transport.TcpListener;
 import java.io.IOException;
@@ -68,15 +67,13 @@ public final class Node implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
     private static final String IN_VM_NAME = "node";
-    private static final int MAX_LOOPS = 16;
-    private static final int FEW_PROCESSORS = 2;
     private static final AtomicInteger NODES_SO_FAR = new AtomicInteger();
 
     private final Closeables resources;
     private final NodeConfig config;
     private final NodeIdentity identity;
     private final Storage storage;
-    private final Loops loops;
+    private final NodeLoops loops;
     private final NodePartitions host;
     private final List<PartitionRunner> partitions;
     private final Optional<StandalonePartitions> standalone;
@@ -107,7 +104,7 @@ public final class Node implements AutoCloseable {
             NodeConfig config,
             NodeIdentity identity,
             Storage storage,
-            Loops loops,
+            NodeLoops loops,
             NodePartitions host,
             Supplier<MetadataImage> image,
             Optional<Cluster> cluster,
@@ -242,7 +239,7 @@ public final class Node implements AutoCloseable {
             NodeLogs.warnOfWeakDurability(given);
             Closeables afterLastWrite = resources.own("the power-loss marker", new Closeables());
             DiskThreads disks = resources.own("the disk threads", DiskThreads.start("corduroy"));
-            Loops loops = resources.own("the event loops", Loops.start("corduroy", loopCount(given)));
+            NodeLoops loops = NodeLoops.start(given, resources);
             NodeIdentity found = NodeIdentity.establish(storage, given);
             Restoration.markIfOlderBackup(given, found, storage);
             NodeAtRest.requireKind(given, found, storage);
@@ -252,7 +249,7 @@ public final class Node implements AutoCloseable {
                 Restoration.completeIfDue(given, identity, storage);
             }
             NodePartitions host = new NodePartitions(
-                    given, identity, storage, loops, disks, alone ? clockMs : System::currentTimeMillis);
+                    given, identity, storage, loops.main(), disks, alone ? clockMs : System::currentTimeMillis);
             resources.onClose("the partitions", host::stop);
             if (!alone) {
                 return startInCluster(
@@ -294,7 +291,7 @@ public final class Node implements AutoCloseable {
             Closeables afterLastWrite,
             NodeIdentity identity,
             Storage storage,
-            Loops loops,
+            NodeLoops loops,
             DiskThreads disks,
             NodePartitions host,
             Authenticator authenticator,
@@ -321,7 +318,7 @@ public final class Node implements AutoCloseable {
                 storage,
                 (atStart, directory, runner, replication) ->
                         PartitionStart.openReplica(host.config(), directory, runner, replication),
-                Surroundings.real(config, loops, release),
+                Surroundings.real(config, loops.main(), release),
                 Optional.of(host));
         resources.onClose("the links to other nodes", cluster);
         Node node = new Node(
@@ -368,7 +365,7 @@ public final class Node implements AutoCloseable {
                         new NodeResources(identity.node(), config.dataDirectory(), disks.read()::submit));
         neighbours.forwardWith(internalClients);
         standalone.ifPresent(own -> own.open(door::tell));
-        inVm.listen(IN_VM_NAME, loops, door::acceptInVm);
+        inVm.listen(IN_VM_NAME, loops.main(), door::acceptInVm);
         startMetrics();
         if (config.get(Settings.METRICS_JMX_ADMINISTRATION)) {
             metrics().publishBean("Administration", new AdministrationBean(administration));
@@ -516,7 +513,7 @@ public final class Node implements AutoCloseable {
         long heapBytes = Runtime.getRuntime().maxMemory();
         TcpListener opened = new MultiplexedTransport<Frame>(codec, ClientLinks.options(config))
                 .listen(
-                        loops,
+                        loops.main(),
                         socket,
                         HeapShares.heldInputBytes(heapBytes),
                         HeapShares.clientBuffers(heapBytes),
@@ -592,11 +589,5 @@ public final class Node implements AutoCloseable {
                     storage.location(),
                     e);
         }
-    }
-
-    private static int loopCount(NodeConfig config) {
-        int wanted = config.get(Settings.NODE_LOOPS);
-        int processors = Runtime.getRuntime().availableProcessors();
-        return wanted > 0 ? wanted : processors <= FEW_PROCESSORS ? 1 : Math.min(processors, MAX_LOOPS);
     }
 }

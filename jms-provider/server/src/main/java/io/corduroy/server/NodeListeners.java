@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,10 +34,13 @@ final class NodeListeners {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeListeners.class);
     private static final List<Protocol> PROTOCOLS =
-            List.of(new Protocol("kafka", KafkaSettings.ADDRESS, KafkaSettings.ADVERTISED));
+            List.of(new Protocol("kafka", KafkaSettings.ADDRESS, KafkaSettings.ADVERTISED, NodeLoops::kafka));
 
     private record Protocol(
-            String name, Setting<Optional<ListenAddress>> address, Setting<Optional<ListenAddress>> advertised) {}
+            String name,
+            Setting<Optional<ListenAddress>> address,
+            Setting<Optional<ListenAddress>> advertised,
+            Function<NodeLoops, Optional<Loops>> loops) {}
 
     private record Running(TcpListener listener, ListenAddress advertised) {}
 
@@ -51,7 +55,7 @@ final class NodeListeners {
         this.topology = topology;
     }
 
-    void start(Loops loops, LinkOptions options, FrontDoor door, Authenticator authenticator) throws IOException {
+    void start(NodeLoops loops, LinkOptions options, FrontDoor door, Authenticator authenticator) throws IOException {
         for (Protocol protocol : PROTOCOLS) {
             Optional<ListenAddress> address = config.get(protocol.address());
             if (address.isPresent()) {
@@ -60,7 +64,7 @@ final class NodeListeners {
                         address.get(),
                         new ListenerContext(
                                 config,
-                                loops,
+                                protocol.loops().apply(loops).orElseThrow(),
                                 options,
                                 door,
                                 authenticator,

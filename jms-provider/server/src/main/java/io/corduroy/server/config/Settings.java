@@ -71,7 +71,7 @@ public final class Settings {
             "node.loops",
             ValueType.integerOr("auto", 1, 256),
             0,
-            "Event loop threads for connections and partitions.",
+            "Event loop threads for connections and partitions. A Kafka listener has as many of its own.",
             "auto: one on a machine with up to two processors, otherwise one per processor, up to 16.");
 
     /** Longest clean shutdown. */

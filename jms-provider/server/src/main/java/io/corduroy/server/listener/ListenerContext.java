@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 /**
  * What a listener needs from its node.
  *
+ * @param loops for this protocol's connections only; no partition runs on them
  * @param linkOptions those of the native listener, including TLS
  * @param advertised the addresses of this protocol's listeners on the live nodes, by node ID
  */
