@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** One group as of the end of the log: its members and its committed offsets. */
 final class Group {
@@ -63,11 +61,12 @@ final class Group {
         if (membership.isOpaque()) {
             return GroupError.NON_EMPTY_GROUP;
         }
-        if (named.stream().map(GroupOffset::topic).anyMatch(membership.topics()::contains)) {
+        if (named.stream().map(GroupOffset::topic).anyMatch(membership::isSubscribedTo)) {
             return GroupError.GROUP_SUBSCRIBED_TO_TOPIC;
         }
-        Set<GroupOffset.Key> keys = named.stream().map(GroupOffset::key).collect(Collectors.toSet());
-        removeOffsets(offset -> keys.contains(offset.key()));
+        Map<GroupOffset.Key, GroupOffset> found = new TreeMap<>();
+        named.forEach(offset -> found.computeIfAbsent(offset.key(), offsets::get));
+        removeOffsets(List.copyOf(found.values()));
         return GroupError.NONE;
     }
 
@@ -78,11 +77,12 @@ final class Group {
             return;
         }
         Set<String> subscribed = membership.topics();
-        removeOffsets(offset -> offset.commitMs() <= oldestMs && !subscribed.contains(offset.topic()));
+        removeOffsets(offsets.values().stream()
+                .filter(offset -> offset.commitMs() <= oldestMs && !subscribed.contains(offset.topic()))
+                .toList());
     }
 
-    private void removeOffsets(Predicate<GroupOffset> condition) {
-        List<GroupOffset> found = offsets.values().stream().filter(condition).toList();
+    private void removeOffsets(List<GroupOffset> found) {
         if (!found.isEmpty()) {
             context.append(GroupRecord.offsetsDeleted(name, found));
         }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Member {
     private final String protocolType;
     private GroupMember info;
-    private Set<String> topics;
+    private @Nullable Set<String> topics;
     private int bytes;
     private long sessionEndMs;
     private @Nullable Consumer<GroupResponse> waiting;
@@ -36,7 +36,11 @@ final class Member {
         return info.id();
     }
 
+    /** Parsed on demand: a rebalance does not need them. */
     Set<String> topics() {
+        if (topics == null) {
+            topics = ConsumerProtocol.subscription(protocolType, info);
+        }
         return topics;
     }
 
@@ -50,7 +54,6 @@ final class Member {
 
     private void update(GroupMember newInfo) {
         info = newInfo;
-        topics = ConsumerProtocol.subscription(protocolType, newInfo);
         bytes = GroupWriter.sizeOf(newInfo);
     }
 

@@ -415,6 +415,10 @@ final class Membership {
         return topics;
     }
 
+    boolean isSubscribedTo(String topic) {
+        return members.values().stream().anyMatch(member -> member.topics().contains(topic));
+    }
+
     long bytes() {
         return members.values().stream().mapToLong(Member::bytes).sum() + (long) RESERVED_ID_BYTES * reservedIds.size();
     }
