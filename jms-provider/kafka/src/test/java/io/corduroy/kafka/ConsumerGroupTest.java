@@ -3,6 +3,7 @@ package io.corduroy.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -49,7 +50,7 @@ class ConsumerGroupTest extends SharedBroker {
                 var unused = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, null, Clients.utf8(text)));
             }
         }
-        PollingMember.await(() -> received.containsAll(sent));
+        PollingMember.await(() -> received.containsAll(sent), members);
     }
 
     @ParameterizedTest
@@ -82,11 +83,26 @@ class ConsumerGroupTest extends SharedBroker {
     @Test
     void aStaticMemberFencesItsPredecessorAndStaysUntilItIsRemoved() throws Exception {
         Clients.create(admin, "static", PARTITIONS);
-        PollingMember first = member("static", "group.instance.id=a");
-        PollingMember.awaitBalance(PARTITIONS, first);
+        PollingMember second;
+        // If a heartbeat is fenced during a poll, the Java client can rejoin before it fails, and fence its successor.
+        // So the predecessor stops polling, and its first heartbeat is not due before the test has timed out.
+        try (var first = broker.consumer(
+                "group.id=static",
+                "group.instance.id=a",
+                "enable.auto.commit=false",
+                "heartbeat.interval.ms=100000",
+                "session.timeout.ms=300000")) {
+            first.subscribe(List.of("static"));
+            while (first.assignment().isEmpty()) {
+                first.poll(Duration.ofMillis(10));
+            }
 
-        PollingMember second = member("static", "group.instance.id=a");
-        assertThatThrownBy(first::awaitEnd).hasCauseInstanceOf(FencedInstanceIdException.class);
+            second = member("static", "group.instance.id=a");
+            PollingMember.awaitBalance(PARTITIONS, second);
+            assertThatThrownBy(
+                            () -> first.commitSync(Map.of(new TopicPartition("static", 0), new OffsetAndMetadata(0))))
+                    .isInstanceOf(FencedInstanceIdException.class);
+        }
         exchange("static", second);
         second.stop();
 

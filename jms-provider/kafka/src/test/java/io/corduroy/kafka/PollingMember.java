@@ -36,18 +36,26 @@ final class PollingMember {
     }
 
     /** Waits until the members have equal, disjoint parts of a topic. */
-    static void awaitBalance(int partitions, PollingMember... members) throws InterruptedException {
-        await(() -> Arrays.stream(members).allMatch(each -> each.assignment.size() == partitions / members.length)
-                && Arrays.stream(members)
-                                .flatMap(each -> each.assignment.stream())
-                                .distinct()
-                                .count()
-                        == partitions);
+    static void awaitBalance(int partitions, PollingMember... members) throws InterruptedException, ExecutionException {
+        await(
+                () -> Arrays.stream(members).allMatch(each -> each.assignment.size() == partitions / members.length)
+                        && Arrays.stream(members)
+                                        .flatMap(each -> each.assignment.stream())
+                                        .distinct()
+                                        .count()
+                                == partitions,
+                members);
     }
 
-    /** The test's timeout bounds the wait. */
-    static void await(BooleanSupplier condition) throws InterruptedException {
+    /** Fails as soon as one of the members does. The test's timeout bounds the wait. */
+    static void await(BooleanSupplier condition, PollingMember... members)
+            throws InterruptedException, ExecutionException {
         while (!condition.getAsBoolean()) {
+            for (PollingMember member : members) {
+                if (member.task.isDone()) {
+                    member.awaitEnd();
+                }
+            }
             Thread.sleep(5);
         }
     }
