@@ -49,7 +49,7 @@ public final class RefusalLog {
     }
 
     /** The number of refusals suppressed before this one; empty if this one is suppressed too. */
-    synchronized OptionalLong admit(Enum<?> cause, long nowNs) {
+    public synchronized OptionalLong admit(Enum<?> cause, long nowNs) {
         Window window = windows.computeIfAbsent(cause, key -> new Window());
         if (window.lines == 0 || nowNs - window.startNs >= WINDOW_NS) {
             window.startNs = nowNs;

@@ -7,11 +7,14 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.server.Node;
+import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
@@ -85,6 +88,24 @@ class RefusedConnectionsTest {
 
                 assertThat(nextRefusal()).contains("peer=127.0.0.1:", "listen.max-connections");
             }
+        }
+    }
+
+    @Test
+    void aKafkaClientInARetryLoopIsLoggedTenTimes() throws Exception {
+        try (Node node = Node.start(plain().withAssignment("kafka.address=127.0.0.1:0"))) {
+            int port = node.kafkaAddress()
+                    .flatMap(ListenAddress::parse)
+                    .orElseThrow()
+                    .port();
+            for (int i = 0; i < 15; i++) {
+                try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                    socket.getOutputStream().write(new byte[] {0, 0, 0, 4, 1, 2, 3, 4});
+                    assertThat(socket.getInputStream().read()).isNegative();
+                }
+            }
+
+            assertThat(refusals).hasSize(10).allMatch(line -> line.contains("malformed Kafka request"));
         }
     }
 

@@ -9,6 +9,7 @@ import io.corduroy.server.config.KafkaSettings;
 import io.corduroy.server.listener.ListenerContext;
 import io.corduroy.server.listener.ListenerService;
 import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.RefusalLog;
 import io.corduroy.transport.TcpListener;
 import io.corduroy.transport.TcpTransport;
 import java.io.IOException;
@@ -42,12 +43,13 @@ public final class KafkaListener implements ListenerService {
         BufferBudget buffers = new BufferBudget(heapBytes / HEAP_PART, heapBytes / LARGE_HEAP_PART);
         RequestMemory.Budgets requests = new RequestMemory.Budgets(
                 buffers, new MemoryBudget(heapBytes / LARGE_HEAP_PART), new MemoryBudget(heapBytes / HEAP_PART));
+        RefusalLog refusals = new RefusalLog();
         KafkaCodec codec = new KafkaCodec(Math.toIntExact(context.config().get(KafkaSettings.MAX_REQUEST_SIZE)));
         return new TcpTransport<>(codec, context.linkOptions().withIdle(IDLE_MS, 0))
                 .listen(
                         context.loops(),
                         address,
                         buffers,
-                        link -> new KafkaConnection(context, apis, records, requests, link));
+                        link -> new KafkaConnection(context, apis, records, requests, refusals, link));
     }
 }

@@ -9,4 +9,9 @@ import io.corduroy.server.listener.NativeSession;
  * @param clientId the client's {@code client.id}; empty if it has none
  */
 public record Call(
-        short version, String clientId, NativeSession session, ConnectionState connection, RequestMemory memory) {}
+        short version,
+        String clientId,
+        NativeSession session,
+        ConnectionState connection,
+        RequestMemory memory,
+        FailureLog failures) {}

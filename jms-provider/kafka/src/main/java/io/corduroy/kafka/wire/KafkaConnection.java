@@ -3,6 +3,7 @@ package io.corduroy.kafka.wire;
 import io.corduroy.kafka.api.Apis;
 import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.ConnectionState;
+import io.corduroy.kafka.api.FailureLog;
 import io.corduroy.kafka.api.KafkaErrors;
 import io.corduroy.kafka.api.MemoryBudget;
 import io.corduroy.kafka.api.RequestMemory;
@@ -15,6 +16,7 @@ import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.MalformedFrameException;
+import io.corduroy.transport.RefusalLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Objects;
@@ -46,6 +48,14 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private static final int DRAIN_TIMEOUT_MS = 30_000;
     private static final int STALL_MS = 10_000;
 
+    /** Why a connection is rejected. Each has its own rate limit in the log. */
+    private enum Cause {
+        KAFKA_PROTOCOL,
+        KAFKA_LOGIN,
+        KAFKA_MEMORY,
+        KAFKA_REQUEST
+    }
+
     private record Exchange(KafkaRequest request, CompletableFuture<? extends ApiMessage> response) {
         boolean isProduce() {
             return request.header().apiKey() == ApiKeys.PRODUCE;
@@ -59,6 +69,8 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private final Handshake handshake;
     private final ConnectionState state;
     private final RequestMemory memory;
+    private final RefusalLog refusals;
+    private final FailureLog failures;
     private final ArrayDeque<ByteBuffer> waiting = new ArrayDeque<>();
     private final ArrayDeque<Exchange> running = new ArrayDeque<>();
     private long waitingBytes;
@@ -77,12 +89,15 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             Apis apis,
             MemoryBudget records,
             RequestMemory.Budgets requests,
+            RefusalLog refusals,
             Link<KafkaFrame> link) {
         this.context = context;
         this.apis = apis;
         this.link = link;
         this.state = new ConnectionState(records);
         this.memory = new RequestMemory(requests);
+        this.refusals = refusals;
+        this.failures = new FailureLog(refusals);
         this.session = new NativeSession(context.door(), link, this::end);
         this.handshake = new Handshake(apis, session, state);
     }
@@ -103,7 +118,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     public void onFrame(Link<KafkaFrame> from, KafkaFrame frame) {
         ByteBuffer bytes = frame.parts().get(0);
         if (bytes.remaining() < HEADER_BYTES) {
-            reject("malformed Kafka request: it is shorter than a header");
+            reject(Cause.KAFKA_PROTOCOL, "malformed Kafka request: it is shorter than a header");
         } else if (waiting.isEmpty() && !needsLogin(bytes) && mayStart(bytes)) {
             start(bytes);
             advance();
@@ -122,7 +137,12 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
 
     @Override
     public void onFault(Link<KafkaFrame> from, CloseReason reason) {
-        reject(reason.text());
+        if (reason.kind() == CloseReason.Kind.READ_IDLE) {
+            LOG.info("closing an idle Kafka connection: peer={} reason={}", link.peer(), reason.text());
+            end(reason.text());
+        } else {
+            reject(reason.kind(), reason.text());
+        }
     }
 
     @Override
@@ -174,11 +194,13 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         try {
             request = KafkaRequest.parse(bytes);
         } catch (MalformedFrameException e) {
-            reject(String.valueOf(e.getMessage()));
+            reject(Cause.KAFKA_PROTOCOL, String.valueOf(e.getMessage()));
             return;
         }
         if (!memory.admitsParsed(request.footprintBytes())) {
-            reject("the memory for large requests is used up; use fewer partitions per client, or raise the heap");
+            reject(
+                    Cause.KAFKA_MEMORY,
+                    "the memory for large requests is used up; use fewer partitions per client, or raise the heap");
             return;
         }
         holdParsed(request, request.footprintBytes());
@@ -208,7 +230,12 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             return handshake.handle(request);
         }
         Call call = new Call(
-                header.apiVersion(), Objects.requireNonNullElse(header.clientId(), ""), session, state, memory);
+                header.apiVersion(),
+                Objects.requireNonNullElse(header.clientId(), ""),
+                session,
+                state,
+                memory,
+                failures);
         return apis.handler(header.apiKey(), header.apiVersion())
                 .orElseThrow(() -> Errors.UNSUPPORTED_VERSION.exception(
                         "Corduroy does not support " + header.apiKey().name + " version " + header.apiVersion()))
@@ -272,11 +299,16 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         long before = responses;
         stallTimer = link.loop().schedule(STALL_MS, () -> {
             stallTimer = null;
-            if (responses == before && memory.blocksOthers()) {
-                reject("its requests have stalled while other connections wait for their memory");
+            if (responses == before && !awaitsServer() && memory.blocksOthers()) {
+                reject(Cause.KAFKA_MEMORY, "its requests have stalled while other connections wait for their memory");
             }
             watchForStall();
         });
+    }
+
+    /** Apart from a rate limit, only the log and the memory for batches hold up a Produce request. */
+    private boolean awaitsServer() {
+        return !running.isEmpty() && running.element().isProduce() && !session.isThrottled();
     }
 
     private void logIn() {
@@ -284,7 +316,9 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         handshake.logInWithoutSasl().whenComplete((done, failure) -> {
             loggingIn = false;
             if (failure != null) {
-                reject("login without SASL failed: " + KafkaErrors.of(failure).message());
+                reject(
+                        Cause.KAFKA_LOGIN,
+                        "login without SASL failed: " + KafkaErrors.of(failure).message());
             }
             advance();
         });
@@ -302,7 +336,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
             // Clients give up after any SASL error, but retry after a disconnection.
             boolean loginUnavailable = handshake.hasFailed() && !(error.exception() instanceof AuthenticationException);
             if (loginUnavailable || !request.canReportFailure()) {
-                reject(error.message());
+                reject(loginUnavailable ? Cause.KAFKA_LOGIN : Cause.KAFKA_REQUEST, error.message());
                 return;
             }
             body = request.body().getErrorResponse(0, error.exception()).data();
@@ -333,8 +367,8 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         });
     }
 
-    private void reject(String reason) {
-        LOG.info("closing a Kafka connection: peer={} reason={}", link.peer(), Printable.line(reason));
+    private void reject(Enum<?> cause, String reason) {
+        refusals.refused(link.peer(), cause, Printable.line(reason));
         end(reason);
     }
 

@@ -99,6 +99,11 @@ public final class FrontDoor {
         return new ServerLink(context, registry, counters, ServerLink.Kind.IN_VM, admin, clockMs);
     }
 
+    /** Whether a link's handler has stopped reading because of its user's rate limit. On the link's loop only. */
+    public static boolean isThrottled(LinkHandler<Frame> handler) {
+        return handler instanceof ServerLink link && link.isThrottled();
+    }
+
     /** Tells everybody inside who leads what now. */
     public void tell(MetadataImage image) {
         registry.links().forEach(link -> link.tell(image));

@@ -25,6 +25,10 @@ final class ReadingPauses {
         this.link = link;
     }
 
+    boolean has(int reason) {
+        return reasons.get(reason);
+    }
+
     void add(int reason) {
         if (reasons.isEmpty()) {
             link.pauseReading();

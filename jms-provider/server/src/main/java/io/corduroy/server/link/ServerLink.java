@@ -603,6 +603,10 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         });
     }
 
+    boolean isThrottled() {
+        return pauses().has(ReadingPauses.RATE);
+    }
+
     long ageMs() {
         return Math.max(0, clockMs.getAsLong() - openedMs);
     }

@@ -112,6 +112,11 @@ public final class NativeSession {
         return link.loop();
     }
 
+    /** Whether requests wait because the user has exceeded the rate limit. */
+    public boolean isThrottled() {
+        return FrontDoor.isThrottled(server);
+    }
+
     /** Whether this node leads a partition, according to the image. */
     public boolean leads(int partition) {
         return partition >= 1

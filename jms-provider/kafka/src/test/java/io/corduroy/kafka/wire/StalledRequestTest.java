@@ -1,0 +1,272 @@
+package io.corduroy.kafka.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.broker.access.AccessPolicy;
+import io.corduroy.kafka.api.Apis;
+import io.corduroy.kafka.api.Call;
+import io.corduroy.kafka.api.MemoryBudget;
+import io.corduroy.kafka.api.RequestMemory;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.MetadataImage;
+import io.corduroy.protocol.codec.ProtocolCodec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.message.MessageBatch;
+import io.corduroy.server.access.NodeAccess;
+import io.corduroy.server.cluster.Topology;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.link.FrontDoor;
+import io.corduroy.server.link.LinkContext;
+import io.corduroy.server.listener.ListenerContext;
+import io.corduroy.server.login.Authenticator;
+import io.corduroy.server.partition.ClientLogin;
+import io.corduroy.server.partition.ClientPort;
+import io.corduroy.server.partition.PartitionDoor;
+import io.corduroy.transport.BufferBudget;
+import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.Link;
+import io.corduroy.transport.LinkOptions;
+import io.corduroy.transport.Loop;
+import io.corduroy.transport.Loops;
+import io.corduroy.transport.RefusalLog;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A connection whose request holds all memory for batches and never completes. */
+class StalledRequestTest {
+    private static final int BUDGET_BYTES = 1 << 20;
+    private static final short VERSION = 8;
+
+    private final Loops unused = Loops.start("unused", 1);
+    private final ManualLoop loop = new ManualLoop();
+    private final Socket socket = new Socket();
+    private final NodeAccess access = new NodeAccess();
+
+    @AfterEach
+    void stopLoops() {
+        unused.close();
+    }
+
+    @Test
+    void aProduceThatWaitsForTheLogKeepsItsConnection() {
+        stall(new ProduceRequestData().setAcks((short) -1));
+
+        assertThat(socket.closeReason).isEmpty();
+    }
+
+    @Test
+    void aProduceThatWaitsForItsRateLimitLosesIt() {
+        access.offer(new AccessPolicy(1, true, List.of(new AccessPolicy.Entry("anonymous", "rate", "1"))));
+
+        stall(new ProduceRequestData().setAcks((short) -1));
+
+        assertThat(socket.closeReason).contains("stalled");
+    }
+
+    @Test
+    void aLongPollLosesIt() {
+        stall(new FetchRequestData());
+
+        assertThat(socket.closeReason).contains("stalled");
+    }
+
+    private void stall(ApiMessage request) {
+        ApiKeys key = ApiKeys.forId(request.apiKey());
+        Apis apis = new Apis();
+        apis.add(key, VERSION, VERSION, ApiMessage.class, (call, any) -> append(call));
+        MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
+        KafkaConnection connection = new KafkaConnection(
+                context(),
+                apis,
+                budget,
+                new RequestMemory.Budgets(new BufferBudget(BUDGET_BYTES, BUDGET_BYTES), budget, budget),
+                new RefusalLog(),
+                socket);
+        RequestHeader header = new RequestHeader(key, VERSION, "client", 1);
+        connection.onFrame(
+                socket,
+                new KafkaFrame(
+                        List.of(RequestUtils.serialize(header.data(), header.headerVersion(), request, VERSION))));
+        loop.runTasks();
+        assertThat(loop.timers).as("the watch for a stall").isNotEmpty();
+        loop.passTenSeconds();
+    }
+
+    private static CompletableFuture<ApiMessage> append(Call call) {
+        ByteBuffer messages = ByteBuffer.allocate(100 * (MessageBatch.ENTRY_HEAD_BYTES + 1));
+        while (messages.hasRemaining()) {
+            MessageBatch.put(messages, 0, ByteBuffer.allocate(1));
+        }
+        call.memory().holdConverted(2 * BUDGET_BYTES);
+        return call.session()
+                .request(1, id -> new ClientFrame.Append(1, id, 1, -1, 0, 0, messages.flip(), false))
+                .thenCompose(response -> new CompletableFuture<>());
+    }
+
+    private ListenerContext context() {
+        MetadataImage image = new MetadataImage(1, List.of(new MetadataImage.PartitionInfo(1, 1, "", 1, 1)));
+        FrontDoor door = new FrontDoor(
+                new LinkContext(
+                        1,
+                        ProtocolCodec.ofServer(BUDGET_BYTES),
+                        () -> image,
+                        Optional::empty,
+                        LinkContext.ClusterDoor.NONE,
+                        List.of(new SlowPartition()),
+                        Authenticator.ANYBODY,
+                        false,
+                        BUDGET_BYTES,
+                        BUDGET_BYTES,
+                        BUDGET_BYTES,
+                        0),
+                1);
+        door.limitWith(access);
+        return new ListenerContext(
+                NodeConfig.defaults(),
+                unused,
+                LinkOptions.defaults(),
+                door,
+                Authenticator.ANYBODY,
+                new Topology(1, () -> image, Optional.empty()),
+                Map::of);
+    }
+
+    /** Answers nothing but Attach. */
+    private final class SlowPartition implements PartitionDoor {
+        private @Nullable ClientPort port;
+
+        @Override
+        public int number() {
+            return 1;
+        }
+
+        @Override
+        public Loop loop() {
+            return loop;
+        }
+
+        @Override
+        public void connect(ClientLogin client, ClientPort connected) {
+            port = connected;
+        }
+
+        @Override
+        public void execute(ClientInstanceId client, ClientFrame.Command command) {
+            if (port != null && command instanceof ClientFrame.Attach attach) {
+                port.send(new ServerFrame.Attached(1, attach.requestId(), 1, false, 1));
+            }
+        }
+
+        @Override
+        public void onWritable(ClientInstanceId client) {}
+
+        @Override
+        public void disconnect(ClientInstanceId client, ClientPort left, boolean orderly) {}
+    }
+
+    private static final class ManualLoop implements Loop {
+        private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+
+        /** Those that are due within ten seconds. */
+        private final List<Runnable> timers = new ArrayList<>();
+
+        void runTasks() {
+            while (!tasks.isEmpty()) {
+                tasks.remove().run();
+            }
+        }
+
+        void passTenSeconds() {
+            tasks.addAll(timers);
+            timers.clear();
+            runTasks();
+        }
+
+        @Override
+        public boolean inLoop() {
+            return true;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            tasks.add(task);
+        }
+
+        @Override
+        public Cancellable schedule(long delayMs, Runnable task) {
+            if (delayMs <= 10_000) {
+                timers.add(task);
+            }
+            return () -> timers.remove(task);
+        }
+
+        @Override
+        public void atEndOfTurn(Runnable task) {
+            tasks.add(task);
+        }
+    }
+
+    private final class Socket implements Link<KafkaFrame> {
+        private String closeReason = "";
+
+        @Override
+        public Loop loop() {
+            return loop;
+        }
+
+        @Override
+        public String peer() {
+            return "127.0.0.1:1";
+        }
+
+        @Override
+        public boolean isOpen() {
+            return closeReason.isEmpty();
+        }
+
+        @Override
+        public void send(KafkaFrame frame) {}
+
+        @Override
+        public boolean isWritable() {
+            return true;
+        }
+
+        @Override
+        public void pauseReading() {}
+
+        @Override
+        public void resumeReading() {}
+
+        @Override
+        public void raiseFrameLimit() {}
+
+        @Override
+        public void setReadIdle(int silenceMs) {}
+
+        @Override
+        public void close(String reason) {
+            closeReason = reason;
+        }
+
+        @Override
+        public void closeAfter(KafkaFrame lastFrame, String reason) {
+            close(reason);
+        }
+    }
+}
