@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.admin.AdminBudget;
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ServerFrame;
@@ -45,6 +46,44 @@ class LongListTest {
         rows.addAll(client.take(ServerFrame.Rows.class).rows());
         assertThat(client.received).hasSizeGreaterThan(1);
         assertThat(rows).extracting(row -> row.get("name")).isEqualTo(names);
+    }
+
+    @Test
+    void theLayoutsOfAllTopicsTakeSeveralSteps() {
+        names.forEach(name -> client.tell(client.admin("topic.create", Map.of("name", name))));
+        partition.settle();
+        client.received.clear();
+
+        client.tell(client.admin("topic.layout", Map.of()));
+        assertThat(client.received).isEmpty();
+        partition.settle();
+
+        assertThat(client.all(ServerFrame.MoreRows.class).stream()
+                                .mapToInt(page -> page.rows().size())
+                                .sum()
+                        + client.take(ServerFrame.Rows.class).rows().size())
+                .isEqualTo(QUEUES);
+    }
+
+    @Test
+    void theStatisticsOfManySubscriptionsTakeSeveralSteps() {
+        client.tell(client.admin("topic.create", Map.of("name", "t")));
+        partition.settle();
+        IntStream.range(0, 600)
+                .forEach(i -> client.tell(client.admin(
+                        "subscription.create", Map.of("topic", "t", "subscription", "s" + i, "shared", "true"))));
+        partition.settle();
+        client.send(client.producer(1), client.open(new DestinationName(DestinationName.Kind.TOPIC, "t")), "a");
+        partition.advance(1_234);
+        client.received.clear();
+
+        client.tell(client.admin("topic.stat", Map.of("name", "t")));
+        assertThat(client.received).isEmpty();
+        partition.settle();
+
+        assertThat(client.take(ServerFrame.Rows.class).rows().get(0))
+                .containsEntry("subscriptions", "600")
+                .containsEntry("oldest-ms", "1234");
     }
 
     @Test

@@ -697,7 +697,7 @@ public enum AdminVerb {
     private final Settings settings;
     private final List<AdminArgument> required;
     private final List<AdminArgument> optional;
-    private final List<AdminColumn> columns;
+    private final List<String> columns;
 
     AdminVerb(
             String key,
@@ -711,7 +711,7 @@ public enum AdminVerb {
         this.settings = settings;
         this.required = required;
         this.optional = optional;
-        this.columns = columns;
+        this.columns = keysOf(columns, settings);
     }
 
     /**
@@ -758,6 +758,10 @@ public enum AdminVerb {
 
     /** The columns of its rows; empty if it returns none. */
     public List<String> columns() {
+        return columns;
+    }
+
+    private static List<String> keysOf(List<AdminColumn> columns, Settings settings) {
         List<String> keys = new ArrayList<>();
         columns.forEach(column -> keys.add(column.key()));
         if (settings == Settings.RETURNED) {

@@ -31,20 +31,11 @@ public record AccessPolicy(long version, boolean enforced, List<Entry> entries) 
      * @param rule a right, "role", "connections" or "rate"
      * @param value the pattern, the role's name or the limit
      */
-    public record Entry(String principal, String rule, String value) {
-        private String line() {
-            return principal + '\t' + rule + '\t' + value;
-        }
-    }
+    public record Entry(String principal, String rule, String value) {}
 
     /** Sorts the entries and drops duplicates. */
     public AccessPolicy {
-        entries = entries.stream()
-                .distinct()
-                .map(entry -> Map.entry(entry.line(), entry))
-                .sorted(Map.Entry.comparingByKey())
-                .map(Map.Entry::getValue)
-                .toList();
+        entries = RuleTable.of(entries);
     }
 
     /**
@@ -71,11 +62,16 @@ public record AccessPolicy(long version, boolean enforced, List<Entry> entries) 
     /** The stored form. */
     public String text() {
         StringBuilder text = new StringBuilder(enforcement());
-        entries.forEach(entry -> text.append('\n').append(entry.line()));
+        entries.forEach(entry -> text.append('\n')
+                .append(entry.principal())
+                .append('\t')
+                .append(entry.rule())
+                .append('\t')
+                .append(entry.value()));
         return text.toString();
     }
 
-    /** Scans all entries, so keep the result while the policy is unchanged. */
+    /** What a user may do. Takes time in proportion to their groups and roles. */
     public Permissions permissionsOf(Subject subject) {
         return enforced && !subject.superuser() ? new Permissions(subject, entries) : Permissions.ALL;
     }

@@ -7,7 +7,7 @@ import io.corduroy.protocol.routing.TopicPattern;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,34 +27,42 @@ public final class Permissions {
     private final long maxConnections;
     private final long maxRate;
 
-    private record Grant(Right right, AclPattern pattern) {}
+    private record Grant(Right right, RuleTable.Range patterns) {
+        boolean includes(Right wanted) {
+            return right == wanted || (right == Right.MANAGE && wanted == Right.CREATE);
+        }
+    }
 
     Permissions(Subject subject, List<Entry> entries) {
         user = subject.user();
         String own = user.isEmpty() ? AccessPolicy.ANONYMOUS : "user:" + user;
-        Set<String> principals = new HashSet<>(List.of(own, user.isEmpty() ? own : AccessPolicy.EVERY_USER));
+        Set<String> principals = new LinkedHashSet<>(List.of(own, user.isEmpty() ? own : AccessPolicy.EVERY_USER));
         principals.addAll(
                 subject.groups().stream().map(group -> "group:" + group).toList());
-        for (Entry entry : entries) {
-            if (entry.rule().equals(AccessPolicy.ROLE) && principals.contains(entry.principal())) {
-                principals.add("role:" + entry.value());
-            }
+        RuleTable table = RuleTable.of(entries);
+        for (String member : List.copyOf(principals)) {
+            table.range(member, AccessPolicy.ROLE).entries().forEach(entry -> principals.add("role:" + entry.value()));
         }
-        List<Entry> applicable = entries.stream()
-                .filter(entry -> principals.contains(entry.principal()))
-                .toList();
-        applicable.forEach(entry -> Right.named(entry.rule()).ifPresent(right -> add(right, entry.value())));
-        maxConnections = limit(applicable, own, AccessPolicy.CONNECTIONS);
-        maxRate = limit(applicable, own, AccessPolicy.RATE);
+        List<Entry> limits = new ArrayList<>();
+        for (String principal : principals) {
+            table.forEachRule(principal, (rule, range) -> {
+                if (rule.equals(AccessPolicy.CONNECTIONS) || rule.equals(AccessPolicy.RATE)) {
+                    limits.addAll(range.entries());
+                }
+                Right.named(rule).ifPresent(right -> add(right, range));
+            });
+        }
+        maxConnections = limit(limits, own, AccessPolicy.CONNECTIONS);
+        maxRate = limit(limits, own, AccessPolicy.RATE);
     }
 
-    private void add(Right right, String pattern) {
+    private void add(Right right, RuleTable.Range patterns) {
         rights.add(right);
-        if (!right.isClusterWide()) {
-            grants.add(new Grant(right, new AclPattern(pattern)));
-        }
         if (right == Right.MANAGE) {
-            add(Right.CREATE, pattern);
+            rights.add(Right.CREATE);
+        }
+        if (!right.isClusterWide()) {
+            grants.add(new Grant(right, patterns));
         }
     }
 
@@ -86,7 +94,7 @@ public final class Permissions {
             return false;
         }
         return grants.stream()
-                .anyMatch(grant -> grant.right() == right && grant.pattern().matches(destination));
+                .anyMatch(grant -> grant.includes(right) && grant.patterns().matches(destination));
     }
 
     /** Whether the user may know that a destination exists, and read its statistics. */
@@ -95,7 +103,16 @@ public final class Permissions {
             return has(Right.MONITOR) || coversPattern(destination, this::sees);
         }
         return has(Right.MONITOR)
-                || grants.stream().anyMatch(grant -> grant.pattern().matches(destination));
+                || grants.stream().anyMatch(grant -> grant.patterns().matches(destination));
+    }
+
+    /** How many patterns {@link #sees} may have to try. */
+    public int patternsToSee() {
+        return has(Right.MONITOR)
+                ? 0
+                : grants.stream()
+                        .mapToInt(grant -> grant.patterns().entries().size())
+                        .sum();
     }
 
     /** A wildcard topic requires the right on every topic that it could ever match. */

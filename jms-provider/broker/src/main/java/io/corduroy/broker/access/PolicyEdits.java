@@ -6,10 +6,9 @@ import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.InvalidArgumentException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Applies the {@code acl} commands to a policy. */
 public final class PolicyEdits {
@@ -28,27 +27,28 @@ public final class PolicyEdits {
             require(value.chars().noneMatch(Character::isISOControl), "arguments must not contain control characters");
         }
         List<Entry> entries = new ArrayList<>(policy.entries());
-        Set<Entry> stored = new HashSet<>(entries);
+        List<Entry> added = new ArrayList<>();
         boolean enforced = policy.enforced();
         switch (request.verb()) {
             case ACL_ENABLE -> enforced = true;
             case ACL_DISABLE -> enforced = false;
-            case ACL_GRANT -> entries.addAll(grants(request));
+            case ACL_GRANT -> added.addAll(grants(request));
             case ACL_REVOKE -> remove(entries, grants(request));
-            case ACL_ASSIGN -> entries.add(assignment(request));
+            case ACL_ASSIGN -> added.add(assignment(request));
             case ACL_UNASSIGN -> remove(entries, List.of(assignment(request)));
             case ACL_LIMIT -> {
                 require(request.arguments().size() > 1, "specify --connections, --rate or both");
-                limit(entries, request, AdminArgument.MAX_CONNECTIONS, AccessPolicy.CONNECTIONS);
-                limit(entries, request, AdminArgument.MAX_RATE, AccessPolicy.RATE);
+                limit(entries, added, request, AdminArgument.MAX_CONNECTIONS, AccessPolicy.CONNECTIONS);
+                limit(entries, added, request, AdminArgument.MAX_RATE, AccessPolicy.RATE);
             }
             default -> throw new InvalidArgumentException(request.verb().key() + " does not change the access policy");
         }
-        for (Entry entry : entries) {
-            if (!stored.contains(entry)) {
+        for (Entry entry : added) {
+            if (!RuleTable.of(policy.entries()).has(entry)) {
                 checkNames(entry);
             }
         }
+        entries.addAll(added);
         return new AccessPolicy(Math.max(policy.version() + 1, nowMs), enforced, entries);
     }
 
@@ -68,7 +68,8 @@ public final class PolicyEdits {
         }
         String principal = principal(request);
         List<Entry> grants = new ArrayList<>();
-        for (String key : request.required(AdminArgument.RIGHTS).split(",", -1)) {
+        for (String key : new LinkedHashSet<>(
+                List.of(request.required(AdminArgument.RIGHTS).split(",", -1)))) {
             Right right = Right.named(key.strip())
                     .orElseThrow(() -> new InvalidArgumentException("unknown right \"" + key + "\"; the rights are "
                             + Arrays.stream(Right.values()).map(Right::key).toList()));
@@ -91,7 +92,8 @@ public final class PolicyEdits {
         return new Entry(principal(request), AccessPolicy.ROLE, role);
     }
 
-    private static void limit(List<Entry> entries, AdminRequest request, AdminArgument argument, String rule)
+    private static void limit(
+            List<Entry> entries, List<Entry> added, AdminRequest request, AdminArgument argument, String rule)
             throws InvalidArgumentException {
         String principal = principal(request);
         Optional<String> text = request.text(argument);
@@ -103,7 +105,7 @@ public final class PolicyEdits {
         if (!text.get().equals("none")) {
             long limit = request.count(argument).orElse(0);
             require(limit > 0 && limit <= MAX_LIMIT, rule + " must be 1 to " + MAX_LIMIT + ", or none");
-            entries.add(new Entry(principal, rule, String.valueOf(limit)));
+            added.add(new Entry(principal, rule, String.valueOf(limit)));
         }
     }
 

@@ -23,9 +23,11 @@ public enum Right {
     /** Administer the cluster and the policy; includes every other right. */
     ADMIN;
 
+    private final String key = name().toLowerCase(Locale.ROOT);
+
     /** The name in commands and in the log. */
     public String key() {
-        return name().toLowerCase(Locale.ROOT);
+        return key;
     }
 
     /** Whether it is granted without a destination pattern. */

@@ -125,6 +125,12 @@ public final class VerbRules {
                 .toList();
     }
 
+    /** Whether a user may see a row of a verb's result. */
+    public static boolean isVisible(Permissions user, AdminVerb verb, Map<String, String> row) {
+        return user.has(Right.MONITOR)
+                || subjectOf(verb).map(subject -> user.sees(subject.apply(row))).orElse(true);
+    }
+
     private static boolean isFiltered(Permissions user, AdminRequest request) {
         return !user.has(Right.MONITOR) && subjectOf(request.verb()).isPresent();
     }

@@ -13,6 +13,7 @@ import io.corduroy.log.SegmentInfo;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.DestinationSetting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,34 +43,23 @@ public final class AdminTables {
     }
 
     /** A row with exactly the columns of the verb; what is not known here is empty. */
-    static Map<String, String> row(AdminVerb verb, Map<AdminColumn, String> cells) {
-        Map<String, String> row = new LinkedHashMap<>();
-        for (String column : verb.columns()) {
-            row.put(column, "");
-        }
-        cells.forEach((column, text) -> row.replace(column.key(), text));
+    static Row row(AdminVerb verb, Map<AdminColumn, String> cells) {
+        Row row = new Row(verb);
+        cells.forEach((column, text) -> row.set(column.key(), text));
         return row;
     }
 
-    Map<String, String> destination(AdminVerb verb, Destination destination, long oldestMs, long nowMs) {
+    /** With the totals of all its subscriptions. */
+    Map<String, String> destination(
+            AdminVerb verb, Destination destination, SubscriptionTotals totals, long oldestMs, long nowMs) {
         Map<AdminColumn, String> cells = new LinkedHashMap<>();
         cells.put(AdminColumn.NAME, destination.name().name());
         cells.put(AdminColumn.KIND, kind(destination.name().kind()));
         cells.put(AdminColumn.PARTITION, destination.isOnlyLayoutOn(partition) ? "" : Integer.toString(partition));
-        long messages = destination.scheduledCount();
-        long inFlight = 0;
-        long delayed = destination.scheduledCount();
-        long consumers = 0;
-        for (Subscription each : destination.subscriptions()) {
-            messages += each.depth();
-            delayed += resting(each, nowMs);
-            inFlight += delivery(each).consumers().heldCount();
-            consumers += delivery(each).consumers().openCount();
-        }
-        cells.put(AdminColumn.MESSAGES, Long.toString(messages));
-        cells.put(AdminColumn.IN_FLIGHT, Long.toString(inFlight));
-        cells.put(AdminColumn.DELAYED, Long.toString(delayed));
-        cells.put(AdminColumn.CONSUMERS, Long.toString(consumers));
+        cells.put(AdminColumn.MESSAGES, text(destination.scheduledCount() + totals.messages));
+        cells.put(AdminColumn.IN_FLIGHT, text(totals.inFlight));
+        cells.put(AdminColumn.DELAYED, text(destination.scheduledCount() + totals.delayed));
+        cells.put(AdminColumn.CONSUMERS, text(totals.consumers));
         cells.put(
                 AdminColumn.SUBSCRIPTIONS,
                 Integer.toString(destination.subscriptions().size()));
@@ -84,8 +74,11 @@ public final class AdminTables {
         cells.put(AdminColumn.DEAD_LETTERED, Long.toString(traffic.deadLettered()));
         cells.put(AdminColumn.DROPPED, Long.toString(traffic.dropped()));
         cells.put(AdminColumn.BLOCKED_PRODUCERS, Integer.toString(destination.blockedProducerCount()));
-        Map<String, String> row = row(verb, cells);
-        destination.settings().toMap().forEach(row::replace);
+        Row row = row(verb, cells);
+        row.set(AdminColumn.PAUSED.key(), String.valueOf(destination.settings().paused()));
+        if (row.containsKey(DestinationSetting.MAX_DELIVERIES.key())) { // lists have no other setting
+            destination.settings().toMap().forEach(row::set);
+        }
         return row;
     }
 
@@ -98,21 +91,18 @@ public final class AdminTables {
         cells.put(AdminColumn.SELECTOR, subscription.selectorText());
         cells.put(AdminColumn.NO_LOCAL, String.valueOf(subscription.spec().noLocal()));
         cells.put(AdminColumn.PARTITION, Integer.toString(partition));
-        cells.put(AdminColumn.MESSAGES, Long.toString(subscription.depth()));
-        cells.put(AdminColumn.DELAYED, Long.toString(resting(subscription, nowMs)));
-        cells.put(
-                AdminColumn.IN_FLIGHT,
-                Long.toString(delivery(subscription).consumers().heldCount()));
-        cells.put(
-                AdminColumn.CONSUMERS,
-                Integer.toString(delivery(subscription).consumers().openCount()));
+        SubscriptionTotals totals = SubscriptionTotals.of(List.of(subscription), nowMs);
+        cells.put(AdminColumn.MESSAGES, text(totals.messages));
+        cells.put(AdminColumn.DELAYED, text(totals.delayed));
+        cells.put(AdminColumn.IN_FLIGHT, text(totals.inFlight));
+        cells.put(AdminColumn.CONSUMERS, text(totals.consumers));
         cells.put(AdminColumn.OLDEST_MS, age(oldestMs, nowMs));
         return row(verb, cells);
     }
 
     List<Map<String, String>> diagnosis(Destination queue, long nowMs) {
         return Diagnosis.of(delivery(queue.subscriptions().get(0)), nowMs).stream()
-                .map(finding -> {
+                .<Map<String, String>>map(finding -> {
                     Map<AdminColumn, String> cells = new LinkedHashMap<>();
                     cells.put(AdminColumn.PARTITION, Integer.toString(partition));
                     cells.put(AdminColumn.REASON, finding.reason());
@@ -138,7 +128,7 @@ public final class AdminTables {
         Map<DestinationName, Long> consumers = new LinkedHashMap<>();
         state.subscriptions().forEach(subscription -> {
             messages[0] += subscription.depth();
-            long open = delivery(subscription).consumers().openCount();
+            long open = SubscriptionTotals.consumersOf(subscription);
             if (open > 0) {
                 consumers.merge(subscription.destination().name(), open, Long::sum);
             }
@@ -181,16 +171,15 @@ public final class AdminTables {
 
     /** A subscription with all that a copy on another share needs. */
     Map<String, String> subscriptionToCopy(Subscription subscription, long nowMs) {
-        Map<String, String> row =
-                subscription(AdminVerb.SUBSCRIPTION_STAT, subscription, OldestMessageSearch.NONE, nowMs);
+        Map<String, String> row = new LinkedHashMap<>(
+                subscription(AdminVerb.SUBSCRIPTION_STAT, subscription, OldestMessageSearch.NONE, nowMs));
         row.put(AdminColumn.USER.key(), subscription.user());
         return row;
     }
 
-    private static long resting(Subscription subscription, long nowMs) {
-        long[] count = new long[1];
-        subscription.forEachResting(nowMs, (key, untilMs) -> count[0]++);
-        return count[0];
+    /** Most cells of a long list are zero, and share one string. */
+    static String text(long number) {
+        return number == 0 ? "0" : Long.toString(number);
     }
 
     private SubscriptionDelivery delivery(Subscription subscription) {

@@ -1,7 +1,6 @@
 package io.corduroy.broker.admin;
 
 import io.corduroy.broker.access.Permissions;
-import io.corduroy.broker.access.VerbRules;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.delivery.DeliveryPort;
@@ -43,6 +42,9 @@ public final class Administration {
             AdminVerb.TOPIC_LIST,
             AdminVerb.SUBSCRIPTION_LIST,
             AdminVerb.CONSUMER_LIST,
+            AdminVerb.CONNECTION_LIST,
+            AdminVerb.TRANSACTION_LIST,
+            AdminVerb.TOPIC_LAYOUT,
             AdminVerb.QUEUE_STAT,
             AdminVerb.TOPIC_STAT,
             AdminVerb.SUBSCRIPTION_STAT,
@@ -112,7 +114,7 @@ public final class Administration {
         this.tables = tables;
         this.clientTables = new ClientTables(partition, clients);
         this.transactions = transactions;
-        this.streams = new StreamTables(dispatcher, reads);
+        this.streams = new StreamTables(reads);
         this.layouts = new LayoutChanges(state, journal, clients, placement, shell);
         this.policies = policies;
         this.replays = replays;
@@ -170,9 +172,9 @@ public final class Administration {
                             partition,
                             client.link,
                             command.requestId(),
-                            VerbRules.beforeFilter(user, request),
+                            request,
                             address,
-                            rows -> VerbRules.filter(user, request, rows),
+                            user,
                             new RowPages(partition, command.requestId(), client.link.protocolVersion(), maxFrameBytes),
                             release));
         } catch (InvalidArgumentException e) {
@@ -194,13 +196,17 @@ public final class Administration {
             case QUEUE_RESUME -> destinations.alter(asked, Map.of(DestinationSetting.PAUSED.key(), "false"));
             case QUEUE_DIAGNOSE ->
                 asked.answer(tables.diagnosis(destinations.destination(asked, AdminArgument.NAME), journal.nowMs()));
-            case CONNECTION_LIST -> asked.answer(clientTables.connections());
+            case CONNECTION_LIST -> listings.add(user, asked, clientTables.connections());
             case CONNECTION_CLOSE -> closeConnection(asked);
             case CONSUMER_LIST -> listings.add(user, asked, clientTables.consumers(asked.request(), journal::nowMs));
             case QUEUE_DELETE, TOPIC_DELETE -> destinations.delete(asked);
             case QUEUE_LIST, TOPIC_LIST -> listings.add(user, asked, destinations.list(asked));
-            case QUEUE_STAT, TOPIC_STAT -> destinations.statDestination(asked);
-            case TOPIC_LAYOUT -> asked.answer(layouts.rows(asked.request().text(AdminArgument.NAME)));
+            case QUEUE_STAT, TOPIC_STAT -> destinations.statDestination(user, asked, listings);
+            case TOPIC_LAYOUT ->
+                asked.request()
+                        .text(AdminArgument.NAME)
+                        .ifPresentOrElse(
+                                name -> asked.answer(layouts.of(name)), () -> listings.add(user, asked, layouts.all()));
             case STREAM_LAG ->
                 listings.add(user, asked, streams.lags(destinations.destination(asked, AdminArgument.NAME)));
             case STREAM_OFFSETS -> streams.respond(asked, destinations.destination(asked, AdminArgument.NAME));
@@ -222,7 +228,7 @@ public final class Administration {
                 replays.replay(asked.request(), subscriptions.subscription(asked), asked.response());
             case MESSAGE_TRACE -> replays.trace(asked.request(), asked.response());
             case MESSAGE_RETRY -> chores.add(messages.retry(asked));
-            case TRANSACTION_LIST -> asked.answer(transactions.rows(asked.limit(), journal.nowMs()));
+            case TRANSACTION_LIST -> listings.add(user, asked, transactions.all(journal::nowMs));
             case TRANSACTION_COMMIT, TRANSACTION_ROLLBACK -> branchVerbs.decide(asked);
             case TRANSACTION_FORGET -> branchVerbs.forget(asked);
             case NODE_STAT -> asked.answer(List.of(tables.partition(asked.verb())));

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.access.VerbRules;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.replay.Response;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** An authorized request to a partition: its common arguments, and where the response goes. */
@@ -27,7 +27,7 @@ record Asked(
         long requestId,
         AdminRequest request,
         ShareAddress address,
-        UnaryOperator<List<Map<String, String>>> filter,
+        Permissions viewer,
         RowPages pages,
         Runnable onEnded) {
     AdminVerb verb() {
@@ -38,10 +38,20 @@ record Asked(
         return new Response(verb(), this::answer, this::fail);
     }
 
+    boolean isVisible(Map<String, String> row) {
+        return VerbRules.isVisible(viewer, verb(), row);
+    }
+
     void answer(List<Map<String, String>> rows) {
+        RowPages.Table table = pages.newTable();
+        rows.stream().filter(this::isVisible).forEach(table::add);
+        answer(table);
+    }
+
+    /** With a table of visible rows. */
+    void answer(RowPages.Table table) {
         onEnded.run();
-        pages.frames(filter.apply(rows), VerbRules.isReadOnly(verb()) && !link.isWritable())
-                .forEach(link::send);
+        table.frames(VerbRules.isReadOnly(verb()) && !link.isWritable()).forEach(link::send);
     }
 
     void fail(ErrorCode code, String text) {

@@ -10,7 +10,6 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +20,34 @@ import java.util.stream.Collectors;
 /** The connections and consumers of one partition, as rows for administrators. */
 record ClientTables(int partition, AttachedClients clients) {
 
-    List<Map<String, String>> connections() {
-        return clients.external().stream().map(this::connection).toList();
+    Listing.Source<AttachedClient> connections() {
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(java.util.function.Consumer<AttachedClient> action) {
+                clients.external().forEach(action);
+            }
+
+            @Override
+            public String name(AttachedClient item) {
+                return "";
+            }
+
+            /** All count as one: the limit applies after the rows of all nodes are merged and searched. */
+            @Override
+            public Object identity(AttachedClient item) {
+                return this;
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(AttachedClient item) {
+                return Optional.of(connection(item));
+            }
+
+            @Override
+            public int parts(AttachedClient item) {
+                return item.consumers.size();
+            }
+        };
     }
 
     Map<String, String> connection(AttachedClient client) {
@@ -32,7 +57,7 @@ record ClientTables(int partition, AttachedClients clients) {
         cells.put(
                 AdminColumn.IN_FLIGHT,
                 String.valueOf(consumers.stream().mapToLong(Consumer::heldCount).sum()));
-        Map<String, String> row = AdminTables.row(AdminVerb.CONNECTION_LIST, cells);
+        Map<String, String> row = new LinkedHashMap<>(AdminTables.row(AdminVerb.CONNECTION_LIST, cells));
         // Numbers instead of a count: a consumer of a partitioned queue is open on several partitions.
         row.put(
                 AdminColumn.CONSUMER.key(),
@@ -78,11 +103,6 @@ record ClientTables(int partition, AttachedClients clients) {
             @Override
             public String name(Listed item) {
                 return item.destination().name().name();
-            }
-
-            @Override
-            public Comparator<Listed> order() {
-                return Comparator.comparing(this::name);
             }
 
             @Override

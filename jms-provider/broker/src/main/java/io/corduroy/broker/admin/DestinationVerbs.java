@@ -15,7 +15,6 @@ import io.corduroy.broker.record.StreamSettings;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.OperationState;
 import io.corduroy.broker.state.PartitionState;
-import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
@@ -25,12 +24,12 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.routing.TopicPattern;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Finds, creates, alters, deletes and lists the queues and topics of one partition. */
 final class DestinationVerbs {
@@ -335,11 +334,6 @@ final class DestinationVerbs {
             }
 
             @Override
-            public Comparator<Destination> order() {
-                return Comparator.comparing(this::name);
-            }
-
-            @Override
             public Object identity(Destination item) {
                 return item.name().withShare(0);
             }
@@ -348,22 +342,41 @@ final class DestinationVerbs {
             public Optional<Map<String, String>> row(Destination item) {
                 return item.isDeleted()
                         ? Optional.empty()
-                        : Optional.of(
-                                tables.destination(asked.verb(), item, OldestMessageSearch.NONE, journal.nowMs()));
+                        : Optional.of(tables.destination(
+                                asked.verb(),
+                                item,
+                                SubscriptionTotals.of(item.subscriptions(), journal.nowMs()),
+                                OldestMessageSearch.NONE,
+                                journal.nowMs()));
+            }
+
+            @Override
+            public int parts(Destination item) {
+                return item.subscriptions().size();
             }
         };
     }
 
-    void statDestination(Asked asked) throws Refused {
+    /** A topic with many subscriptions takes its turn among the lists. */
+    void statDestination(String user, Asked asked, Listings listings) throws Refused {
         Destination destination = destination(asked, AdminArgument.NAME);
         fence.onRead(asked.link().instance(), destination);
-        List<Subscription> subscriptions = List.copyOf(destination.subscriptions());
-        new OldestMessageSearch(
-                        subscriptions,
-                        port,
-                        dispatcher,
-                        oldest -> asked.answer(
-                                List.of(tables.destination(asked.verb(), destination, oldest, journal.nowMs()))))
-                .find();
+        if (destination.subscriptions().size() <= SubscriptionSurvey.PER_STEP) {
+            survey(asked, destination).step();
+        } else {
+            listings.add(user, () -> survey(asked, destination));
+        }
+    }
+
+    private SubscriptionSurvey survey(Asked asked, Destination destination) {
+        return new SubscriptionSurvey(destination.subscriptions(), journal::nowMs, (totals, slowest) -> {
+            if (destination.isDeleted()) {
+                asked.fail(ErrorCode.DESTINATION_UNKNOWN, destination.name() + " does not exist");
+                return;
+            }
+            LongConsumer answer = oldestMs -> asked.answer(
+                    List.of(tables.destination(asked.verb(), destination, totals, oldestMs, journal.nowMs())));
+            new OldestMessageSearch(slowest, port, dispatcher, answer).find();
+        });
     }
 }

@@ -16,7 +16,6 @@ import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.ShareLayout;
 import io.corduroy.protocol.routing.TopicPattern;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Checks the partition counts and layouts that administrators ask a home for, and records the steps that widen a stream. */
 final class LayoutChanges {
@@ -144,28 +144,52 @@ final class LayoutChanges {
         });
     }
 
-    /** The layouts of one topic, or of all whose home this is. */
-    List<Map<String, String>> rows(Optional<String> name) {
-        List<Destination> found = new ArrayList<>();
-        if (name.isEmpty()) {
-            state.destinations().forEach(found::add);
-        }
-        name.map(text -> state.destination(new DestinationName(DestinationName.Kind.TOPIC, text)))
-                .ifPresent(found::add);
-        return found.stream()
-                .filter(each -> each.name().kind() == DestinationName.Kind.TOPIC
-                        && placement.isHome(each.name())
-                        && !TopicPattern.isWildcardTopic(each.name()))
-                .map(this::row)
-                .toList();
+    /** The layout of one topic, if this is its home. */
+    List<Map<String, String>> of(String name) {
+        Destination topic = state.destination(new DestinationName(DestinationName.Kind.TOPIC, name));
+        return topic != null && isListed(topic) ? List.of(row(topic)) : List.of();
+    }
+
+    /** The layouts of the topics whose home this is. */
+    Listing.Source<Destination> all() {
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(Consumer<Destination> action) {
+                state.destinations().forEach(each -> {
+                    if (!each.isQueue()) {
+                        action.accept(each);
+                    }
+                });
+            }
+
+            @Override
+            public String name(Destination item) {
+                return item.name().name();
+            }
+
+            @Override
+            public Optional<Map<String, String>> row(Destination item) {
+                return !item.isDeleted() && isListed(item)
+                        ? Optional.of(LayoutChanges.this.row(item))
+                        : Optional.empty();
+            }
+        };
+    }
+
+    private boolean isListed(Destination destination) {
+        DestinationName name = destination.name();
+        return name.kind() == DestinationName.Kind.TOPIC
+                && placement.isHome(name)
+                && !TopicPattern.isWildcardTopic(name);
     }
 
     private Map<String, String> row(Destination topic) {
-        Map<String, String> row = AdminTables.row(
+        Row row = AdminTables.row(
                 AdminVerb.TOPIC_LAYOUT,
                 Map.of(AdminColumn.NAME, topic.name().name(), AdminColumn.TOPIC_ID, String.valueOf(topic.id())));
-        topic.settings().toMap().forEach(row::replace);
-        row.put(LAYOUT, placement.layoutOf(topic.name(), topic.settings()).text());
+        row.set(DestinationSetting.STREAM.key(), String.valueOf(topic.settings().stream()));
+        row.set(PARTITIONS, String.valueOf(topic.settings().partitions()));
+        row.set(LAYOUT, placement.layoutOf(topic.name(), topic.settings()).text());
         return row;
     }
 }

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.protocol.frame.RowPages;
 import io.corduroy.protocol.routing.NamePattern;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,11 +17,12 @@ import java.util.function.Predicate;
  *
  * @param <T> what a row is about
  */
-final class Listing<T> {
+final class Listing<T> implements IncrementalTasks.Chore {
     /** The work of a step, in characters examined. */
-    private static final int STEP_WORK = 1 << 19;
+    private static final int STEP_WORK = 1 << 18;
 
-    private static final int ITEM_WORK = 256;
+    private static final int ITEM_WORK = 64;
+    private static final int COMPARISON_WORK = 32;
     private static final int ROW_WORK = 1_024;
 
     private final Asked asked;
@@ -29,8 +31,9 @@ final class Listing<T> {
     private final Predicate<T> withinLimit;
     private final List<T> items = new ArrayList<>();
     private final PriorityQueue<Integer> matches;
-    private final List<Map<String, String>> rows = new ArrayList<>();
+    private final RowPages.Table table;
     private int next;
+    private long work;
 
     /** The items of one kind of list. */
     interface Source<T> {
@@ -40,13 +43,23 @@ final class Listing<T> {
         /** What the pattern applies to. */
         String name(T item);
 
-        Comparator<T> order();
+        /** Items that are equal in it stay in the order in which they are offered. */
+        default Comparator<T> order() {
+            return Comparator.comparing(this::name);
+        }
 
         /** Items with equal identities count as one toward the limit. */
-        Object identity(T item);
+        default Object identity(T item) {
+            return item;
+        }
 
         /** Empty if the item is gone. */
         Optional<Map<String, String>> row(T item);
+
+        /** How many subscriptions or consumers {@link #row} visits. */
+        default int parts(T item) {
+            return 0;
+        }
     }
 
     Listing(Asked asked, Source<T> source) {
@@ -54,35 +67,50 @@ final class Listing<T> {
         this.source = source;
         this.pattern = asked.pattern();
         this.withinLimit = asked.withinLimit(source::identity);
-        this.matches = new PriorityQueue<>(
-                Comparator.<Integer, T>comparing(items::get, source.order()).thenComparing(index -> index));
+        this.table = asked.pages().newTable();
+        Comparator<T> order = source.order();
+        this.matches = new PriorityQueue<>((one, other) -> {
+            work += COMPARISON_WORK + source.name(items.get(one)).length() / 8; // strings are compared by words
+            int result = order.compare(items.get(one), items.get(other));
+            return result != 0 ? result : one.compareTo(other);
+        });
         source.forEach(items::add);
     }
 
     /** Returns whether more steps are needed; otherwise the request is answered. */
-    boolean step() {
-        int work = 0;
+    @Override
+    public boolean step() {
+        work = 0;
         for (; next < items.size() && work < STEP_WORK; next++) {
             String name = source.name(items.get(next));
-            work += ITEM_WORK + name.length();
+            work += ITEM_WORK + 2L * name.length();
             if (pattern.matches(name)) {
                 matches.add(next);
             }
         }
         while (!matches.isEmpty() && work < STEP_WORK) {
-            T item = items.get(matches.remove());
-            work += ROW_WORK + source.name(item).length();
-            Optional<Map<String, String>> row = source.row(item);
-            if (row.isPresent() && !withinLimit.test(item)) {
-                matches.clear();
-            } else {
-                row.ifPresent(rows::add);
-            }
+            addRow(items.get(matches.remove()));
         }
         if (next < items.size() || !matches.isEmpty()) {
             return true;
         }
-        asked.answer(rows);
+        asked.answer(table);
         return false;
+    }
+
+    private void addRow(T item) {
+        work += ROW_WORK
+                + (long) ITEM_WORK * source.parts(item)
+                + (long) ITEM_WORK * asked.viewer().patternsToSee();
+        Optional<Map<String, String>> row = source.row(item).filter(asked::isVisible);
+        if (row.isEmpty()) {
+            return;
+        }
+        if (withinLimit.test(item)) {
+            long bytes = table.add(row.get());
+            work += bytes;
+        } else {
+            matches.clear();
+        }
     }
 }

@@ -6,17 +6,21 @@ import org.jspecify.annotations.Nullable;
 /** Runs the lists of a partition one at a time, so that it holds the rows of only one. */
 final class Listings implements IncrementalTasks.Chore {
     private final IncrementalTasks chores;
-    private final FairQueue<Supplier<Listing<?>>> waiting = new FairQueue<>();
-    private @Nullable Listing<?> current;
+    private final FairQueue<Supplier<IncrementalTasks.Chore>> waiting = new FairQueue<>();
+    private IncrementalTasks.@Nullable Chore current;
     private boolean scheduled;
 
     Listings(IncrementalTasks chores) {
         this.chores = chores;
     }
 
-    /** The first step of a turn's first list runs at once, so a short list is answered in the order of the requests. */
     <T> void add(String user, Asked asked, Listing.Source<T> source) {
-        waiting.add(user, () -> new Listing<>(asked, source));
+        add(user, () -> new Listing<>(asked, source));
+    }
+
+    /** The first step of a turn's first list runs at once, so a short list is answered in the order of the requests. */
+    void add(String user, Supplier<IncrementalTasks.Chore> start) {
+        waiting.add(user, start);
         if (!scheduled) {
             scheduled = true;
             chores.add(this);

@@ -1,5 +1,6 @@
 package io.corduroy.broker.admin;
 
+import io.corduroy.broker.access.Permissions;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
@@ -18,7 +19,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 
 /**
  * Prepares, commits and releases this partition's steps of operations. A step is recorded before it is checked, so what the
@@ -153,7 +153,7 @@ final class OperationSteps {
                 requestId,
                 AdminVerb.named(verb).parse(own),
                 address,
-                UnaryOperator.identity(),
+                Permissions.ALL,
                 new RowPages(partition, requestId, link.protocolVersion(), Integer.MAX_VALUE),
                 () -> {});
     }

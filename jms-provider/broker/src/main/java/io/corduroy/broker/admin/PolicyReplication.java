@@ -74,12 +74,13 @@ public final class PolicyReplication {
             throw new InvalidArgumentException("acl commands must be sent to the administration service");
         }
         AccessPolicy changed = PolicyEdits.apply(newest(), request, journal.nowMs());
-        int bytes = changed.text().getBytes(StandardCharsets.UTF_8).length;
+        String text = changed.text();
+        int bytes = text.getBytes(StandardCharsets.UTF_8).length;
         if (bytes > maxBytes && changed.entries().size() > newest().entries().size()) {
             throw new InvalidArgumentException(
                     "the rules would exceed " + maxBytes + " bytes; combine them with roles and patterns");
         }
-        append(changed);
+        append(changed, text);
         changes.add(new Change(changed, link, requestId, journal.nowMs() + CONFIRM_TIMEOUT_MS));
     }
 
@@ -89,7 +90,7 @@ public final class PolicyReplication {
             return;
         }
         if (version > newest().version()) {
-            append(AccessPolicy.parse(version, text));
+            append(AccessPolicy.parse(version, text), text);
         }
         journal.whenApplied(() -> shell.sendPolicy(from, applied().version(), ""));
     }
@@ -160,8 +161,8 @@ public final class PolicyReplication {
         return behind;
     }
 
-    private void append(AccessPolicy policy) {
-        journal.append(journal.write.accessPolicy(policy.version(), policy.text()));
+    private void append(AccessPolicy policy, String text) {
+        journal.append(journal.write.accessPolicy(policy.version(), text));
         appended = policy;
         journal.whenApplied(onApplied);
     }

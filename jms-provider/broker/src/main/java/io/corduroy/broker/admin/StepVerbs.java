@@ -162,7 +162,7 @@ record StepVerbs(
                 asked.requestId(),
                 new AdminRequest(asked.verb(), arguments),
                 asked.address(),
-                asked.filter(),
+                asked.viewer(),
                 asked.pages(),
                 asked.onEnded());
     }

@@ -1,6 +1,5 @@
 package io.corduroy.broker.admin;
 
-import io.corduroy.broker.delivery.Dispatcher;
 import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.stream.StreamReads;
@@ -21,12 +20,10 @@ import java.util.function.Consumer;
 /** The offsets of a stream partition, and the lag of its subscriptions. */
 final class StreamTables {
 
-    private final Dispatcher dispatcher;
     private final StreamReads reads;
 
-    StreamTables(Dispatcher dispatcher, StreamReads reads) {
+    StreamTables(StreamReads reads) {
 
-        this.dispatcher = dispatcher;
         this.reads = reads;
     }
 
@@ -47,11 +44,6 @@ final class StreamTables {
             @Override
             public Comparator<Subscription> order() {
                 return Comparator.comparingInt(Subscription::id);
-            }
-
-            @Override
-            public Object identity(Subscription item) {
-                return item;
             }
 
             @Override
@@ -86,10 +78,8 @@ final class StreamTables {
         Map<AdminColumn, String> cells = cells(subscription.destination());
         cells.put(AdminColumn.SUBSCRIPTION, subscription.spec().name());
         cells.put(AdminColumn.CLIENT_ID, subscription.spec().clientId());
-        cells.put(AdminColumn.LAG, Long.toString(subscription.lag()));
-        cells.put(
-                AdminColumn.CONSUMERS,
-                Integer.toString(dispatcher.of(subscription).consumers().openCount()));
+        cells.put(AdminColumn.LAG, AdminTables.text(subscription.lag()));
+        cells.put(AdminColumn.CONSUMERS, AdminTables.text(SubscriptionTotals.consumersOf(subscription)));
         return AdminTables.row(AdminVerb.STREAM_LAG, cells);
     }
 

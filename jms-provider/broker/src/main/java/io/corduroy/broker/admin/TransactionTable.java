@@ -10,11 +10,13 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Transactions for administrators, as rows of text. */
 public final class TransactionTable {
@@ -44,25 +46,42 @@ public final class TransactionTable {
         return outcome.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    List<Map<String, String>> rows(long limit, long nowMs) {
-        List<Map<String, String>> rows = new ArrayList<>();
-        state.transactions().forEach(each -> {
-            if (rows.size() < limit) {
-                rows.add(row(each, nowMs));
+    /** Makes the row of a transaction, unless it has ended. */
+    interface Listed {
+        Optional<Map<String, String>> row();
+    }
+
+    Listing.Source<Listed> all(LongSupplier nowMs) {
+        return new Listing.Source<>() {
+            @Override
+            public void forEach(Consumer<Listed> action) {
+                state.transactions().forEach(each -> action.accept(() -> rowIfOpen(each, nowMs.getAsLong())));
+                state.preparations()
+                        .decisions()
+                        .forEach(each -> action.accept(() -> Optional.of(TransactionTable.this.row(each))));
+                state.preparations()
+                        .branches()
+                        .forEachHeuristic(each -> action.accept(
+                                () -> rows(AdminVerb.TRANSACTION_LIST, each.branch(), each.state()).stream()
+                                        .findFirst()));
             }
-        });
-        state.preparations().decisions().forEach(each -> {
-            if (rows.size() < limit) {
-                rows.add(row(each));
+
+            @Override
+            public String name(Listed item) {
+                return "";
             }
-        });
-        state.preparations().branches().forEachHeuristic(each -> {
-            if (rows.size() < limit) {
-                rows.add(rows(AdminVerb.TRANSACTION_LIST, each.branch(), each.state())
-                        .get(0));
+
+            @Override
+            public Optional<Map<String, String>> row(Listed item) {
+                return item.row();
             }
-        });
-        return rows;
+        };
+    }
+
+    private Optional<Map<String, String>> rowIfOpen(Transaction transaction, long nowMs) {
+        return state.transactions().get(transaction.id()) == transaction
+                ? Optional.of(row(transaction, nowMs))
+                : Optional.empty();
     }
 
     private Map<String, String> row(Transaction transaction, long nowMs) {

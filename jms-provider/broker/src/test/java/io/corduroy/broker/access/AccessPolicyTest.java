@@ -9,6 +9,8 @@ import io.corduroy.protocol.DestinationName;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +69,22 @@ class AccessPolicyTest {
                         new Subject("ada", Set.of(), true)))
                 .map(subject -> policy.permissionsOf(subject).maxRate())
                 .containsExactly(5L, 30L, 99L, 0L, 0L);
+    }
+
+    @Test
+    void eachPrincipalHasOnlyItsOwnRules() {
+        AccessPolicy policy = AccessPolicy.parse(
+                1,
+                "on\nuser:ab\tsend\tb\nuser:a\tsend\ta\nuser:a\tmanage\tm\nuser:a\tsend\ta\nuser:a\trole\tr\nrole:r\tbrowse\tb");
+        Permissions user = policy.permissionsOf(new Subject("a", Set.of(), false));
+        Function<String, List<Right>> rightsOn = name -> Stream.of(Right.values())
+                .filter(right -> user.has(right, new DestinationName(DestinationName.Kind.QUEUE, name)))
+                .toList();
+
+        assertThat(policy.entries()).hasSize(5);
+        assertThat(rightsOn.apply("a")).containsExactly(Right.SEND);
+        assertThat(rightsOn.apply("b")).containsExactly(Right.BROWSE);
+        assertThat(rightsOn.apply("m")).containsExactly(Right.CREATE, Right.MANAGE);
     }
 
     @Test

@@ -201,7 +201,14 @@ final class FieldWriter {
 
     FieldWriter rows(List<Map<String, String>> rows) {
         Set<String> columns = new LinkedHashSet<>();
-        rows.forEach(row -> columns.addAll(row.keySet()));
+        Set<String> previous = columns;
+        for (Map<String, String> row : rows) {
+            Set<String> keys = row.keySet();
+            if (keys != previous) { // the rows of a list share their key set
+                columns.addAll(keys);
+                previous = keys;
+            }
+        }
         if (columns.isEmpty() && !rows.isEmpty()) {
             throw new IllegalArgumentException(rows.size() + " rows without a column");
         }
@@ -225,6 +232,8 @@ final class FieldWriter {
         String text = row.get(column);
         if (text == null) {
             out.writeVarint(0);
+        } else if (text.isEmpty()) {
+            out.writeVarint(1);
         } else {
             byte[] bytes = TextEncoding.encode(text);
             out.writeVarint(1L + bytes.length);

@@ -4,6 +4,7 @@ import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.message.TextEncoding;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -37,31 +38,57 @@ public final class RowPages {
      * @param congested whether the link has unsent data and the request, having changed nothing, may be refused for that
      */
     public List<ServerFrame> frames(List<Map<String, String>> rows, boolean congested) {
-        long pageLimit = version >= ProtocolVersion.V3 ? Math.min(PAGE_BYTES, maxBytes) : Long.MAX_VALUE;
-        List<ServerFrame> frames = new ArrayList<>();
-        int start = 0;
-        long bytes = 0;
-        for (int i = 0; i < rows.size(); i++) {
-            long rowBytes = sizeOf(rows.get(i));
-            if (i > start && bytes + rowBytes > pageLimit) {
-                frames.add(new ServerFrame.MoreRows(partition, requestId, List.copyOf(rows.subList(start, i))));
-                start = i;
-                bytes = 0;
+        Table table = new Table();
+        rows.forEach(table::add);
+        return table.frames(congested);
+    }
+
+    /** An empty table, for a caller that makes its rows in steps. */
+    public Table newTable() {
+        return new Table();
+    }
+
+    /** Measures and pages rows as they are added, so that finishing takes no time per row. */
+    public final class Table {
+        private final List<ServerFrame> full = new ArrayList<>();
+        private List<Map<String, String>> page = new ArrayList<>();
+        private long pageBytes;
+        private long largestPageBytes;
+
+        private Table() {}
+
+        /** Appends a row, and returns its size in bytes. */
+        public long add(Map<String, String> row) {
+            long rowBytes = sizeOf(row);
+            if (version >= ProtocolVersion.V3
+                    && !page.isEmpty()
+                    && pageBytes + rowBytes > Math.min(PAGE_BYTES, maxBytes)) {
+                full.add(new ServerFrame.MoreRows(partition, requestId, Collections.unmodifiableList(page)));
+                page = new ArrayList<>();
+                pageBytes = 0;
             }
-            bytes += rowBytes;
-            if (bytes > maxBytes) {
+            page.add(row);
+            pageBytes += rowBytes;
+            largestPageBytes = Math.max(largestPageBytes, pageBytes);
+            return rowBytes;
+        }
+
+        /** Ends the table; see {@link RowPages#frames}. */
+        public List<ServerFrame> frames(boolean congested) {
+            if (largestPageBytes > maxBytes) {
                 return refusal(
                         ErrorCode.MESSAGE_TOO_LARGE,
                         "the result does not fit into one frame; narrow it with --pattern or --limit, or upgrade the client");
             }
-            if (congested && bytes > CONGESTED_BYTES) {
+            if (congested && largestPageBytes > CONGESTED_BYTES) {
                 return refusal(
                         ErrorCode.RESOURCE_EXHAUSTED,
                         "this connection has not yet read what was sent to it earlier; try again");
             }
+            List<ServerFrame> frames = new ArrayList<>(full);
+            frames.add(new ServerFrame.Rows(partition, requestId, Collections.unmodifiableList(page)));
+            return frames;
         }
-        frames.add(new ServerFrame.Rows(partition, requestId, List.copyOf(rows.subList(start, rows.size()))));
-        return frames;
     }
 
     private List<ServerFrame> refusal(ErrorCode code, String text) {
@@ -72,7 +99,7 @@ public final class RowPages {
     private static long sizeOf(Map<String, String> row) {
         long bytes = 8;
         for (String cell : row.values()) {
-            int length = TextEncoding.encode(cell).length;
+            int length = TextEncoding.length(cell);
             bytes += length + (length < 127 ? 1 : 3);
         }
         return bytes;

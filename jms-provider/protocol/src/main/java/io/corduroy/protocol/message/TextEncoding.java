@@ -35,6 +35,19 @@ public final class TextEncoding {
         return hasLoneSurrogate(text, utf8) ? encodeCharByChar(text) : utf8;
     }
 
+    /** The number of bytes that {@link #encode} returns. */
+    public static int length(String text) {
+        int length = text.length();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c >= 0x80) {
+                length += c < 0x800 ? 1 : 2;
+                i += isPairAt(text, i) ? 1 : 0;
+            }
+        }
+        return length;
+    }
+
     /**
      * Decodes what remains in a buffer, whose position is left alone.
      *

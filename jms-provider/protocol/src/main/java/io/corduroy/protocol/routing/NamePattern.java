@@ -74,12 +74,16 @@ public final class NamePattern {
 
     /** Where the first occurrence ends, or -1 (Knuth, Morris and Pratt). */
     private static int endOfLiteral(String segment, String name, int from, int end) {
+        int first = name.indexOf(segment.charAt(0), from); // much faster than the loop below
+        if (first < 0) {
+            return -1;
+        }
         int[] borders = new int[segment.length()];
         for (int i = 1; i < borders.length; i++) {
             borders[i] = extend(segment, borders, borders[i - 1], segment.charAt(i));
         }
         int matched = 0;
-        for (int at = from; at < end; at++) {
+        for (int at = first; at < end; at++) {
             matched = extend(segment, borders, matched, name.charAt(at));
             if (matched == segment.length()) {
                 return at + 1;

@@ -45,6 +45,7 @@ class MessageRoundTripPropertyTest {
         byte[] encoded = TextEncoding.encode(text);
 
         assertThat(TextEncoding.decode(ByteBuffer.wrap(encoded))).isEqualTo(text);
+        assertThat(TextEncoding.length(text)).isEqualTo(encoded.length);
         assertThat(EncodedMessage.of(MessageEncoder.encode(new MessageFields().text(text)))
                         .text())
                 .contains(text);

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs the {@code acl} verbs for an authorized caller. */
-record AclCommands(PolicySource policies, InternalClients clients) {
+record AclCommands(PolicySource policies, InternalClients clients, AdminWorker worker) {
     void run(AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
-        policies.current(Completion.of(
+        policies.current(worker.completion(
                 policy -> {
                     switch (request.verb()) {
                         case ACL_LIST -> completion.onDone(policy.rows());

@@ -37,9 +37,12 @@ final class AdminAdmission {
         Consumer<Runnable> end = report -> {
             if (!ended.getAndSet(true)) {
                 release(user, request);
-                report.run();
-                if (gate != null) {
-                    gate.leave();
+                try {
+                    report.run();
+                } finally {
+                    if (gate != null) {
+                        gate.leave();
+                    }
                 }
             }
         };
@@ -53,7 +56,7 @@ final class AdminAdmission {
         }
     }
 
-    private static boolean isTable(AdminRequest request) {
+    static boolean isTable(AdminRequest request) {
         return request.verb().key().endsWith(".list")
                 || request.verb() == AdminVerb.STREAM_LAG
                 || (request.verb() == AdminVerb.TOPIC_LAYOUT

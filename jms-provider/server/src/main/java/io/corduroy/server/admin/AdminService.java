@@ -7,6 +7,7 @@ import io.corduroy.broker.access.VerbRules;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.admin.AdminOperation;
+import io.corduroy.client.engine.admin.ListRows;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.link.AdminEndpoint;
@@ -15,6 +16,7 @@ import io.corduroy.server.partition.ClientLogin;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -26,6 +28,7 @@ public final class AdminService implements AdminEndpoint {
     private final InternalClients clients;
     private final PolicySource policies;
     private final NodeQueries nodeQueries;
+    private final AdminWorker worker = new AdminWorker();
     private final AdminAdmission admission =
             new AdminAdmission(Runtime.getRuntime().maxMemory());
     private volatile AdminAuthorizer authorizer = AdminAuthorizer.ALLOW_ALL;
@@ -58,7 +61,7 @@ public final class AdminService implements AdminEndpoint {
         execute(callerOf(client), request, completion);
     }
 
-    /** Authorizes a request and carries it out. The completion runs on an event loop and must not block. */
+    /** Authorizes a request and carries it out. The completion runs on an event loop or a shared thread, and must not block. */
     public void execute(
             AdminAuthorizer.Caller caller, AdminRequest request, Completion<List<Map<String, String>>> completion) {
         admission.run(caller.user(), request, completion, admitted -> authorizeAndRun(caller, request, admitted));
@@ -127,16 +130,22 @@ public final class AdminService implements AdminEndpoint {
                     request.verb().key(),
                     request.arguments().toString());
         }
+        Consumer<Failure> onFailed = failure -> {
+            if (changes) {
+                audit(AuditLog.Outcome.FAILED, caller, request.verb().key(), failure.text());
+            }
+            completion.onFailed(failure);
+        };
+        AdminRequest unfiltered = VerbRules.beforeFilter(user, request);
+        Consumer<List<Map<String, String>>> onDone =
+                rows -> completion.onDone(VerbRules.filter(user, request, ListRows.merge(unfiltered, rows)));
         run(
                 caller,
                 user,
-                VerbRules.beforeFilter(user, request),
-                Completion.of(rows -> completion.onDone(VerbRules.filter(user, request, rows)), failure -> {
-                    if (changes) {
-                        audit(AuditLog.Outcome.FAILED, caller, request.verb().key(), failure.text());
-                    }
-                    completion.onFailed(failure);
-                }));
+                unfiltered,
+                AdminAdmission.isTable(request)
+                        ? worker.completion(onDone, onFailed)
+                        : Completion.of(onDone, onFailed));
     }
 
     private static void audit(
@@ -150,7 +159,7 @@ public final class AdminService implements AdminEndpoint {
             AdminRequest request,
             Completion<List<Map<String, String>>> completion) {
         if (request.verb().isOfAccessRules() && clients.isAvailable()) {
-            new AclCommands(policies, clients).run(caller, request, completion);
+            new AclCommands(policies, clients, worker).run(caller, request, completion);
         } else if (request.verb().isOfCluster() || !clients.isAvailable()) {
             AdminEndpoint.askCluster(cluster, request, completion);
         } else if (request.verb().isOfGroups()) {
@@ -158,6 +167,8 @@ public final class AdminService implements AdminEndpoint {
                     clients, queries -> new GroupCommand(queries, request, user, caller.user()).run(), completion);
         } else if (request.verb().isOfConnections()) {
             new ConnectionCommand(clients, request, completion).run(cluster);
+        } else if (ListRows.isMerged(request.verb())) {
+            clients.run(operation -> operation.collect(request), completion);
         } else if (AdminOperation.needsOwnClient(request)) {
             clients.runAlone(request, completion);
         } else {

@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -92,8 +94,23 @@ final class DestinationRanking {
 
     /** So many named subscriptions, by their depth. */
     List<SubscriptionSnapshot> deepestSubscriptions(int count) {
-        return all.stream()
-                .flatMap(ranked -> ranked.shares.stream())
+        Stream<SubscriptionSnapshot> named = all.stream()
+                .flatMap(ranked ->
+                        ranked.shares.size() == 1 ? subscriptionsOf(ranked) : merged(subscriptionsOf(ranked)));
+        return first(
+                count,
+                named,
+                Comparator.comparingLong(SubscriptionSnapshot::messages)
+                        .reversed()
+                        .thenComparing(SubscriptionSnapshot::name)
+                        .thenComparing(SubscriptionSnapshot::topic)
+                        .thenComparing(SubscriptionSnapshot::clientId),
+                other -> {});
+    }
+
+    private static Stream<SubscriptionSnapshot> subscriptionsOf(Ranked ranked) {
+        return ranked.shares.stream()
+                .filter(share -> !share.isQueue())
                 .flatMap(share -> share.subscriptions().stream())
                 .filter(each -> !each.spec().name().isEmpty())
                 .map(each -> new SubscriptionSnapshot(
@@ -102,19 +119,34 @@ final class DestinationRanking {
                         each.spec().clientId(),
                         each.isDurable(),
                         each.lag(),
-                        dispatchOf(each)))
+                        dispatchOf(each)));
+    }
+
+    private static Stream<SubscriptionSnapshot> merged(Stream<SubscriptionSnapshot> ofShares) {
+        return ofShares
                 .collect(Collectors.toMap(
-                        each -> List.of(each.topic(), each.name(), each.clientId(), each.durable()),
+                        each -> List.of(each.name(), each.clientId(), each.durable()),
                         each -> each,
                         SubscriptionSnapshot::plusShare,
                         LinkedHashMap::new))
                 .values()
-                .stream()
-                .sorted(Comparator.comparingLong(SubscriptionSnapshot::messages)
-                        .reversed()
-                        .thenComparing(SubscriptionSnapshot::name))
-                .limit(count)
-                .toList();
+                .stream();
+    }
+
+    /** The first items in an order, without sorting the others: this runs on the event loop. */
+    private static <T> List<T> first(int count, Stream<T> items, Comparator<T> order, Consumer<T> others) {
+        PriorityQueue<T> kept = new PriorityQueue<>(order.reversed());
+        items.forEach(item -> {
+            if (kept.size() < count) {
+                kept.add(item);
+            } else if (count > 0 && order.compare(item, kept.element()) < 0) {
+                others.accept(kept.remove());
+                kept.add(item);
+            } else {
+                others.accept(item);
+            }
+        });
+        return kept.stream().sorted(order).toList();
     }
 
     long messages() {
@@ -131,26 +163,21 @@ final class DestinationRanking {
                 .reversed()
                 .thenComparing(DestinationSnapshot::name)
                 .thenComparing(DestinationSnapshot::kind);
-        all.sort(Comparator.comparing(Ranked::snapshot, order));
-        int own = Math.min(count, all.size());
-        List<DestinationSnapshot> shown = new ArrayList<>(own + 1);
+        List<DestinationSnapshot> others = new ArrayList<>();
+        List<Ranked> own = first(
+                count,
+                all.stream(),
+                Comparator.comparing(Ranked::snapshot, order),
+                other -> others.add(other.snapshot));
         counters.sample(
                 engine.state(),
                 engine.isLeading(),
-                all.stream()
-                        .limit(own)
-                        .flatMap(ranked -> ranked.shares.stream())
-                        .toList());
-        all.subList(0, own)
-                .forEach(ranked -> shown.add(withAge(ranked)
-                        .withCounts(ranked.shares.stream()
-                                .map(counters::of)
-                                .reduce(TrafficCounts.NONE, TrafficCounts::plus))));
-        if (all.size() > own) {
-            shown.add(DestinationSnapshot.others(all.subList(own, all.size()).stream()
-                            .map(Ranked::snapshot)
-                            .toList())
-                    .withCounts(counters.others()));
+                own.stream().flatMap(ranked -> ranked.shares.stream()).toList());
+        List<DestinationSnapshot> shown = new ArrayList<>(own.size() + 1);
+        own.forEach(ranked -> shown.add(withAge(ranked)
+                .withCounts(ranked.shares.stream().map(counters::of).reduce(TrafficCounts.NONE, TrafficCounts::plus))));
+        if (!others.isEmpty()) {
+            shown.add(DestinationSnapshot.others(others).withCounts(counters.others()));
         }
         return shown;
     }

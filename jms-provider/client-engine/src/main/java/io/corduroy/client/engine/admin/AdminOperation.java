@@ -102,8 +102,6 @@ public final class AdminOperation {
                         AtomicChanges::deleteSubscription,
                         () -> steps.statHome(name, new SubscriptionShares(steps, request)::statOrDelete));
             case SUBSCRIPTION_STAT -> steps.statHome(name, new SubscriptionShares(steps, request)::statOrDelete);
-            case SUBSCRIPTION_LIST ->
-                steps.askAll(verb, arguments, rows -> steps.finish(SpreadRows.mergeSubscriptions(rows)));
             case TOPIC_LAYOUT ->
                 request.text(AdminArgument.NAME)
                         .ifPresentOrElse(
@@ -116,17 +114,9 @@ public final class AdminOperation {
             case MESSAGE_TRACE -> steps.askAll(verb, arguments, rows -> steps.finish(TraceRows.merge(rows)));
             case MESSAGE_RETRY ->
                 new Retry(request, step -> new AdminOperation(engine, onServer, step), completion).start();
-            case CONNECTION_LIST, CONNECTION_CLOSE -> executeOnConnections(request, List.of());
-            case CONSUMER_LIST ->
-                steps.askAll(
-                        verb,
-                        arguments,
-                        rows -> completion.onDone(rows.stream()
-                                .sorted(Comparator.comparing(row -> row.getOrDefault(NAME, "")))
-                                .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
-                                .toList()));
-            case QUEUE_LIST, TOPIC_LIST ->
-                steps.askAll(verb, arguments, rows -> completion.onDone(SpreadRows.mergeByName(rows)));
+            case CONNECTION_CLOSE -> executeOnConnections(request, List.of());
+            case QUEUE_LIST, TOPIC_LIST, SUBSCRIPTION_LIST, CONSUMER_LIST, CONNECTION_LIST ->
+                steps.askAll(verb, arguments, rows -> steps.finish(ListRows.merge(request, rows)));
             default -> {
                 if (verb.destinationArgument().isPresent()) {
                     steps.ask(steps.homeOf(name), verb, arguments, completion::onDone);
@@ -135,6 +125,11 @@ public final class AdminOperation {
                 }
             }
         }
+    }
+
+    /** Returns the rows of all partitions, for {@link ListRows#merge}. */
+    public void collect(AdminRequest request) {
+        steps.askAll(request.verb(), request.arguments(), steps::finish);
     }
 
     /** A change of a destination or its subscriptions, which waits for earlier ones. */
@@ -186,7 +181,7 @@ public final class AdminOperation {
     }
 
     /**
-     * Lists or closes connections on every partition.
+     * Closes a connection on every partition, or collects the rows of a list of connections for {@link ListRows#merge}.
      *
      * @param ofNodes the rows that the nodes returned for the same request
      */
@@ -194,7 +189,7 @@ public final class AdminOperation {
         steps.askAll(request.verb(), request.arguments(), rows -> {
             rows.addAll(0, ofNodes);
             if (request.verb() == AdminVerb.CONNECTION_LIST) {
-                completion.onDone(ConnectionRows.merge(request, rows));
+                completion.onDone(rows);
             } else if (rows.isEmpty()) {
                 completion.onFailed(new Failure(
                         Failure.Kind.REFUSED,

@@ -85,7 +85,7 @@ final class SpreadRows {
                             AdminColumn.SUBSCRIPTION, AdminColumn.TOPIC, AdminColumn.CLIENT_ID, AdminColumn.KIND)
                     .map(column -> row.getOrDefault(column.key(), ""))
                     .toList();
-            byName.computeIfAbsent(name.get(0).isEmpty() ? byName.size() : name, any -> new ArrayList<>())
+            byName.computeIfAbsent(name.get(0).isEmpty() ? byName.size() : name, any -> new ArrayList<>(1))
                     .add(row);
         }
         return byName.values().stream()
@@ -95,11 +95,11 @@ final class SpreadRows {
 
     /** A row for each queue of a list that several partitions have contributed to. */
     static List<Map<String, String>> mergeByName(List<Map<String, String>> rows) {
-        Map<String, List<Map<String, String>>> byName = new LinkedHashMap<>();
+        Map<List<String>, List<Map<String, String>>> byName = new LinkedHashMap<>();
         for (Map<String, String> row : rows) {
-            String name =
-                    row.getOrDefault(AdminColumn.KIND.key(), "") + ' ' + row.getOrDefault(AdminColumn.NAME.key(), "");
-            byName.computeIfAbsent(name, any -> new ArrayList<>()).add(row);
+            List<String> name =
+                    List.of(row.getOrDefault(AdminColumn.KIND.key(), ""), row.getOrDefault(AdminColumn.NAME.key(), ""));
+            byName.computeIfAbsent(name, any -> new ArrayList<>(1)).add(row);
         }
         List<Map<String, String>> merged = new ArrayList<>();
         byName.values().forEach(shares -> merged.addAll(merge(shares)));

@@ -1,0 +1,66 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.lane.LaneProgress;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.LaneRange;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Visits a destination's subscriptions in steps: adds up their figures, and finds the one that is furthest behind in each lane. */
+final class SubscriptionSurvey implements IncrementalTasks.Chore {
+    static final int PER_STEP = 256;
+
+    private final List<Subscription> subscriptions;
+    private final LongSupplier nowMs;
+    private final BiConsumer<SubscriptionTotals, List<Subscription>> whenDone;
+    private final SubscriptionTotals totals = new SubscriptionTotals();
+    private final @Nullable Subscription[] slowest = new Subscription[LaneRange.LANES];
+    private final long[] lowestSequences = new long[LaneRange.LANES];
+    private int next;
+
+    SubscriptionSurvey(
+            List<Subscription> subscriptions,
+            LongSupplier nowMs,
+            BiConsumer<SubscriptionTotals, List<Subscription>> whenDone) {
+        this.subscriptions = List.copyOf(subscriptions);
+        this.nowMs = nowMs;
+        this.whenDone = whenDone;
+        Arrays.fill(lowestSequences, Long.MAX_VALUE);
+    }
+
+    @Override
+    public boolean step() {
+        for (int end = Math.min(subscriptions.size(), next + PER_STEP); next < end; next++) {
+            if (!subscriptions.get(next).isDeleted()) {
+                visit(subscriptions.get(next));
+            }
+        }
+        if (next < subscriptions.size()) {
+            return true;
+        }
+        whenDone.accept(
+                totals,
+                Arrays.stream(slowest)
+                        .flatMap(Stream::ofNullable)
+                        .filter(each -> !each.isDeleted())
+                        .distinct()
+                        .toList());
+        return false;
+    }
+
+    private void visit(Subscription subscription) {
+        totals.add(subscription, nowMs.getAsLong());
+        for (int lane = 0; lane < LaneRange.LANES; lane++) {
+            LaneProgress progress = subscription.lane(lane);
+            long sequence = progress == null ? -1 : progress.nextPending(0);
+            if (sequence >= 0 && sequence < lowestSequences[lane]) {
+                lowestSequences[lane] = sequence;
+                slowest[lane] = subscription;
+            }
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.state.Subscription;
+import java.util.List;
+
+/** The sums over some subscriptions. */
+final class SubscriptionTotals {
+    long messages;
+    long delayed;
+    long inFlight;
+    long consumers;
+
+    static SubscriptionTotals of(List<Subscription> subscriptions, long nowMs) {
+        SubscriptionTotals totals = new SubscriptionTotals();
+        subscriptions.forEach(each -> totals.add(each, nowMs));
+        return totals;
+    }
+
+    /** Creates no dispatch state for a subscription that has none. */
+    static int consumersOf(Subscription subscription) {
+        return subscription.watcher() instanceof SubscriptionDelivery delivery
+                ? delivery.consumers().openCount()
+                : 0;
+    }
+
+    void add(Subscription subscription, long nowMs) {
+        messages += subscription.depth();
+        subscription.forEachResting(nowMs, (key, untilMs) -> delayed++);
+        if (subscription.watcher() instanceof SubscriptionDelivery delivery) {
+            inFlight += delivery.consumers().heldCount();
+            consumers += delivery.consumers().openCount();
+        }
+    }
+}
