@@ -24,7 +24,7 @@ class AnnouncedSendWindowTest {
                 + "&sendWindow=" + sendWindow;
         try (Connection connection = new CorduroyConnectionFactory(url).createConnection()) {
             Session session = connection.createSession();
-            MessageProducer producer = session.createProducer(new CorduroyQueue("orders"));
+            MessageProducer producer = session.createProducer(session.createTemporaryQueue());
             producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
             Message message = session.createTextMessage("hello");
 

@@ -30,6 +30,8 @@ class ForeignUrlsTest {
             failover:(corduroy://a:9750,corduroy://b:9750)                 | corduroy://a:9750,b:9750?connectAttempts=-1&reconnectTimeoutMs=-1
             (tcp://a:61616,tcp://b:61616)?ha=true&reconnectAttempts=-1     | corduroy://a:61616,b:61616?reconnectTimeoutMs=-1
             tcp://a:61616?consumerWindowSize=0&blockOnAcknowledge=true     | corduroy://a:61616?prefetch=0&ackSync=true
+            tcp://a:61616?blockOnNonDurableSend=true                       | corduroy://a:61616?sendSync=true
+            tcp://a:61616?jms.alwaysSyncSend=true                          | corduroy://a:61616?sendSync=true
             tcp://a:61616?consumerWindowSize=1048576                       | corduroy://a:61616?prefetchBytes=1048576
             tcp://a:61616?sslEnabled=true&trustStorePath=t.jks&trustStorePassword=x | corduroy+ssl://a:61616?tls.trustStore=t.jks&tls.trustStorePassword=x
             tcp://a:61616?initialConnectAttempts=-1&retryInterval=500      | corduroy://a:61616?connectAttempts=-1

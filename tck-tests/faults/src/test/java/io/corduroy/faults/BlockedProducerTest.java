@@ -14,6 +14,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
+import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The overflow policy {@code block} as applications see it. Producers and consumers share one connection. */
@@ -155,6 +157,33 @@ class BlockedProducerTest {
         sending.get();
         session.close();
         assertThat(failures).hasValue(0);
+    }
+
+    /** JmsTemplate without a cache uses a session per send. Artemis throws in both cases. */
+    @ParameterizedTest
+    @CsvSource({"true, 40", "false, 1"})
+    void aRejectedNonPersistentSendThrows(boolean sendSync, int sendsPerSession) throws Exception {
+        String queue = "rejects" + sendsPerSession;
+        connection.administer(AdminVerb.QUEUE_CREATE, Map.of("name", queue, "max-messages", String.valueOf(LIMIT)));
+        int returned = 0;
+
+        try (Connection sending = new CorduroyConnectionFactory(url + "?sendSync=" + sendSync).createConnection()) {
+            for (int first = 0; first < 2 * LIMIT; first += sendsPerSession) {
+                try (Session session = sending.createSession()) {
+                    MessageProducer producer = session.createProducer(session.createQueue(queue));
+                    producer.setDeliveryMode(DeliveryMode.NON_PERSISTENT);
+                    for (int i = first; i < first + sendsPerSession; i++) {
+                        producer.send(numbered(session, i, 1));
+                        returned++;
+                    }
+                } catch (ResourceAllocationException e) {
+                    assertThat(e).hasMessageContaining("max-messages");
+                }
+            }
+        }
+
+        assertThat(returned).isEqualTo(LIMIT);
+        assertReceives(queue, LIMIT, LIMIT);
     }
 
     @Test

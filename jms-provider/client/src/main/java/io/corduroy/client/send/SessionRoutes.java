@@ -16,8 +16,8 @@ public final class SessionRoutes {
     private final Map<DestinationName, Route> temporary = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<DestinationName, Route> named = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Destinations that rejected the latest send; a subset of those with a route. */
-    private final Set<DestinationName> rejecting = new HashSet<>();
+    /** Destinations that accepted the latest send; a subset of those with a route. */
+    private final Set<DestinationName> accepting = new HashSet<>();
 
     /** The session's share in routes that were removed. */
     private final Map<DestinationName, Integer> formerShares = new LinkedHashMap<>();
@@ -36,6 +36,9 @@ public final class SessionRoutes {
     public synchronized void put(DestinationName name, Route route) {
         Map<DestinationName, Route> table = tableOf(name);
         table.put(name, route);
+        if (name.kind().isTemporary()) {
+            accepting.add(name); // a reply neither waits nor fails because its requester has left
+        }
         if (table.size() > (name.kind().isTemporary() ? MAX_TEMPORARY : MAX_NAMED)) {
             table.entrySet().stream()
                     .filter(each -> !each.getValue().isSpread())
@@ -70,21 +73,21 @@ public final class SessionRoutes {
                 formerShares.remove(formerShares.keySet().iterator().next());
             }
         }
-        rejecting.remove(name);
+        accepting.remove(name);
     }
 
     public synchronized void onRejected(DestinationName name) {
-        if (tableOf(name).containsKey(name)) {
-            rejecting.add(name);
-        }
+        accepting.remove(name);
     }
 
     public synchronized void onAccepted(DestinationName name) {
-        rejecting.remove(name);
+        if (tableOf(name).containsKey(name)) {
+            accepting.add(name);
+        }
     }
 
-    /** Whether the next send has to wait for the broker's response, so that a lasting cause reaches the application. */
-    public synchronized boolean isRejecting(DestinationName name) {
-        return !rejecting.isEmpty() && rejecting.contains(name);
+    /** Until this is true, a NON_PERSISTENT send waits for its response, so that a lasting cause reaches the application. */
+    public synchronized boolean isAccepting(DestinationName name) {
+        return accepting.contains(name);
     }
 }

@@ -231,13 +231,15 @@ public final class SessionSends {
             session.fence().requireDown();
             boolean inTransaction = transacted;
             DestinationName name = destination.destinationName();
-            waits = listener == null && !inTransaction && (terms.persistent() || routes.isRejecting(name));
-            if (waits && Thread.currentThread().isInterrupted()) {
-                throw new JMSException("message not sent: the thread is interrupted", "INTERRUPTED");
-            }
             Route.Target target = share.isPresent()
                     ? targetOf(name, share.getAsInt())
                     : routeOf(name).targetFor(name, ours.groupId(), encoded);
+            waits = listener == null
+                    && !inTransaction
+                    && (terms.persistent() || options.sendSync() || !routes.isAccepting(name));
+            if (waits && Thread.currentThread().isInterrupted()) {
+                throw new JMSException("message not sent: the thread is interrupted", "INTERRUPTED");
+            }
             int partition = target.partition();
             Lane lane = laneOf(partition);
             lane.lastSequence++;
@@ -284,9 +286,7 @@ public final class SessionSends {
             } finally {
                 core.sharedLoop().endBlockingSend();
             }
-            if (!terms.persistent()) {
-                routes.onAccepted(destination.destinationName());
-            }
+            routes.onAccepted(destination.destinationName());
             if (!told.equals(identity)) {
                 id = new MessageIdentity(told.logId(), told.number(), sequence);
                 try {

@@ -15,7 +15,7 @@ final class IgnoredOptions {
             broker.advisorySupport broker.enableStatistics
             """;
     private static final String CLASSIC_FACTORY = """
-            jms.useAsyncSend jms.alwaysSyncSend jms.alwaysSessionAsync jms.dispatchAsync jms.watchTopicAdvisories
+            jms.useAsyncSend jms.alwaysSessionAsync jms.dispatchAsync jms.watchTopicAdvisories
             jms.optimizeAcknowledge jms.optimizeAcknowledgeTimeOut jms.optimizedAckScheduledAckInterval
             jms.optimizedMessageDispatch jms.copyMessageOnSend jms.nestedMapAndListEnabled jms.sendAcksAsync
             jms.disableTimeStampsByDefault jms.messagePrioritySupported jms.objectMessageSerializationDefered
@@ -30,7 +30,7 @@ final class IgnoredOptions {
             """;
     private static final String ARTEMIS = """
             name ha failoverAttempts failoverOnInitialConnection connectionTTL clientFailureCheckPeriod
-            confirmationWindowSize blockOnNonDurableSend useTopologyForLoadBalancing
+            confirmationWindowSize useTopologyForLoadBalancing
             connectionLoadBalancingPolicyClassName cacheDestinations cacheLargeMessagesClient useGlobalPools
             scheduledThreadPoolMaxSize threadPoolMaxSize dupsOKBatchSize transactionBatchSize ackBatchSize
             initialMessagePacketSize compressionLevel ignoreJTA tcpNoDelay tcpSendBufferSize tcpReceiveBufferSize useNio

@@ -40,6 +40,7 @@ final class OptionMappings {
                         : ifPositive("prefetchBytes").apply(value),
                 "consumerWindowSize");
         map(ifPositive("sendWindowBytes"), "producerWindowSize", "jms.producerWindowSize");
+        map(flag("sendSync", "true", "false"), "blockOnNonDurableSend", "jms.alwaysSyncSend");
         map(flag("ackSync", "true", "false"), "blockOnAcknowledge");
         map(flag("exclusive", "true", "false"), "jms.exclusiveConsumer");
         map(flag("compression", "lz4", "none"), "jms.useCompression", "compressLargeMessage", "compressLargeMessages");

@@ -50,6 +50,10 @@ public record UrlOption(String name, String defaultValue, String description) {
                     "8192",
                     "Maximum number of unconfirmed sends per session, up to 8192. Below cluster level 2, at most 1024 are used."),
             new UrlOption("sendWindowBytes", "8388608", "Maximum number of unconfirmed bytes per session."),
+            new UrlOption(
+                    "sendSync",
+                    "false",
+                    "Whether a NON_PERSISTENT send outside a transaction waits for the broker, so that it throws every rejection."),
             new UrlOption("ackSync", "false", "Whether AUTO_ACKNOWLEDGE waits until each acknowledgment is durable."),
             new UrlOption(
                     "exclusive",

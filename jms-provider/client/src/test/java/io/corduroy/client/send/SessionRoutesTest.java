@@ -20,11 +20,10 @@ class SessionRoutesTest {
     void forgetsOldTemporaryQueues() {
         for (int i = 0; i <= 256; i++) {
             routes.put(temporary(i), plain);
-            routes.onRejected(temporary(i));
         }
 
         assertThat(routes.get(temporary(0))).isNull();
-        assertThat(routes.isRejecting(temporary(0))).isFalse();
+        assertThat(routes.isAccepting(temporary(0))).isFalse();
         assertThat(routes.get(temporary(1))).isEqualTo(plain);
     }
 
