@@ -33,6 +33,7 @@ final class NettyLoop implements Loop {
     private final FrameBatch batch = new FrameBatch();
     private final SpareBuffer spareBuffer = new SpareBuffer();
     private final InputTurn inputTurn = new InputTurn(this);
+    private final OutputTurn outputTurn = new OutputTurn(this::askForEndOfTurn);
     private boolean endOfTurnAsked;
 
     /** What a loop closes before it stops. */
@@ -135,6 +136,11 @@ final class NettyLoop implements Loop {
         return inputTurn;
     }
 
+    /** A link's part of the output of each turn. Use it on the loop's thread only. */
+    OutputTurn.Share outputShare(Runnable flush) {
+        return outputTurn.new Share(() -> runGuarded(flush));
+    }
+
     /** Timers that are neither due, done nor cancelled. */
     int timerCount() {
         return timers.get();
@@ -179,11 +185,15 @@ final class NettyLoop implements Loop {
     }
 
     private void endTurn() {
+        outputTurn.renew();
         do {
             runAll(atEndOfTurn);
             runAll(flushes); // a flush may tell an owner that it can write again, who may ask for the end of the turn
         } while (!atEndOfTurn.isEmpty());
         endOfTurnAsked = false;
+        if (outputTurn.isAwaited()) {
+            executeIfRunning(this::askForEndOfTurn); // asking now would extend this turn
+        }
     }
 
     private static void runAll(ArrayDeque<Runnable> tasks) {

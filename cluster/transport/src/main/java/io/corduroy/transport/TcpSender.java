@@ -49,6 +49,9 @@ final class TcpSender<F> {
     private final SendQueue<F> queue;
     private final Listener listener;
 
+    /** Only links with a budget, those of clients, wait for each other. */
+    private final OutputTurn.@Nullable Share share;
+
     /** The handshake of a shared secret writes to the pipeline, past the queue. */
     private final boolean authenticatesPeers;
 
@@ -84,6 +87,7 @@ final class TcpSender<F> {
         this.codec = codec;
         this.queue = new SendQueue<>(options.lowWaterMarkBytes(), options.highWaterMarkBytes(), budget);
         this.listener = listener;
+        this.share = budget == null ? null : loop.outputShare(flush);
         this.authenticatesPeers = options.secret().isPresent();
     }
 
@@ -232,7 +236,15 @@ final class TcpSender<F> {
                 loop.execute(flush);
                 break;
             }
-            writeBatch(socket);
+            if (share == null) {
+                writeBatch(socket);
+            } else if (share.mayWrite(queue.queuedBytes())) {
+                long startNs = loop.nowNs();
+                long bytes = writeBatch(socket);
+                share.onWritten(bytes, loop.nowNs() - startNs);
+            } else {
+                break;
+            }
         }
         flushing = false;
         if (hasBacklog()) {
@@ -240,7 +252,8 @@ final class TcpSender<F> {
         }
     }
 
-    private void writeBatch(ChannelHandlerContext socket) {
+    /** Returns the size of the frames that it has taken from the queue. */
+    private long writeBatch(ChannelHandlerContext socket) {
         FrameBatch batch = loop.batch();
         batch.clear(); // an Error may have left another link's frames
         long queuedBytes = 0;
@@ -261,13 +274,14 @@ final class TcpSender<F> {
                     e);
             listener.onSendFailed(new CloseReason(
                     CloseReason.Kind.HANDLER_ERROR, "an outgoing frame could not be encoded: " + e.getMessage()));
-            return;
+            return queuedBytes;
         }
         int written = headWrittenBytes;
         if (written > 0) {
             headWrittenBytes = 0;
         }
         write(socket, batch.take(socket.alloc(), written), queuedBytes);
+        return queuedBytes;
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the last piece's outcome is that of all
