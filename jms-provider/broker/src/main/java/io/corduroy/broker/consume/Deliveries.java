@@ -249,11 +249,7 @@ public final class Deliveries {
         RangeBuilder held = new RangeBuilder();
         // A client may name as much as it likes; no more is looked at than the consumer holds.
         for (LaneRange range : ranges) {
-            for (LaneRange part : consumer.heldWithin(range)) {
-                for (long s = part.firstSequence(); s <= part.lastSequence(); s++) {
-                    held.add(part.lane(), s);
-                }
-            }
+            consumer.heldWithin(range).forEach(held::add);
         }
         return held.build();
     }

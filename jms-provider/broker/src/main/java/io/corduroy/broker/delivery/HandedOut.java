@@ -1,5 +1,6 @@
 package io.corduroy.broker.delivery;
 
+import io.corduroy.broker.state.KeyHash;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,7 @@ final class HandedOut {
         int mask = keys.length - 1;
         int hole = slot;
         for (int next = hole + 1 & mask; holders[next] != null; next = next + 1 & mask) {
-            int home = home(keys[next], mask);
+            int home = KeyHash.home(keys[next], mask);
             if ((next - home & mask) >= (next - hole & mask)) {
                 copy(next, keys, holders, groups, hole);
                 hole = next;
@@ -114,16 +115,11 @@ final class HandedOut {
 
     private int slotOf(long key) {
         int mask = keys.length - 1;
-        int slot = home(key, mask);
+        int slot = KeyHash.home(key, mask);
         while (holders[slot] != null && keys[slot] != key) {
             slot = slot + 1 & mask;
         }
         return slot;
-    }
-
-    private static int home(long key, int mask) {
-        long mixed = key * 0x9E37_79B9_7F4A_7C15L;
-        return (int) (mixed >>> 32) & mask;
     }
 
     private void resize(int length) {

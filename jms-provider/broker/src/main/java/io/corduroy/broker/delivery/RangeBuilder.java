@@ -26,6 +26,12 @@ public final class RangeBuilder {
         next = sequence + 1;
     }
 
+    /** Adds the messages of a range. */
+    public void add(LaneRange range) {
+        add(range.lane(), range.firstSequence());
+        next = range.lastSequence() + 1;
+    }
+
     private void close() {
         if (next >= 0) {
             ranges.add(new LaneRange(lane, first, next - 1));

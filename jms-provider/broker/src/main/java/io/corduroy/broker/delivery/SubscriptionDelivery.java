@@ -195,6 +195,9 @@ public final class SubscriptionDelivery
      * consumer or to another one of its session.
      */
     public void recallGroups(Consumer releasing, List<LaneRange> ranges) {
+        if (!mayHaveGroups()) {
+            return;
+        }
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
                 holdings.onSeen(releasing, range.lane(), s);
@@ -211,8 +214,15 @@ public final class SubscriptionDelivery
         aheadOf(acknowledging.sessionName()::isFollowedBy, ranges).forEach(this::recall);
     }
 
+    private boolean mayHaveGroups() {
+        return holdings.areGroupsUsed() || subscription.destination().hasHadGroups();
+    }
+
     /** @param ifUnknown selects the consumers that may have more of a group which has not been read yet */
     private Set<Consumer> aheadOf(Predicate<Consumer> ifUnknown, List<LaneRange> ranges) {
+        if (!mayHaveGroups()) {
+            return Set.of();
+        }
         Set<Consumer> ahead = new LinkedHashSet<>();
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {

@@ -43,7 +43,7 @@ public final class CountMap {
         int mask = keys.length - 1;
         int hole = slot;
         for (int next = hole + 1 & mask; counts[next] != 0; next = next + 1 & mask) {
-            int home = home(keys[next], mask);
+            int home = KeyHash.home(keys[next], mask);
             if ((next - home & mask) >= (next - hole & mask)) {
                 keys[hole] = keys[next];
                 counts[hole] = counts[next];
@@ -81,16 +81,11 @@ public final class CountMap {
 
     private int slotOf(long key) {
         int mask = keys.length - 1;
-        int slot = home(key, mask);
+        int slot = KeyHash.home(key, mask);
         while (counts[slot] != 0 && keys[slot] != key) {
             slot = slot + 1 & mask;
         }
         return slot;
-    }
-
-    private static int home(long key, int mask) {
-        long mixed = key * 0x9E37_79B9_7F4A_7C15L;
-        return (int) (mixed >>> 32) & mask;
     }
 
     private void rehash() {

@@ -13,7 +13,6 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.LaneRange;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,24 +36,9 @@ public final class Redelivery {
             .thenComparingInt(rest -> -rest.lane())
             .thenComparingLong(Rest::sequence));
 
-    /** What was released, or has rested, and that is not applied yet. */
-    private final List<Released> returning = new ArrayList<>();
+    private final ReturningMessages returning = new ReturningMessages();
 
     private record Rest(long dueMs, Subscription subscription, int lane, long sequence) {}
-
-    private record Released(Subscription subscription, List<LaneRange> ranges) {
-        boolean contains(Subscription other, int lane, long sequence) {
-            if (subscription != other) {
-                return false;
-            }
-            for (LaneRange range : ranges) {
-                if (range.lane() == lane && range.firstSequence() <= sequence && sequence <= range.lastSequence()) {
-                    return true;
-                }
-            }
-            return false;
-        }
-    }
 
     public Redelivery(PartitionState state, Journal journal, DeadLetterRouter removals, Dispatcher dispatcher) {
         this.dispatcher = dispatcher;
@@ -93,22 +77,23 @@ public final class Redelivery {
             Predicate<Consumer> returnedThem) {
         SubscriptionDelivery delivery = dispatcher.of(subscription);
         delivery.onReleasing(ranges, null);
-        Released released = new Released(subscription, ranges);
-        returning.add(released);
+        Runnable returned = returning.add(subscription, ranges);
         DestinationSettings settings = policy.over(subscription.destination().settings());
         boolean mayDie = !removals.isThereAlready(settings.deadLetterQueue(), subscription);
         RangeBuilder dead = new RangeBuilder();
         Map<Long, RangeBuilder> byDueTime = new LinkedHashMap<>();
+        int lastDeliveries = 0;
+        RangeBuilder target = dead;
         for (LaneRange range : ranges) {
             for (long s = range.firstSequence(); s <= range.lastSequence(); s++) {
                 int deliveries = subscription.nextDeliveryCount(range.lane(), s);
-                if (mayDie && settings.isExhausted(deliveries)) {
-                    dead.add(range.lane(), s);
-                } else {
-                    long delayMs = settings.delayAfterDeliveriesMs(deliveries);
-                    long dueMs = delayMs == 0 ? 0 : journal.nowMs() + delayMs;
-                    byDueTime.computeIfAbsent(dueMs, due -> new RangeBuilder()).add(range.lane(), s);
+                if (deliveries != lastDeliveries) {
+                    lastDeliveries = deliveries;
+                    target = mayDie && settings.isExhausted(deliveries)
+                            ? dead
+                            : byDueTime.computeIfAbsent(dueMs(settings, deliveries), due -> new RangeBuilder());
                 }
+                target.add(range.lane(), s);
             }
         }
         List<LaneRange> deadRanges = dead.build();
@@ -117,19 +102,19 @@ public final class Redelivery {
         }
         byDueTime.forEach((dueMs, builder) -> release(subscription, dueMs, builder.build()));
         journal.whenApplied(() -> {
-            returning.remove(released);
+            returned.run();
             delivery.onReleased(ranges, returnedThem);
         });
     }
 
+    private long dueMs(DestinationSettings settings, int deliveries) {
+        long delayMs = settings.delayAfterDeliveriesMs(deliveries);
+        return delayMs == 0 ? 0 : journal.nowMs() + delayMs;
+    }
+
     /** Whether a delivery was released, and it is not applied yet whether it rests, dies or is available. */
     public boolean isReturning(Subscription subscription, int lane, long sequence) {
-        for (int i = 0; i < returning.size(); i++) {
-            if (returning.get(i).contains(subscription, lane, sequence)) {
-                return true;
-            }
-        }
-        return false;
+        return returning.contains(subscription, lane, sequence);
     }
 
     private void release(Subscription subscription, long dueMs, List<LaneRange> ranges) {
@@ -171,10 +156,9 @@ public final class Redelivery {
     }
 
     private void endRest(Subscription subscription, List<LaneRange> ranges) {
-        Released ended = new Released(subscription, ranges);
-        returning.add(ended);
+        Runnable returned = returning.add(subscription, ranges);
         journal.append(ranges, part -> journal.write.rested(subscription.id(), journal.nowMs(), part));
-        journal.whenApplied(() -> returning.remove(ended));
+        journal.whenApplied(returned);
     }
 
     long nextDueMs() {

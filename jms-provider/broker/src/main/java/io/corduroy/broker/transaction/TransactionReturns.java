@@ -11,7 +11,10 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.protocol.LaneRange;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the messages that a transaction acknowledged back to their consumers or subscriptions when it does not commit. */
@@ -84,18 +87,22 @@ final class TransactionReturns {
             rollingBack.put(draft.id, draft);
             journal.whenApplied(() -> rollingBack.remove(draft.id));
         }
+        List<TransactionDraft.HeldBefore> orphans = new ArrayList<>();
         for (TransactionDraft.HeldBefore each : draft.acknowledged) {
             Consumer open = client.consumers.get(each.consumerId());
             Consumer holder = open == null ? client.stale.get(each.consumerId()) : open;
             SubscriptionDelivery delivery = holder == null ? null : holder.delivery();
             if (holder == null || delivery == null || delivery.subscription() != each.subscription()) {
-                returnAcknowledged(draft, each); // its consumer is gone and cannot release it
+                orphans.add(each); // its consumer is gone and cannot release it
                 continue;
             }
+            returnAcknowledged(draft, orphans);
+            orphans.clear();
             for (long s = each.range().firstSequence(); s <= each.range().lastSequence(); s++) {
                 delivery.hold(holder, each.range().lane(), s);
             }
         }
+        returnAcknowledged(draft, orphans);
     }
 
     /**
@@ -104,22 +111,43 @@ final class TransactionReturns {
      * which the client forgets the message.
      */
     void returnOnceDecided(TransactionDraft draft) {
-        for (TransactionDraft.HeldBefore each : draft.acknowledged) {
-            if (each.isVolatile()) {
-                journal.whenApplied(() -> returnAcknowledged(draft, each));
-            } else {
-                returnAcknowledged(draft, each);
-            }
+        Map<Boolean, List<TransactionDraft.HeldBefore>> byVolatility =
+                draft.acknowledged.stream().collect(Collectors.partitioningBy(TransactionDraft.HeldBefore::isVolatile));
+        returnAcknowledged(draft, byVolatility.getOrDefault(false, List.of()));
+        List<TransactionDraft.HeldBefore> unlogged = byVolatility.getOrDefault(true, List.of());
+        if (!unlogged.isEmpty()) {
+            journal.whenApplied(() -> returnAcknowledged(draft, unlogged));
         }
     }
 
+    /** Consecutive ranges of one consumer return together, so that they share their records. */
+    private void returnAcknowledged(TransactionDraft draft, List<TransactionDraft.HeldBefore> all) {
+        int next = 0;
+        while (next < all.size()) {
+            TransactionDraft.HeldBefore first = all.get(next);
+            List<LaneRange> ranges = new ArrayList<>();
+            do {
+                ranges.add(all.get(next++).range());
+            } while (next < all.size() && continues(all.get(next - 1), all.get(next)));
+            returnAcknowledged(draft, first, ranges);
+        }
+    }
+
+    private static boolean continues(TransactionDraft.HeldBefore before, TransactionDraft.HeldBefore after) {
+        return after.subscription() == before.subscription()
+                && after.consumerId() == before.consumerId()
+                && after.redelivery().equals(before.redelivery())
+                && after.range().lane() == before.range().lane()
+                && after.range().firstSequence() > before.range().lastSequence();
+    }
+
     /** A seen message returns with a higher delivery count, once the record of that count is applied. */
-    private void returnAcknowledged(TransactionDraft draft, TransactionDraft.HeldBefore held) {
+    private void returnAcknowledged(TransactionDraft draft, TransactionDraft.HeldBefore held, List<LaneRange> ranges) {
         if (!held.subscription().isDeleted()) {
             redelivery.release(
                     held.subscription(),
                     held.redelivery(),
-                    List.of(held.range()),
+                    ranges,
                     each -> each.sessionName().client().equals(draft.name.instance())
                             && (each.id() == held.consumerId() || each.session() == draft.name.session()));
         }

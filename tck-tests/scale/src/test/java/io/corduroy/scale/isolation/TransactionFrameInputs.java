@@ -24,6 +24,8 @@ final class TransactionFrameInputs {
         return List.of(
                 input("Commit", "the most sends", TransactionFrameInputs::largestCommit),
                 input("Rollback", "the most acknowledgments, resumed", TransactionFrameInputs::largestRollback),
+                input("Rollback", "the most ranges of a closed consumer", TransactionFrameInputs::orphanedRollback)
+                        .spoilingServer(),
                 input("Commit Acknowledge", "ever new sessions and branches", TransactionFrameInputs::newSessions),
                 input("Prepare", "the most participants", TransactionFrameInputs::participants),
                 input(
@@ -52,6 +54,17 @@ final class TransactionFrameInputs {
                             FramePeer.consumer(1, queue, 0, List.of(new LaneRange(LANE, 0, HELD - 1))),
                             new ClientFrame.Resumed(1, ID))
                     .is("Done");
+            return peer.ask(new ClientFrame.Rollback(1, ID, 1, 1)).is("Done").toString();
+        }
+    }
+
+    /** The partition itself returns what the transaction has acknowledged. */
+    private static String orphanedRollback(Target target) throws Exception {
+        try (FramePeer peer = new FramePeer(target)) {
+            ConsumerFrameInputs.hold(peer, "orphaned");
+            peer.ask(ConsumerFrameInputs.acknowledge(1, ConsumerFrameInputs.scattered(0, 2, HELD / 2)))
+                    .is("Done");
+            peer.ask(new ClientFrame.CloseConsumer(1, ID, 1, List.of())).is("Done");
             return peer.ask(new ClientFrame.Rollback(1, ID, 1, 1)).is("Done").toString();
         }
     }
