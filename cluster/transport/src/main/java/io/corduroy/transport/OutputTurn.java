@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Divides one turn of a loop among the links that have much output. They share an allowance of time and bytes. Once that
- * is used, they queue for later turns. A link with little output never waits. On the loop only.
+ * is used, they queue for later turns and write one batch each. A link with little output never waits. On the loop only.
  */
 final class OutputTurn {
     static final long SHARED_BYTES = 4 << 20;
@@ -70,6 +70,7 @@ final class OutputTurn {
         void onWritten(long count, long tookNs) {
             bytes += count;
             spentNs += tookNs;
+            first = false; // its next batch follows those of the waiting links
         }
     }
 }
