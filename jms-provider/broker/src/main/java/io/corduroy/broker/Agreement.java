@@ -59,7 +59,7 @@ final class Agreement implements PartitionMessage.Handler {
     @Override
     public void onAskOutcome(AskOutcome message) {
         TransactionName name = message.transaction();
-        AttachedClient client = clients.find(name.instance());
+        AttachedClient client = clients.findSettled(name.instance());
         boolean attached = client != null && client.client != null;
         InDoubtTransactions.Part asked = inDoubt.find(name);
         if (state.preparations().decision(name) != null || transactions.isCommitting(name)) {
@@ -114,7 +114,7 @@ final class Agreement implements PartitionMessage.Handler {
                 partition,
                 message.transaction(),
                 message.committed());
-        AttachedClient client = clients.find(message.transaction().instance());
+        AttachedClient client = clients.findSettled(message.transaction().instance());
         if (message.committed()) {
             transactions.commit(part, client);
         } else {

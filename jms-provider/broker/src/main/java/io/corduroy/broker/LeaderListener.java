@@ -1,7 +1,10 @@
 package io.corduroy.broker;
 
+import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.Dispatcher;
+import io.corduroy.broker.delivery.Holder;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
+import io.corduroy.broker.delivery.UndecidedSession;
 import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.state.Producer;
 import io.corduroy.broker.state.StateListener;
@@ -47,8 +50,10 @@ final class LeaderListener implements StateListener {
 
     @Override
     public boolean isHeld(Subscription subscription, int lane, long sequence) {
-        boolean held = subscription.watcher() instanceof SubscriptionDelivery delivery
-                && delivery.holder(lane, sequence) != null;
-        return held || redelivery.isReturning(subscription, lane, sequence);
+        Holder owner =
+                subscription.watcher() instanceof SubscriptionDelivery delivery ? delivery.owner(lane, sequence) : null;
+        return owner instanceof Consumer
+                || (owner instanceof UndecidedSession session && session.keeps(subscription, lane, sequence))
+                || redelivery.isReturning(subscription, lane, sequence);
     }
 }

@@ -7,7 +7,9 @@ import io.corduroy.broker.admin.OldestMessages;
 import io.corduroy.broker.admin.PolicyReplication;
 import io.corduroy.broker.admin.TransactionTable;
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.attachment.WorkScheduler;
 import io.corduroy.broker.command.CommandRouter;
+import io.corduroy.broker.command.CommandSizes;
 import io.corduroy.broker.command.DeferredCommands;
 import io.corduroy.broker.command.FrameRules;
 import io.corduroy.broker.command.RequestLimits;
@@ -110,6 +112,7 @@ public final class PartitionEngine {
     private final Deliveries deliveries;
     private final CommandRouter router;
     private final DeferredCommands heldBack;
+    private final WorkScheduler slices;
     private final IncrementalTasks chores = new IncrementalTasks();
     private final ReplayService replays;
     private final AdminTables tables;
@@ -167,6 +170,7 @@ public final class PartitionEngine {
         state = new PartitionState(new LogLiveness(log), new LogLiveness(transientLog), lanes);
         journal = new Journal(log, transientLog, state, config, replica, effects);
         heldBack = new DeferredCommands(log, transientLog, journal);
+        slices = new WorkScheduler(shell.messagesPerSlice(), config.memoryBytes(), journal::whenApplied);
         PartitionDeliveryPort port = new PartitionDeliveryPort(partition, config, logs, state, journal, effects);
         dispatcher = new Dispatcher(port, config.memoryBytes());
         awaited = new AwaitedClients(state, journal, dispatcher);
@@ -186,11 +190,11 @@ public final class PartitionEngine {
                 (to, version, copy) -> shell.toPartition(to, new PartitionMessage.Wildcard(partition, version, copy)));
         copies = new DeadLetterCopies(logs, state, journal, dispatcher, outboxes);
         DeadLetterRouter removals = new DeadLetterRouter(state, journal, placement, outboxes, copies);
-        redelivery = new Redelivery(state, journal, removals, dispatcher);
+        redelivery = new Redelivery(state, journal, removals, dispatcher, config.memoryBytes());
         inDoubt = new InDoubtTransactions(state, journal, effects);
         TransactionCoordinator decider = new TransactionCoordinator(state.preparations(), journal, effects);
         transactions = new Transactions(partition, state, journal, inDoubt, decider, redelivery);
-        clients = new AttachedClients(partition, config, state, journal, awaited, effects);
+        clients = new AttachedClients(partition, config, state, journal, awaited, effects, slices);
         XABranches branches = new XABranches(partition, state, journal, clients, transactions, inDoubt, decider);
         agreement = new Agreement(partition, state, journal, clients, transactions, inDoubt, decider);
         limits = new RequestLimits(partition, config, state, journal, clients);
@@ -253,7 +257,7 @@ public final class PartitionEngine {
                 fence,
                 wildcards,
                 rules);
-        clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries, subscriptions));
+        clients.use(new SessionCleanup(sends, transactions, inDoubt, deliveries));
         boolean replicated = !(replication instanceof Alone);
         flushes = new FlushScheduler(
                 logs, journal, effects, replicated, replicated && config.durability() == Durability.FORCED);
@@ -354,6 +358,7 @@ public final class PartitionEngine {
     /** Leadership is about to be transferred: the next leader need not flag unseen messages as redelivered. */
     public void prepareTransfer() {
         if (isLeading() && failure == null) {
+            onEpochEnding();
             awaited.onEpochEnding();
         }
     }
@@ -361,8 +366,15 @@ public final class PartitionEngine {
     /** The node shuts down: dispatch stops for good, and the log records what is in flight. {@link #whenDone} tells when it does. */
     public void prepareStop() {
         if (isLeading() && failure == null) {
+            onEpochEnding();
             awaited.onStopping();
         }
+    }
+
+    /** After a planned end, a message that has no delivery count and is not claimed is taken for unseen. */
+    private void onEpochEnding() {
+        redelivery.countAll();
+        slices.stop();
     }
 
     // Clients
@@ -403,6 +415,7 @@ public final class PartitionEngine {
     private void execute(AttachedClient client, ClientFrame.Command command) {
         try {
             router.route(client, command);
+            CommandSizes.retainIfBusy(client, command);
         } catch (LogFullException e) {
             router.refuse(client, command, ErrorCode.RESOURCE_EXHAUSTED, String.valueOf(e.getMessage()));
         }
@@ -426,7 +439,33 @@ public final class PartitionEngine {
      * answered is answered by the end of that turn.
      */
     public void whenDone(Runnable task) {
-        heldBack.whenEmpty(() -> journal.whenApplied(task));
+        heldBack.whenEmpty(() -> {
+            if (slices.finishAll()) {
+                whenDone(task); // commands may have waited for them
+            } else {
+                journal.whenApplied(task);
+            }
+        });
+    }
+
+    /** The same for the commands of one client: it does not wait for the slices of others. */
+    public void whenDone(ClientInstanceId instance, Runnable task) {
+        AttachedClient client = clients.find(instance);
+        if (client == null) {
+            journal.whenApplied(task);
+        } else {
+            heldBack.whenEmpty(client, () -> journal.whenApplied(task));
+        }
+    }
+
+    /** Runs a task when a client that has disconnected in order has no sessions any more, which is usually at once. */
+    public void whenGone(ClientInstanceId instance, Runnable task) {
+        AttachedClient client = clients.find(instance);
+        if (client == null) {
+            task.run();
+        } else {
+            client.work.whenIdle(task);
+        }
     }
 
     /** Another partition says something; what cannot be answered now is dropped, for it will be said again. */
@@ -465,6 +504,9 @@ public final class PartitionEngine {
             shell.wakeAt(maintenance.nextRoundMs());
             return;
         }
+        if (!journal.isStuck()) {
+            slices.run();
+        }
         heldBack.release(this::execute);
         if (started && !journal.isStuck()) {
             router.runOperations(() -> !journal.isStuck() && !heldBack.isBusy());
@@ -492,7 +534,7 @@ public final class PartitionEngine {
                 shell.continueSoon();
             }
         }
-        if (started && streams.run(replication.mayHandOut())) {
+        if ((started && streams.run(replication.mayHandOut())) || (slices.hasReady() && !journal.isStuck())) {
             shell.continueSoon();
         }
         relocate();
@@ -726,6 +768,7 @@ public final class PartitionEngine {
     public void resizeMemory(BrokerConfig fitted) {
         limits.memory.resize(fitted.memoryBytes());
         dispatcher.resize(fitted.memoryBytes());
+        redelivery.resize(fitted.memoryBytes());
         maintenance.resize(fitted.memoryBytes());
         state.laneMemory().setAllowedBytes(fitted.laneMemoryBytes());
     }

@@ -84,6 +84,14 @@ public interface PartitionShell {
     /** Stops or resumes reading from clients: the disk is behind. */
     void pauseCommands(boolean paused);
 
+    /** Stops or resumes reading from one client, whose last command runs in slices. Commands that still arrive are queued. */
+    default void pauseCommands(ClientInstanceId client, boolean paused) {}
+
+    /** How many messages are acknowledged, returned or claimed before other clients have their turn. */
+    default int messagesPerSlice() {
+        return 2_048;
+    }
+
     /**
      * Writes what all partitions of this node have at one moment into a new directory, while they go on.
      *

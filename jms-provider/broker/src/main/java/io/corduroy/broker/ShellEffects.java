@@ -83,6 +83,11 @@ record ShellEffects(int partition, PartitionShell shell) implements Effects {
     }
 
     @Override
+    public void pauseCommands(ClientInstanceId client, boolean paused) {
+        shell.pauseCommands(client, paused);
+    }
+
+    @Override
     public void askOutcome(int to, TransactionName transaction) {
         shell.toPartition(to, new PartitionMessage.AskOutcome(partition, transaction));
     }

@@ -84,6 +84,10 @@ final class TestPartition implements PartitionShell {
     long wakeAtMs = Long.MAX_VALUE;
     boolean again;
     int level = ClusterLevel.NEWEST;
+    /** Takes effect at the next start. */
+    int messagesPerSlice = PartitionShell.super.messagesPerSlice();
+
+    final Set<ClientInstanceId> pausedClients = new HashSet<>();
     boolean checking = true;
     int partitionCount = 1;
     Optional<Forwarder> forwarder = Optional.empty();
@@ -444,6 +448,20 @@ final class TestPartition implements PartitionShell {
 
     @Override
     public void pauseCommands(boolean paused) {}
+
+    @Override
+    public void pauseCommands(ClientInstanceId client, boolean paused) {
+        if (paused) {
+            pausedClients.add(client);
+        } else {
+            pausedClients.remove(client);
+        }
+    }
+
+    @Override
+    public int messagesPerSlice() {
+        return messagesPerSlice;
+    }
 
     @Override
     public void failed(Throwable why) {

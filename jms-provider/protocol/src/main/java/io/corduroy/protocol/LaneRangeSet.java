@@ -2,7 +2,9 @@ package io.corduroy.protocol;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /** A set of messages of one destination's lanes, kept as ranges: small while what is in it lies together. */
@@ -93,6 +95,56 @@ public class LaneRangeSet {
         return all;
     }
 
+    /** The ranges of {@link #toList}, one at a time. The set must not change meanwhile. */
+    public Iterator<LaneRange> iterator() {
+        return new Iterator<>() {
+            private int number;
+            private int index;
+
+            @Override
+            public boolean hasNext() {
+                return current() != null;
+            }
+
+            @Override
+            public LaneRange next() {
+                Lane lane = current();
+                if (lane == null) {
+                    throw new NoSuchElementException();
+                }
+                return new LaneRange(number, lane.first(index), lane.last(index++));
+            }
+
+            private @Nullable Lane current() {
+                for (; number < lanes.length; number++, index = 0) {
+                    Lane lane = lanes[number];
+                    if (lane != null && index < lane.size) {
+                        return lane;
+                    }
+                }
+                return null;
+            }
+        };
+    }
+
+    /** An independent set of the same messages. */
+    public LaneRangeSet copy() {
+        LaneRangeSet copy = new LaneRangeSet();
+        for (int number = 0; number < lanes.length; number++) {
+            Lane lane = lanes[number];
+            copy.lanes[number] = lane == null ? null : lane.copy();
+        }
+        copy.count = count;
+        return copy;
+    }
+
+    /** The first of a lane's messages from a sequence on; -1 if there is none. */
+    public long next(int lane, long fromSequence) {
+        Lane found = lanes[lane];
+        int at = found == null ? 0 : found.firstEndingAtOrAfter(fromSequence);
+        return found == null || at == found.size ? -1 : Math.max(fromSequence, found.first(at));
+    }
+
     /** Those of its messages that lie in a range, in order. */
     public List<LaneRange> within(LaneRange range) {
         List<LaneRange> found = new ArrayList<>(1);
@@ -136,6 +188,14 @@ public class LaneRangeSet {
         private int gap;
 
         private int gapAt;
+
+        Lane copy() {
+            Lane copy = new Lane();
+            copy.first = resized(first, Math.max(size, FIRST_CAPACITY), 0);
+            copy.last = resized(last, copy.first.length, 0);
+            copy.size = size;
+            return copy;
+        }
 
         private int slot(int index) {
             return index < gapAt ? index : index + gap;
@@ -269,8 +329,9 @@ public class LaneRangeSet {
 
         private long[] resized(long[] old, int capacity, int newGap) {
             long[] copy = new long[capacity];
-            System.arraycopy(old, 0, copy, 0, gapAt);
-            System.arraycopy(old, gapAt + gap, copy, gapAt + newGap, size - gapAt);
+            int before = Math.min(gapAt, size);
+            System.arraycopy(old, 0, copy, 0, before);
+            System.arraycopy(old, before + gap, copy, before + newGap, size - before);
             return copy;
         }
     }

@@ -29,7 +29,10 @@ public final class AttachedClient {
     /** Commands that came before the attachment was durable. */
     public final ArrayDeque<ClientFrame.Command> deferred = new ArrayDeque<>();
 
-    /** Commands that wait until there is room in the log. */
+    /** The rest of a command, or of the client's end, that runs in slices. */
+    public final WorkQueue work;
+
+    /** Commands that wait until there is room in the log, or for {@link #work}. */
     public final ArrayDeque<ClientFrame.Command> heldBack = new ArrayDeque<>();
 
     /** Who reads pieces of large messages for the present link, or for the one before it. */
@@ -64,7 +67,9 @@ public final class AttachedClient {
     /** One bit per opened home of a partitioned queue, by ID modulo 64. */
     private long openedLayouts;
 
-    public AttachedClient(ClientInstanceId instance, ClientIdentity info, Effects shell, int partition) {
+    public AttachedClient(
+            ClientInstanceId instance, ClientIdentity info, Effects shell, int partition, WorkScheduler scheduler) {
+        this.work = scheduler.newQueue(busy -> shell.pauseCommands(instance, busy));
         this.instance = instance;
         this.info = info;
         this.link = new LinkSide(instance, shell, partition, info.protocolVersion());

@@ -136,6 +136,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     }
 
     private void execute(AttachedClient client, ClientFrame.Command command) {
+        client.work.finish(); // there is some only if this command has waited for an attachment or an operation
         if (command instanceof ClientFrame.OpenConsumer open && !open.held().isEmpty()) {
             if (client.hasStaleSequences) {
                 clients.refuseStaleClaim(client);

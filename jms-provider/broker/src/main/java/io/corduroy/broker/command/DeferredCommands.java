@@ -17,13 +17,13 @@ import java.util.function.BiConsumer;
 /**
  * Commands that came while a log had no room prepared for more: what was on its way when reading from the clients was paused.
  * They wait in their order, and with a send all that its client says after it. On a full disk with its reserve used up every
- * command waits.
+ * command waits. So do the commands of a client whose last one runs in slices.
  */
 public final class DeferredCommands {
     private final PartitionLog log;
     private final PartitionLog transientLog;
     private final Journal journal;
-    /** Whose commands wait; each once. */
+    /** Whose commands wait for room. A client joins when its own work is done. */
     private final ArrayDeque<AttachedClient> waiting = new ArrayDeque<>();
 
     private final List<Runnable> whenEmpty = new ArrayList<>();
@@ -44,7 +44,7 @@ public final class DeferredCommands {
     }
 
     public boolean mustWait(AttachedClient client, Command command) {
-        return !client.heldBack.isEmpty() || needsRoom(command);
+        return !client.heldBack.isEmpty() || !client.work.isIdle() || needsRoom(command);
     }
 
     private boolean needsRoom(Command command) {
@@ -55,9 +55,10 @@ public final class DeferredCommands {
 
     public void add(AttachedClient client, Command command) {
         if (client.heldBack.isEmpty()) {
-            waiting.add(client);
+            client.work.whenIdle(() -> waiting.add(client));
         }
         client.heldBack.add(KeptCommand.copyOf(command));
+        CommandSizes.retainIfBusy(client, command);
     }
 
     /** Executes what there is room for now. */
@@ -67,6 +68,9 @@ public final class DeferredCommands {
             Command next = client.heldBack.peek();
             if (next == null) { // its link is gone
                 waiting.remove();
+            } else if (!client.work.isIdle()) {
+                waiting.remove();
+                client.work.whenIdle(() -> waiting.add(client));
             } else if (needsRoom(next)) {
                 return;
             } else {
@@ -82,7 +86,18 @@ public final class DeferredCommands {
         tasks.forEach(Runnable::run);
     }
 
-    /** Runs a task when nothing waits, at once if nothing does. */
+    /** Runs a task when nothing waits for room, and all commands of a client are finished. */
+    public void whenEmpty(AttachedClient client, Runnable task) {
+        whenEmpty(() -> {
+            if (client.work.isIdle()) {
+                task.run();
+            } else {
+                client.work.whenIdle(() -> whenEmpty(client, task));
+            }
+        });
+    }
+
+    /** Runs a task when nothing waits for room, at once if nothing does. */
     public void whenEmpty(Runnable task) {
         if (waiting.isEmpty()) {
             task.run();

@@ -23,8 +23,8 @@ public record Revocations(
         for (Client durable : clients.attached()) {
             AttachedClient client = clients.find(durable.instance());
             if (client != null) {
-                check(client, client.consumers);
-                check(client, client.stale);
+                client.work.then(() -> check(client, client.consumers));
+                client.work.then(() -> check(client, client.stale));
             }
         }
     }
@@ -37,8 +37,8 @@ public record Revocations(
                         .send(new ServerFrame.ConsumerClosed(
                                 partition, consumer.id(), ErrorCode.NOT_AUTHORIZED, reason));
             }
-            deliveries.returnRevoked(consumer);
-            deliveries.onClose(consumer, List.of());
+            client.work.then(() -> deliveries.returnRevoked(client.work, consumer));
+            deliveries.onClose(client.work, consumer, List.of());
             consumers.remove(consumer.id());
         }));
     }

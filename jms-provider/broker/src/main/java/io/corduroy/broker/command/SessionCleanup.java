@@ -3,7 +3,6 @@ package io.corduroy.broker.command;
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.consume.Deliveries;
-import io.corduroy.broker.consume.Subscriptions;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.send.Sends;
 import io.corduroy.broker.state.Client;
@@ -18,19 +17,12 @@ public final class SessionCleanup implements AttachedClients.Sessions {
     private final Transactions transactions;
     private final InDoubtTransactions inDoubt;
     private final Deliveries deliveries;
-    private final Subscriptions subscriptions;
 
-    public SessionCleanup(
-            Sends sends,
-            Transactions transactions,
-            InDoubtTransactions inDoubt,
-            Deliveries deliveries,
-            Subscriptions subscriptions) {
+    public SessionCleanup(Sends sends, Transactions transactions, InDoubtTransactions inDoubt, Deliveries deliveries) {
         this.sends = sends;
         this.transactions = transactions;
         this.inDoubt = inDoubt;
         this.deliveries = deliveries;
-        this.subscriptions = subscriptions;
     }
 
     @Override
@@ -39,18 +31,20 @@ public final class SessionCleanup implements AttachedClients.Sessions {
     }
 
     @Override
-    public void closeConsumer(Consumer consumer) {
-        if (consumer.link().isOpen() || consumer.isClosed()) {
-            deliveries.returnSeen(consumer, consumer.heldRanges());
-        } else {
-            deliveries.returnAbandoned(consumer);
-        }
-        deliveries.onClose(consumer, List.of());
+    public void closeConsumer(AttachedClient client, Consumer consumer) {
+        client.work.then(() -> {
+            if (consumer.link().isOpen() || consumer.isClosed()) {
+                deliveries.returnSeen(client.work, consumer);
+            } else {
+                deliveries.returnAbandoned(client.work, consumer);
+            }
+        });
+        deliveries.onClose(client.work, consumer, List.of());
     }
 
     @Override
-    public void discard(Consumer stale) {
-        subscriptions.discard(stale);
+    public void discard(AttachedClient client, Consumer stale) {
+        deliveries.onClose(client.work, stale, List.of());
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.corduroy.broker.connection;
 
 import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.attachment.WorkQueue;
+import io.corduroy.broker.attachment.WorkScheduler;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.ClientIdentity;
@@ -39,12 +41,16 @@ public final class AttachedClients {
     private static final String EMPTIED = "the broker has started without its earlier data, so this connection cannot"
             + " resume: the unacknowledged messages that it holds no longer exist; open a new connection";
 
+    /** Closing a session or consumer counts as this many messages of a slice. */
+    private static final int CLOSE_COST = 4;
+
     private final int partition;
     private final PartitionSettings config;
     private final PartitionState state;
     private final Journal journal;
 
     private final Effects shell;
+    private final WorkScheduler scheduler;
     private final Map<ClientInstanceId, AttachedClient> byInstance = new HashMap<>();
     private final List<AttachedClient> inOrder = new ArrayList<>();
     /** Clients of the epoch before that did not say yet what they hold. */
@@ -55,13 +61,13 @@ public final class AttachedClients {
     // Set once all are made: sessions need clients and the other way round.
     private @Nullable Sessions sessions;
 
-    /** What ends with a session, besides its client. */
+    /** What ends with a session, besides its client. Each may add steps to the client's work queue. */
     public interface Sessions {
         void rollBack(AttachedClient client, AttachedClient.SessionSide session);
 
-        void closeConsumer(Consumer consumer);
+        void closeConsumer(AttachedClient client, Consumer consumer);
 
-        void discard(Consumer stale);
+        void discard(AttachedClient client, Consumer stale);
 
         void endSession(Client client, AttachedClient.SessionSide session);
 
@@ -74,7 +80,9 @@ public final class AttachedClients {
             PartitionState state,
             Journal journal,
             AwaitedClients awaited,
-            Effects shell) {
+            Effects shell,
+            WorkScheduler scheduler) {
+        this.scheduler = scheduler;
         this.partition = partition;
         this.config = config;
         this.state = state;
@@ -97,6 +105,20 @@ public final class AttachedClients {
 
     public @Nullable AttachedClient find(ClientInstanceId instance) {
         return byInstance.get(instance);
+    }
+
+    /** Finds a client after finishing its sliced work, for an event that must not see half of a command. */
+    public @Nullable AttachedClient findSettled(ClientInstanceId instance) {
+        AttachedClient client = byInstance.get(instance);
+        if (client != null) {
+            client.work.finish();
+        }
+        return byInstance.get(instance);
+    }
+
+    /** For sliced work that no client's commands have to wait for. */
+    public WorkQueue newWorkQueue() {
+        return scheduler.newQueue(busy -> {});
     }
 
     /** The applications' clients, connected or within their grace period. */
@@ -166,7 +188,7 @@ public final class AttachedClients {
     }
 
     private AttachedClient add(ClientInstanceId instance, ClientIdentity info) {
-        AttachedClient client = new AttachedClient(instance, info, shell, partition);
+        AttachedClient client = new AttachedClient(instance, info, shell, partition, scheduler);
         byInstance.put(instance, client);
         inOrder.add(client);
         return client;
@@ -191,6 +213,9 @@ public final class AttachedClients {
 
     public void onConnected(ClientInstanceId instance, ClientIdentity info) {
         AttachedClient client = byInstance.get(instance);
+        if (client != null && client.detaching) {
+            client = findSettled(instance);
+        }
         if (client == null) {
             client = add(instance, info);
             client.client = departing.containsKey(instance) ? null : state.client(instance);
@@ -218,7 +243,7 @@ public final class AttachedClients {
         client.consumers.forEach(consumer -> {
             Consumer older = client.stale.get(consumer.id());
             if (older != null) { // this link was lost before Resumed, but what was held had been claimed
-                sessions().discard(older);
+                sessions().discard(client, older);
             }
             client.stale.put(consumer.id(), consumer);
         });
@@ -278,9 +303,18 @@ public final class AttachedClients {
         // Only if all its claims were accepted is the rest known to be unseen.
         boolean complete = client.refusedClaims == 0;
         client.refusedClaims = 0;
-        unclaimed.forEach(complete ? sessions()::discard : sessions()::closeConsumer);
-        stopAwaiting(client, complete);
-        journal.doneWhenApplied(client.link, command.requestId());
+        unclaimed.forEach(consumer -> {
+            if (complete) {
+                sessions().discard(client, consumer);
+            } else {
+                sessions().closeConsumer(client, consumer);
+            }
+        });
+        AttachedClient.LinkSide link = client.link;
+        client.work.then(() -> {
+            stopAwaiting(client, complete);
+            journal.doneWhenApplied(link, command.requestId());
+        });
     }
 
     /** Whether it was attached in the epoch before and did not say yet, in this one, that it has resumed. */
@@ -308,34 +342,47 @@ public final class AttachedClients {
                         partition,
                         other.instance);
                 detach(other);
+                client.work.await(other.work);
             }
         }
     }
 
     public void onCloseSession(AttachedClient client, CloseSession command) {
         int id = command.sessionId();
-        close(client, client.session(id), () -> {
-            closeConsumers(client.consumers, client.consumers.select(consumer -> consumer.session() == id));
-            closeConsumers(client.stale, client.stale.select(consumer -> consumer.session() == id));
+        AttachedClient.LinkSide link = client.link;
+        close(
+                client,
+                client.session(id),
+                client.consumers.select(consumer -> consumer.session() == id),
+                client.stale.select(consumer -> consumer.session() == id));
+        client.work.then(() -> journal.doneWhenApplied(link, command.requestId()));
+    }
+
+    private void close(
+            AttachedClient client, AttachedClient.SessionSide session, List<Consumer> current, List<Consumer> stale) {
+        client.work.then(() -> {
+            if (client.client != null) {
+                sessions().rollBack(client, session);
+            }
         });
-        journal.doneWhenApplied(client.link, command.requestId());
+        closeConsumers(client, client.consumers, current);
+        closeConsumers(client, client.stale, stale);
+        client.work.then(() -> {
+            client.sessions.remove(session.id);
+            if (client.client != null) {
+                sessions().endSession(client.client, session);
+            }
+            client.work.spend(CLOSE_COST);
+        });
     }
 
-    private void close(AttachedClient client, AttachedClient.SessionSide session, Runnable closeConsumers) {
-        if (client.client != null) {
-            sessions().rollBack(client, session);
-        }
-        closeConsumers.run();
-        client.sessions.remove(session.id);
-        if (client.client != null) {
-            sessions().endSession(client.client, session);
-        }
-    }
-
-    private void closeConsumers(NumberMap<Consumer> all, List<Consumer> closing) {
+    private void closeConsumers(AttachedClient client, NumberMap<Consumer> all, List<Consumer> closing) {
         for (Consumer consumer : closing) {
-            sessions().closeConsumer(consumer);
-            all.remove(consumer.id());
+            sessions().closeConsumer(client, consumer);
+            client.work.then(() -> {
+                all.remove(consumer.id());
+                client.work.spend(CLOSE_COST);
+            });
         }
     }
 
@@ -344,7 +391,7 @@ public final class AttachedClients {
     }
 
     public void onDisconnected(AttachedClient client, boolean orderly) {
-        if (orderly || !client.info.resumable()) {
+        if (orderly || client.detaching || !client.info.resumable()) {
             detach(client);
         } else {
             LOG.info(
@@ -358,18 +405,37 @@ public final class AttachedClients {
 
     /** The client will not come back: everything it has ends. */
     private void detach(AttachedClient client) {
+        if (client.detaching) {
+            return;
+        }
         client.link.close();
         client.connected = false;
         client.detaching = true;
         client.heldBack.clear();
+        client.work.then(() -> {
+            List<Consumer> all = new ArrayList<>(client.consumers.select(any -> true));
+            all.addAll(client.stale.select(any -> true));
+            closeSessions(client);
+            client.work.then(() -> forget(client));
+            all.forEach(consumer -> client.work.pauseDispatch(consumer.delivery())); // until the log has its end
+        });
+    }
+
+    private void closeSessions(AttachedClient client) {
         Map<Integer, List<Consumer>> current = bySession(client.consumers);
         Map<Integer, List<Consumer>> stale = bySession(client.stale);
-        client.sessions.forEach(session -> close(client, session, () -> {
-            closeConsumers(client.consumers, current.getOrDefault(session.id, List.of()));
-            closeConsumers(client.stale, stale.getOrDefault(session.id, List.of()));
-        }));
-        client.consumers.forEach(sessions()::closeConsumer);
-        client.stale.forEach(sessions()::closeConsumer);
+        client.sessions.forEach(session -> close(
+                client,
+                session,
+                current.getOrDefault(session.id, List.of()),
+                stale.getOrDefault(session.id, List.of())));
+        client.work.then(() -> {
+            closeConsumers(client, client.consumers, client.consumers.select(any -> true));
+            closeConsumers(client, client.stale, client.stale.select(any -> true));
+        });
+    }
+
+    private void forget(AttachedClient client) {
         if (client.client != null) {
             journal.append(journal.write.clientDetached(client.client.number()));
         } else if (client.attaching) {
@@ -407,7 +473,7 @@ public final class AttachedClients {
             if (!client.connected && servingMs <= journal.nowMs()) {
                 client.graceEndMs = Math.max(client.graceEndMs, servingMs + config.graceMs());
             }
-            if (!client.connected && client.graceEndMs <= journal.nowMs()) {
+            if (!client.connected && !client.detaching && client.graceEndMs <= journal.nowMs()) {
                 LOG.info(
                         "client did not reconnect within the grace period: partition={} client={}",
                         partition,
@@ -421,7 +487,7 @@ public final class AttachedClients {
     public long nextDueMs() {
         long due = Long.MAX_VALUE;
         for (AttachedClient client : inOrder) {
-            if (!client.connected) {
+            if (!client.connected && !client.detaching) {
                 due = Math.min(due, client.graceEndMs);
             }
         }

@@ -111,7 +111,7 @@ public final class AwaitedClients {
                 long assignedEnd = subscription.watcher() instanceof SubscriptionDelivery delivery
                         ? delivery.assignedEnd(lane)
                         : 0;
-                long end = Math.max(progress.redeliveredBelow(), assignedEnd);
+                long end = Math.max(Math.max(progress.redeliveredBelow(), progress.flaggedBelow()), assignedEnd);
                 if (end < progress.dispatchMark()) {
                     marks.add(new Mark(lane, end));
                 }
@@ -161,9 +161,13 @@ public final class AwaitedClients {
         journal.whenApplied(delivery::onWithheldFreed);
     }
 
-    /** Records that the epoch is about to end as planned. */
+    /** Records that the epoch is about to end as planned, unless the next leader would take seen messages for unseen. */
     public void onEpochEnding() {
-        if (mayRecord() && !state.dispatchHistory().isEpochEnding()) {
+        if (mayRecord()
+                && !state.dispatchHistory().isEpochEnding()
+                && state.subscriptions()
+                        .select(Subscription::hasFlaggedWithoutCount)
+                        .isEmpty()) {
             journal.append(journal.write.epochEnding());
         }
     }

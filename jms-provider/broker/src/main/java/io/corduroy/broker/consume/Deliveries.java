@@ -2,6 +2,7 @@ package io.corduroy.broker.consume;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
+import io.corduroy.broker.attachment.WorkQueue;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.delivery.BrowseOrder;
 import io.corduroy.broker.delivery.Browser;
@@ -94,23 +95,57 @@ public final class Deliveries {
                     "consumer " + command.consumerId() + " is not open and holds nothing");
             return;
         }
-        List<LaneRange> ranges = Ranges.normalized(command.ranges());
-        consumer.onSeen(ranges);
-        long withOthers = 0;
-        if (command.transaction() == 0) {
-            withOthers = acknowledge(client, consumer, delivery, ranges);
-            consumer.settleFormer(ranges);
-        } else {
-            acknowledgeIn(client, command, consumer, delivery, ranges);
+        AttachedClient.LinkSide link = client.link;
+        if (RangeSlices.fitOneSlice(client.work, command.ranges())) {
+            long withOthers = acknowledge(client, command, consumer, delivery, Ranges.normalized(command.ranges()));
+            respond(link, command, consumer, delivery, withOthers);
+            return;
         }
+        long[] withOthers = {0};
+        RangeSlices.ofRequest(
+                client.work,
+                command.ranges(),
+                command.transaction() == 0 ? pendingOf(delivery) : consumer::nextHeld,
+                slice -> withOthers[0] += acknowledge(client, command, consumer, delivery, slice));
+        client.work.then(() -> respond(link, command, consumer, delivery, withOthers[0]));
+    }
+
+    private static RangeSlices.Seek pendingOf(SubscriptionDelivery delivery) {
+        return (lane, from) -> {
+            LaneProgress progress = delivery.subscription().lane(lane);
+            return progress == null ? -1 : progress.nextPending(from);
+        };
+    }
+
+    private long acknowledge(
+            AttachedClient client,
+            Acknowledge command,
+            Consumer consumer,
+            SubscriptionDelivery delivery,
+            List<LaneRange> ranges) {
+        consumer.onSeen(ranges);
+        if (command.transaction() != 0) {
+            acknowledgeIn(client, command, consumer, delivery, ranges);
+            return 0;
+        }
+        long withOthers = acknowledge(client, consumer, delivery, ranges);
+        consumer.settleFormer(ranges);
+        return withOthers;
+    }
+
+    private void respond(
+            AttachedClient.LinkSide link,
+            Acknowledge command,
+            Consumer consumer,
+            SubscriptionDelivery delivery,
+            long withOthers) {
         delivery.forgetIfIdle(consumer);
         endIfUnused(delivery);
         if (withOthers == 0 && (command.transaction() != 0 || command.patient())) {
-            journal.doneOnceApplied(client.link, command.requestId());
+            journal.doneOnceApplied(link, command.requestId());
         } else if (withOthers == 0) {
-            journal.doneWhenApplied(client.link, command.requestId());
+            journal.doneWhenApplied(link, command.requestId());
         } else {
-            AttachedClient.LinkSide link = client.link;
             String text = withOthers
                     + " of the messages were dispatched to other consumers while this client was disconnected, and may be"
                     + " delivered twice; the rest is acknowledged";
@@ -258,32 +293,45 @@ public final class Deliveries {
 
     public void onRelease(AttachedClient client, Release command) {
         Consumer consumer = client.consumers.get(command.consumerId());
-        List<LaneRange> ranges = Ranges.normalized(command.ranges());
-        if (consumer != null && command.seen()) {
-            consumer.onSeen(ranges);
-            RedeliveryPolicy policy = consumer.redelivery();
-            returnCounted(
-                    consumer,
-                    heldOf(consumer, ranges),
-                    command.unsolicited() ? policy.withoutDelay().withoutLimit() : policy);
-        } else if (consumer != null) {
-            List<LaneRange> held = heldOf(consumer, ranges);
-            SubscriptionDelivery delivery = consumer.delivery();
-            boolean endsRecall = !command.unsolicited() && !isRepeatedByVersion1(client);
-            if (delivery != null) {
-                boolean responds = endsRecall && consumer.isRecalled();
-                endsRecall &= !(responds && delivery.repeatRecallIfAmbiguous(consumer, held));
-                delivery.onGivenBack(consumer, held);
-            }
-            returnUnseen(consumer, held);
-            if (endsRecall) {
-                consumer.onUnseenReturned();
-            }
-        }
+        AttachedClient.LinkSide link = client.link;
         if (consumer != null) {
-            consumer.settleFormer(ranges);
+            // Only the first slice responds to a recall: a later recall gets a response of its own.
+            boolean[] endsRecall = {!command.unsolicited() && !isRepeatedByVersion1(client) && consumer.isRecalled()};
+            RangeSlices.ofRequest(client.work, command.ranges(), consumer::nextHeld, slice -> {
+                if (command.seen()) {
+                    releaseSeen(consumer, slice, command.unsolicited());
+                } else {
+                    releaseUnseen(consumer, slice, endsRecall[0]);
+                }
+                endsRecall[0] = false;
+                consumer.settleFormer(slice);
+            });
+            client.work.pauseDispatch(consumer.delivery());
         }
-        journal.doneWhenApplied(client.link, command.requestId());
+        client.work.then(() -> journal.doneWhenApplied(link, command.requestId()));
+    }
+
+    private void releaseSeen(Consumer consumer, List<LaneRange> ranges, boolean unsolicited) {
+        consumer.onSeen(ranges);
+        RedeliveryPolicy policy = consumer.redelivery();
+        returnCounted(
+                consumer,
+                heldOf(consumer, ranges),
+                unsolicited ? policy.withoutDelay().withoutLimit() : policy);
+    }
+
+    private void releaseUnseen(Consumer consumer, List<LaneRange> ranges, boolean respondsToRecall) {
+        List<LaneRange> held = heldOf(consumer, ranges);
+        SubscriptionDelivery delivery = consumer.delivery();
+        boolean endsRecall = respondsToRecall;
+        if (delivery != null) {
+            endsRecall &= !(respondsToRecall && delivery.repeatRecallIfAmbiguous(consumer, held));
+            delivery.onGivenBack(consumer, held);
+        }
+        returnUnseen(consumer, held);
+        if (endsRecall) {
+            consumer.onUnseenReturned();
+        }
     }
 
     /** Protocol version 1 does not mark a repeated release, but sends it before Resumed and responds to recalls after that. */
@@ -295,16 +343,21 @@ public final class Deliveries {
     }
 
     /** Deliveries that the application saw go back and count; former ones have counted when they were taken back. */
-    public void returnSeen(Consumer consumer, List<LaneRange> held) {
-        returnCounted(consumer, held, consumer.redelivery());
+    public void returnSeen(WorkQueue work, Consumer consumer) {
+        returnAll(work, consumer, consumer.redelivery());
     }
 
     /** The application may have seen the messages of a consumer that lost its right, but none of them has failed. */
-    public void returnRevoked(Consumer consumer) {
-        returnCounted(
-                consumer,
-                consumer.heldRanges(),
-                consumer.redelivery().withoutDelay().withoutLimit());
+    public void returnRevoked(WorkQueue work, Consumer consumer) {
+        returnAll(work, consumer, consumer.redelivery().withoutDelay().withoutLimit());
+    }
+
+    private void returnAll(WorkQueue work, Consumer consumer, RedeliveryPolicy policy) {
+        RangeSlices.of(
+                work,
+                consumer.heldSnapshot().iterator(),
+                RangeSlices.EVERY,
+                slice -> returnCounted(consumer, slice, policy));
     }
 
     private void returnCounted(Consumer consumer, List<LaneRange> held, RedeliveryPolicy policy) {
@@ -331,12 +384,19 @@ public final class Deliveries {
      * Returns the messages of a consumer whose client is gone. Each may have been seen, so each counts. Each may also be unseen,
      * so none is delayed or overtaken, and only a prime suspect can become a dead letter.
      */
-    public void returnAbandoned(Consumer consumer) {
+    public void returnAbandoned(WorkQueue work, Consumer consumer) {
         SubscriptionDelivery delivery = consumer.delivery();
         List<LaneRange> held = consumer.heldRanges();
         if (delivery == null || held.isEmpty() || delivery.subscription().isDeleted()) {
             return;
         }
+        delivery.onAbandoned(held);
+        RangeSlices.of(work, held.iterator(), RangeSlices.EVERY, slice -> returnAbandoned(consumer, slice));
+        // The inner wait covers the record that drops the client, which is appended after this step.
+        work.then(() -> journal.whenApplied(() -> journal.whenApplied(delivery::onAbandonedReturned)));
+    }
+
+    private void returnAbandoned(Consumer consumer, List<LaneRange> held) {
         RangeBuilder suspect = new RangeBuilder();
         RangeBuilder others = new RangeBuilder();
         for (LaneRange range : held) {
@@ -344,16 +404,13 @@ public final class Deliveries {
                 (consumer.isPrimeSuspect(range.lane(), s) ? suspect : others).add(range.lane(), s);
             }
         }
-        delivery.onAbandoned(held);
         RedeliveryPolicy policy = consumer.redelivery().withoutDelay();
         returnCounted(consumer, suspect.build(), policy);
         returnCounted(consumer, others.build(), policy.withoutLimit());
-        // The inner wait covers the record that drops the client, which is appended after this call.
-        journal.whenApplied(() -> journal.whenApplied(delivery::onAbandonedReturned));
     }
 
     /** Deliveries that nobody saw go back as if nothing had happened. */
-    void returnUnseen(Consumer consumer, List<LaneRange> held) {
+    private void returnUnseen(Consumer consumer, List<LaneRange> held) {
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery == null || delivery.subscription().isDeleted()) {
             return;
@@ -369,11 +426,21 @@ public final class Deliveries {
     }
 
     /** What it does not keep may still be on its way to the client, which will not show it to anybody. */
-    public void onClose(Consumer consumer, List<LaneRange> kept) {
-        LaneRangeSet unseen = new LaneRangeSet();
-        unseen.addAll(consumer.heldRanges());
-        unseen.removeAll(Ranges.normalized(kept));
-        returnUnseen(consumer, unseen.toList());
+    public void onClose(WorkQueue work, Consumer consumer, List<LaneRange> kept) {
+        work.then(() -> {
+            if (consumer.heldCount() > 0) {
+                LaneRangeSet unseen = consumer.heldSnapshot();
+                RangeSlices.forEachChunk(work, kept, unseen::removeAll);
+                work.then(() -> RangeSlices.of(
+                        work, unseen.iterator(), RangeSlices.EVERY, slice -> returnUnseen(consumer, slice)));
+            }
+            work.then(() -> close(consumer));
+            work.pauseDispatch(consumer.delivery());
+        });
+        work.pauseDispatch(consumer.delivery());
+    }
+
+    private void close(Consumer consumer) {
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery != null) {
             delivery.close(consumer);
@@ -410,23 +477,27 @@ public final class Deliveries {
         if (delivery == null) {
             return;
         }
-        List<LaneRange> claims = Ranges.normalized(command.held());
         boolean hadCredit = !command.redelivery().containsKey(OpenConsumer.NO_CREDIT_YET_OPTION);
-        delivery.onClaiming(consumer, claims, hadCredit && clients.isAwaited(client));
-        boolean[] accepted = {!claims.isEmpty()};
-        Ranges.forEachPending(delivery.subscription(), claims, (progress, lane, s) -> {
-            if (progress.isTaken(s) || delivery.hasRoomForClaim(consumer)) {
-                claim(client, delivery, progress, consumer, new LaneRange(lane, s, s));
-            } else {
-                consumer.addFormer(lane, s); // as if it came too late
-                accepted[0] = false;
-            }
+        delivery.onClaiming(consumer, command.held(), hadCredit && clients.isAwaited(client));
+        boolean[] accepted = {!command.held().isEmpty()};
+        RangeSlices.ofRequest(client.work, command.held(), pendingOf(delivery), claims -> {
+            Ranges.forEachPending(delivery.subscription(), claims, (progress, lane, s) -> {
+                if (progress.isTaken(s) || delivery.hasRoomForClaim(consumer)) {
+                    claim(client, delivery, progress, consumer, new LaneRange(lane, s, s));
+                } else {
+                    consumer.addFormer(lane, s); // as if it came too late
+                    accepted[0] = false;
+                }
+            });
+            delivery.onPartClaimed(consumer, claims);
         });
-        if (accepted[0] && client.refusedClaims > 0) {
-            client.refusedClaims--;
-        }
-        delivery.onSeenBefore(consumer, SeenClaims.of(command));
-        delivery.onClaimed(consumer, claims);
+        client.work.then(() -> {
+            if (accepted[0] && client.refusedClaims > 0) {
+                client.refusedClaims--;
+            }
+            delivery.onSeenBefore(consumer, SeenClaims.of(command));
+            delivery.onClaimed(consumer, List.of());
+        });
     }
 
     /**

@@ -12,8 +12,6 @@ final class Ranges {
     /** No lane gets this far. Longer ranges are cut, so that counts and ends cannot overflow. */
     private static final long MAX_SEQUENCE = Long.MAX_VALUE >> 6;
 
-    private static final int DIGIT_BITS = 11;
-
     /** Is told one message. */
     @FunctionalInterface
     interface Visitor {
@@ -59,45 +57,14 @@ final class Ranges {
 
     /** With starts and ends sorted apart, the union has a gap wherever as many ranges have ended as have started. */
     private static void addUnion(int lane, long[] firsts, long[] lasts, List<LaneRange> union) {
-        sort(firsts);
-        sort(lasts);
+        Arrays.sort(firsts);
+        Arrays.sort(lasts);
         int start = 0;
         for (int i = 0; i < firsts.length; i++) {
             if (i == firsts.length - 1 || firsts[i + 1] > lasts[i] + 1) {
                 union.add(new LaneRange(lane, firsts[start], lasts[i]));
                 start = i + 1;
             }
-        }
-    }
-
-    /** Sorts sequences. For long arrays a radix sort is several times faster, above all before the JIT has run. */
-    private static void sort(long[] values) {
-        if (values.length < 1 << DIGIT_BITS) {
-            Arrays.sort(values);
-            return;
-        }
-        long differing = 0;
-        for (long value : values) {
-            differing |= value ^ values[0];
-        }
-        long[] sorted = new long[values.length];
-        for (int shift = 0; shift < Long.SIZE && differing >>> shift != 0; shift += DIGIT_BITS) {
-            sortByDigit(values, shift, sorted);
-            System.arraycopy(sorted, 0, values, 0, values.length);
-        }
-    }
-
-    private static void sortByDigit(long[] values, int shift, long[] sorted) {
-        int mask = (1 << DIGIT_BITS) - 1;
-        int[] starts = new int[mask + 2];
-        for (long value : values) {
-            starts[((int) (value >>> shift) & mask) + 1]++;
-        }
-        for (int digit = 1; digit <= mask; digit++) {
-            starts[digit] += starts[digit - 1];
-        }
-        for (long value : values) {
-            sorted[starts[(int) (value >>> shift) & mask]++] = value;
         }
     }
 

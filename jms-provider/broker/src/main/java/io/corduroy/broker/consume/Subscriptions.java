@@ -175,7 +175,7 @@ public final class Subscriptions {
                         describe(spec) + " was just created by another user");
                 return;
             }
-            finish(client, command, consumer, created);
+            client.work.atOnce(() -> finish(client, command, consumer, created));
         });
     }
 
@@ -224,7 +224,7 @@ public final class Subscriptions {
         }
         Consumer before = client.consumers.remove(command.consumerId());
         if (before != null) {
-            discard(before);
+            deliveries.onClose(client.work, before, List.of());
         }
         Consumer consumer = new Consumer(
                 client.link,
@@ -271,11 +271,14 @@ public final class Subscriptions {
         delivery.add(consumer, client.stale.get(consumer.id()));
         register(client, consumer, subscription);
         deliveries.claim(client, consumer, command);
-        Consumer before = client.resuming ? null : client.stale.remove(consumer.id());
-        if (before != null) {
-            discard(before);
-        }
-        consumerLink(consumer).done(command.requestId());
+        client.work.then(() -> {
+            Consumer before = client.resuming ? null : client.stale.remove(consumer.id());
+            if (before != null) {
+                deliveries.onClose(client.work, before, List.of()); // what was not claimed was never seen
+            }
+        });
+        client.work.then(() -> consumerLink(consumer).done(command.requestId()));
+        client.work.pauseDispatch(delivery);
     }
 
     /** The next leader waits only for the clients that the log names as consumers of a subscription. */
@@ -292,12 +295,6 @@ public final class Subscriptions {
 
     private static AttachedClient.LinkSide consumerLink(Consumer consumer) {
         return (AttachedClient.LinkSide) consumer.link();
-    }
-
-    /** A consumer of the link before is not needed any more: what nobody claimed of it was never seen. */
-    public void discard(Consumer stale) {
-        deliveries.returnUnseen(stale, stale.heldRanges());
-        deliveries.onClose(stale, List.of());
     }
 
     /** The subscription that is meant, null if it has to be created. */
@@ -393,14 +390,17 @@ public final class Subscriptions {
         if (consumer != null) {
             close(client, consumer, command.kept());
         }
-        journal.doneWhenApplied(client.link, command.requestId());
+        AttachedClient.LinkSide link = client.link;
+        client.work.then(() -> journal.doneWhenApplied(link, command.requestId()));
     }
 
     private void close(AttachedClient client, Consumer consumer, List<LaneRange> kept) {
-        deliveries.onClose(consumer, kept);
-        if (consumer.heldCount() == 0 && !transactions.mayReturnTo(client, consumer)) {
-            client.consumers.remove(consumer.id());
-        }
+        deliveries.onClose(client.work, consumer, kept);
+        client.work.then(() -> {
+            if (consumer.heldCount() == 0 && !transactions.mayReturnTo(client, consumer)) {
+                client.consumers.remove(consumer.id());
+            }
+        });
     }
 
     public void onUnsubscribe(AttachedClient client, Unsubscribe command) {

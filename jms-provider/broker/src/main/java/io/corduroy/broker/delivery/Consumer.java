@@ -321,6 +321,16 @@ public final class Consumer implements Holder {
         return order.held.toList();
     }
 
+    /** What it holds now; later changes do not show in it. */
+    public LaneRangeSet heldSnapshot() {
+        return order.held.copy();
+    }
+
+    /** The first message of a lane from a sequence on that it holds; -1 if there is none. */
+    public long nextHeld(int lane, long fromSequence) {
+        return order.held.next(lane, fromSequence);
+    }
+
     /** What it holds of a range, in order. */
     public List<LaneRange> heldWithin(LaneRange range) {
         return order.held.within(range);

@@ -15,7 +15,7 @@ final class ConsumerOrder {
     /** Dispatched to it and not settled; maintained by {@link Holdings}. */
     final LaneRangeSet held = new LaneRangeSet();
     /** Returned unseen, or perhaps lost with a link or a leader. */
-    private final LaneRangeSet reserved = new LaneRangeSet();
+    private LaneRangeSet reserved = new LaneRangeSet();
     /** The end of what it has acknowledged or rolled back. */
     private final LaneEnds seen = new LaneEnds();
     /** The end of the claims that it could not keep, and of what it has passed in a topic's other log. */
@@ -88,8 +88,10 @@ final class ConsumerOrder {
     /** After a reconnect, the client has these messages or has settled them. Returns whether a reservation has ended. */
     boolean onClaimed(List<LaneRange> claims) {
         LaneRangeSet settled = new LaneRangeSet();
-        settled.addAll(claims);
-        settled.removeAll(held.toList());
+        for (LaneRange claim : claims) {
+            settled.add(claim);
+            settled.removeAll(held.within(claim));
+        }
         passed.cover(settled.toList());
         return onReached(claims);
     }
@@ -111,7 +113,7 @@ final class ConsumerOrder {
     void follow(ConsumerOrder before) {
         seen.cover(before.seen);
         passed.cover(before.passed);
+        reserved = before.held.copy(); // it has just been opened, and has no reservations of its own
         reserve(before.reserved());
-        reserve(before.held.toList());
     }
 }

@@ -51,7 +51,10 @@ final class CrashEvidence {
     }
 
     void onProcessing(List<LaneRange> ranges) {
-        ranges.forEach(range -> processing = Subscription.key(range.lane(), range.lastSequence()));
+        if (!ranges.isEmpty()) {
+            LaneRange last = ranges.get(ranges.size() - 1);
+            processing = Subscription.key(last.lane(), last.lastSequence());
+        }
     }
 
     void follow(CrashEvidence before) {

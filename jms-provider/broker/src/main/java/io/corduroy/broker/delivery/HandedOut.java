@@ -36,7 +36,7 @@ final class HandedOut {
 
     /** Adds a message, or changes what is known of it. */
     void put(long key, Holder holder, long group) {
-        if (2 * (size + 1) > keys.length) {
+        if (8L * (size + 1) > 5L * keys.length) {
             resize(Math.max(8, 2 * keys.length));
         }
         int slot = slotOf(key);

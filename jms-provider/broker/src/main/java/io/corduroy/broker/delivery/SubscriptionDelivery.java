@@ -34,8 +34,8 @@ public final class SubscriptionDelivery
 
     private boolean queued;
     private boolean reading;
-    /** How many lost consumers' messages are on their way back. */
-    private int abandoning;
+    /** How many calls of {@link #pause} are not yet undone. */
+    private int pauses;
 
     private boolean awaitsClients;
 
@@ -90,12 +90,22 @@ public final class SubscriptionDelivery
     /** A lost consumer's messages return. Some were never seen, so dispatch pauses until {@link #onAbandonedReturned}. */
     public void onAbandoned(List<LaneRange> held) {
         suspects.onAbandoned(held);
-        abandoning++;
+        pause();
     }
 
     /** The messages of a lost consumer are available again. */
     public void onAbandonedReturned() {
-        abandoning--;
+        resume();
+    }
+
+    /** Stops dispatch until {@link #resume}, so that no consumer sees half of a change. Calls nest. */
+    public void pause() {
+        pauses++;
+    }
+
+    /** Undoes {@link #pause}. */
+    public void resume() {
+        pauses--;
         signal();
     }
 
@@ -129,10 +139,15 @@ public final class SubscriptionDelivery
 
     /** A consumer holds as much of its claims as it can. */
     public void onClaimed(Consumer consumer, List<LaneRange> claimed) {
+        onPartClaimed(consumer, claimed);
+        redeliveries.onResumed(consumer);
+    }
+
+    /** The same for some of its claims; {@link #onClaimed} follows with the rest. */
+    public void onPartClaimed(Consumer consumer, List<LaneRange> claimed) {
         if (consumer.order.onClaimed(claimed)) {
             onReservationEnded();
         }
-        redeliveries.onResumed(consumer);
     }
 
     /** A resuming consumer has seen these messages, though it holds them again. */
@@ -289,6 +304,9 @@ public final class SubscriptionDelivery
      * @param unseenBy the consumer that held them, if its application has not seen them
      */
     public void onReleasing(List<LaneRange> ranges, @Nullable Consumer unseenBy) {
+        if (ranges.isEmpty()) {
+            return;
+        }
         consumers.endReservations(ranges, unseenBy);
         RangeBuilder ofTransaction = new RangeBuilder();
         for (LaneRange range : ranges) {
@@ -450,7 +468,7 @@ public final class SubscriptionDelivery
     @Override
     public void run(int budget) {
         queued = false;
-        if (abandoning > 0) {
+        if (pauses > 0) {
             return;
         }
         if (subscription.destination().settings().paused()) {

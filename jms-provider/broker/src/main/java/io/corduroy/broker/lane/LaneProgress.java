@@ -19,6 +19,7 @@ public final class LaneProgress {
 
     private long dispatchMark;
     private long redeliveredBelow;
+    private long flaggedBelow;
     private ReplayCursor replay = ReplayCursor.NONE;
     private boolean suspended;
 
@@ -256,6 +257,16 @@ public final class LaneProgress {
      */
     public long redeliveredBelow() {
         return redeliveredBelow;
+    }
+
+    /** Entries below may have been returned without a delivery count; volatile. The dispatch mark covers them after a crash. */
+    public long flaggedBelow() {
+        return flaggedBelow;
+    }
+
+    /** Raises {@link #flaggedBelow}. */
+    public void flagBelow(long sequence) {
+        flaggedBelow = Math.max(flaggedBelow, sequence);
     }
 
     /** A new epoch begins: what may have been delivered until now comes back marked, and nothing is taken. */

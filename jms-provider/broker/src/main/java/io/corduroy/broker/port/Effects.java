@@ -40,6 +40,8 @@ public interface Effects {
 
     void continueSoon();
 
+    void pauseCommands(ClientInstanceId client, boolean paused);
+
     /** Asks the coordinator for the outcome of a transaction. */
     void askOutcome(int to, TransactionName transaction);
 

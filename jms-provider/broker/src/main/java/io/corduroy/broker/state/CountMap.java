@@ -5,6 +5,9 @@ import java.util.function.LongPredicate;
 
 /** Small positive counts by key, without an object per entry: open addressing, a count of 0 means absent. */
 public final class CountMap {
+    /** A table of this size does not shrink. */
+    private static final int KEPT_SLOTS = 64;
+
     private long[] keys = new long[8];
     private int[] counts = new int[8];
     private int size;
@@ -30,7 +33,7 @@ public final class CountMap {
         keys[slot] = key;
         counts[slot] = count;
         if (size > keys.length / 2) {
-            rehash();
+            rehash(2 * keys.length);
         }
     }
 
@@ -51,6 +54,9 @@ public final class CountMap {
             }
         }
         counts[hole] = 0;
+        if (keys.length > KEPT_SLOTS && size < keys.length / 16) {
+            rehash(keys.length / 4);
+        }
     }
 
     public int size() {
@@ -88,11 +94,11 @@ public final class CountMap {
         return slot;
     }
 
-    private void rehash() {
+    private void rehash(int length) {
         long[] oldKeys = keys;
         int[] oldCounts = counts;
-        keys = new long[2 * oldKeys.length];
-        counts = new int[2 * oldKeys.length];
+        keys = new long[length];
+        counts = new int[length];
         for (int i = 0; i < oldKeys.length; i++) {
             if (oldCounts[i] != 0) {
                 int slot = slotOf(oldKeys[i]);

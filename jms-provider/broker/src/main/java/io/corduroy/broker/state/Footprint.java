@@ -17,6 +17,7 @@ public final class Footprint {
     public static final int LARGE_MESSAGE_BYTES = 600;
     public static final int PIECE_BYTES = 24;
     public static final int DUPLICATE_ID_BYTES = 40;
+    public static final int DELIVERY_COUNT_BYTES = 56;
 
     /** With its first lane and, for a queue, its subscription. */
     private static final int DESTINATION_BYTES = 2_000;
@@ -29,7 +30,6 @@ public final class Footprint {
     private static final int SELECTOR_BYTES_PER_CHAR = 24;
     private static final int SEND_BYTES = 56;
     private static final int RANGE_BYTES = 100;
-    private static final int DELIVERY_COUNT_BYTES = 56;
     private static final int REDELIVERY_DELAY_BYTES = 150;
 
     private final PartitionState state;

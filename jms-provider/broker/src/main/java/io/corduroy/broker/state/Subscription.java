@@ -243,7 +243,33 @@ public final class Subscription {
     public int nextDeliveryCount(int lane, long sequence) {
         LaneProgress progress = lanes[lane];
         boolean before = progress != null && sequence < progress.redeliveredBelow();
-        return 1 + releasedCount(lane, sequence) + (before ? 1 : 0);
+        int least = progress != null && sequence < progress.flaggedBelow() ? 2 : 1;
+        return Math.max(least, 1 + releasedCount(lane, sequence) + (before ? 1 : 0));
+    }
+
+    /** How many messages have a {@link #releasedCount}. */
+    public int countedMessages() {
+        return deliveryCounts.size();
+    }
+
+    /** Messages return without a count: they, and all before them in their lane, are redeliveries from now on. Leader only. */
+    public void flagUpTo(LaneRange range) {
+        LaneProgress progress = lanes[range.lane()];
+        if (progress != null) {
+            progress.flagBelow(range.lastSequence() + 1);
+        }
+    }
+
+    /** Whether a persistent message may be flagged by {@link #flagUpTo} alone. */
+    public boolean hasFlaggedWithoutCount() {
+        for (int lane = 0; lane < Lanes.FIRST_TRANSIENT && isDurable(); lane++) {
+            LaneProgress progress = lanes[lane];
+            long first = progress == null || progress.flaggedBelow() == 0 ? -1 : progress.nextPending(0);
+            if (progress != null && first >= 0 && first < progress.flaggedBelow()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

@@ -30,6 +30,7 @@ public final class Redelivery {
     private final Journal journal;
     private final DeadLetterRouter removals;
     private final Dispatcher dispatcher;
+    private final DeliveryCountLimit counts;
     /** In delivery order within one due time, because a turn ends only some of the delays. */
     private final PriorityQueue<Rest> resting = new PriorityQueue<>(Comparator.comparingLong(Rest::dueMs)
             .thenComparingInt(rest -> -(rest.lane() % LaneRange.FIRST_VOLATILE))
@@ -40,11 +41,23 @@ public final class Redelivery {
 
     private record Rest(long dueMs, Subscription subscription, int lane, long sequence) {}
 
-    public Redelivery(PartitionState state, Journal journal, DeadLetterRouter removals, Dispatcher dispatcher) {
+    public Redelivery(
+            PartitionState state, Journal journal, DeadLetterRouter removals, Dispatcher dispatcher, long memoryBytes) {
+        this.counts = new DeliveryCountLimit(state, memoryBytes);
         this.dispatcher = dispatcher;
         this.state = state;
         this.journal = journal;
         this.removals = removals;
+    }
+
+    /** Derives the limit of delivery counts from another share of the heap. */
+    public void resize(long memoryBytes) {
+        counts.resize(memoryBytes);
+    }
+
+    /** For the rest of the epoch, every returned message gets a delivery count. */
+    public void countAll() {
+        counts.lift();
     }
 
     /** After a restart: what rested rests on, as long as no record says that it may be delivered. */
@@ -82,6 +95,8 @@ public final class Redelivery {
         boolean mayDie = !removals.isThereAlready(settings.deadLetterQueue(), subscription);
         RangeBuilder dead = new RangeBuilder();
         Map<Long, RangeBuilder> byDueTime = new LinkedHashMap<>();
+        RangeBuilder uncounted = new RangeBuilder();
+        int newCounts = 0;
         int lastDeliveries = 0;
         RangeBuilder target = dead;
         for (LaneRange range : ranges) {
@@ -93,7 +108,14 @@ public final class Redelivery {
                             ? dead
                             : byDueTime.computeIfAbsent(dueMs(settings, deliveries), due -> new RangeBuilder());
                 }
-                target.add(range.lane(), s);
+                if (target == dead || (deliveries > 1 && subscription.releasedCount(range.lane(), s) > 0)) {
+                    target.add(range.lane(), s);
+                } else if (counts.admit(subscription.countedMessages() + newCounts, journal.nowMs())) {
+                    newCounts++;
+                    target.add(range.lane(), s);
+                } else {
+                    uncounted.add(range.lane(), s);
+                }
             }
         }
         List<LaneRange> deadRanges = dead.build();
@@ -101,10 +123,23 @@ public final class Redelivery {
             removals.remove(MoveReason.DELIVERIES_USED_UP, settings.deadLetterQueue(), subscription, deadRanges);
         }
         byDueTime.forEach((dueMs, builder) -> release(subscription, dueMs, builder.build()));
+        List<LaneRange> flagged = uncounted.build();
+        flagged.forEach(subscription::flagUpTo);
+        int admitted = newCounts;
         journal.whenApplied(() -> {
+            counts.onApplied(admitted);
+            giveBack(subscription, flagged); // not earlier: the rollback that returns them may still be lost
             returned.run();
             delivery.onReleased(ranges, returnedThem);
         });
+    }
+
+    private void giveBack(Subscription subscription, List<LaneRange> ranges) {
+        for (LaneRange range : ranges) {
+            for (long s = range.firstSequence(); s <= range.lastSequence() && !subscription.isDeleted(); s++) {
+                state.volatileChanges().giveBack(subscription, range.lane(), s);
+            }
+        }
     }
 
     private long dueMs(DestinationSettings settings, int deliveries) {

@@ -2,6 +2,7 @@ package io.corduroy.broker.transaction;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
+import io.corduroy.broker.attachment.WorkQueue;
 import io.corduroy.broker.delivery.Consumer;
 import io.corduroy.broker.delivery.SubscriptionDelivery;
 import io.corduroy.broker.journal.Journal;
@@ -13,8 +14,6 @@ import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the messages that a transaction acknowledged back to their consumers or subscriptions when it does not commit. */
@@ -87,8 +86,23 @@ final class TransactionReturns {
             rollingBack.put(draft.id, draft);
             journal.whenApplied(() -> rollingBack.remove(draft.id));
         }
+        inSlices(client.work, draft, draft.acknowledged, slice -> holdAgain(client, draft, slice));
+    }
+
+    /** The rollback is appended. When it is applied, the messages of the slices that are still to come stay taken. */
+    private void inSlices(
+            WorkQueue work,
+            TransactionDraft draft,
+            List<TransactionDraft.HeldBefore> all,
+            AcknowledgedSlices.Action action) {
+        // Of an earlier epoch's transaction, the draft knows only what was claimed.
+        draft.holder.keep(draft.id < firstIdOfEpoch ? draft::hasAcknowledged : (subscription, lane, sequence) -> true);
+        AcknowledgedSlices.run(work, all, action);
+    }
+
+    private void holdAgain(AttachedClient client, TransactionDraft draft, List<TransactionDraft.HeldBefore> slice) {
         List<TransactionDraft.HeldBefore> orphans = new ArrayList<>();
-        for (TransactionDraft.HeldBefore each : draft.acknowledged) {
+        for (TransactionDraft.HeldBefore each : slice) {
             Consumer open = client.consumers.get(each.consumerId());
             Consumer holder = open == null ? client.stale.get(each.consumerId()) : open;
             SubscriptionDelivery delivery = holder == null ? null : holder.delivery();
@@ -111,13 +125,25 @@ final class TransactionReturns {
      * which the client forgets the message.
      */
     void returnOnceDecided(TransactionDraft draft) {
-        Map<Boolean, List<TransactionDraft.HeldBefore>> byVolatility =
-                draft.acknowledged.stream().collect(Collectors.partitioningBy(TransactionDraft.HeldBefore::isVolatile));
-        returnAcknowledged(draft, byVolatility.getOrDefault(false, List.of()));
-        List<TransactionDraft.HeldBefore> unlogged = byVolatility.getOrDefault(true, List.of());
+        returnAcknowledged(draft, select(draft.acknowledged, false));
+        returnVolatile(draft);
+    }
+
+    /** The same in slices. */
+    void returnOnceDecided(WorkQueue work, TransactionDraft draft) {
+        inSlices(work, draft, select(draft.acknowledged, false), slice -> returnAcknowledged(draft, slice));
+        work.then(() -> returnVolatile(draft));
+    }
+
+    private void returnVolatile(TransactionDraft draft) {
+        List<TransactionDraft.HeldBefore> unlogged = select(draft.acknowledged, true);
         if (!unlogged.isEmpty()) {
             journal.whenApplied(() -> returnAcknowledged(draft, unlogged));
         }
+    }
+
+    private static List<TransactionDraft.HeldBefore> select(List<TransactionDraft.HeldBefore> all, boolean isVolatile) {
+        return all.stream().filter(each -> each.isVolatile() == isVolatile).toList();
     }
 
     /** Consecutive ranges of one consumer return together, so that they share their records. */

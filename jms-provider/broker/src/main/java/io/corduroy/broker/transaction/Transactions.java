@@ -110,7 +110,8 @@ public final class Transactions {
         if (before != null && before.waits()) {
             setAside(session, before);
         } else if (before != null) {
-            abort(client, session, before); // the client began another one: it has given this one up
+            // The client began another one: it has given this one up.
+            client.work.atOnce(() -> abort(client, session, before));
         }
         TransactionDraft begun =
                 new TransactionDraft(nextId++, new TransactionName(client.instance, session.id, number));
@@ -329,7 +330,8 @@ public final class Transactions {
         String found = "transaction " + draft.number + " was rolled back: the partition has " + draft.sends
                 + " sends and " + draft.acknowledgments + " acknowledgments of it, the client counts " + sends + " and "
                 + acknowledgments;
-        journal.whenApplied(() -> link.failed(requestId, ErrorCode.TRANSACTION_ROLLED_BACK, found));
+        client.work.then(
+                () -> journal.whenApplied(() -> link.failed(requestId, ErrorCode.TRANSACTION_ROLLED_BACK, found)));
     }
 
     static void decided(AttachedClient.SessionSide session, TransactionDraft draft) {
@@ -420,7 +422,7 @@ public final class Transactions {
             // The session must not continue with later messages before it is known whether these come back.
             inDoubt.whenDecided(draft, respond);
         } else {
-            respond.run();
+            client.work.then(respond);
         }
     }
 
@@ -474,7 +476,7 @@ public final class Transactions {
         if (draft == null || draft.isDecidedElsewhere()) {
             return false;
         }
-        abort(client, session, draft);
+        client.work.atOnce(() -> abort(client, session, draft));
         return true;
     }
 
@@ -503,7 +505,7 @@ public final class Transactions {
         onRollingBack(part.draft);
         decided(client, part.draft);
         if (client != null && !part.givenUp) {
-            returns.holdAgain(client, part.draft);
+            client.work.atOnce(() -> returns.holdAgain(client, part.draft));
         } else {
             returns.returnOnceDecided(part.draft);
         }

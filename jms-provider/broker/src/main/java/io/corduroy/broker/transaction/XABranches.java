@@ -2,6 +2,7 @@ package io.corduroy.broker.transaction;
 
 import io.corduroy.broker.attachment.AttachedClient;
 import io.corduroy.broker.attachment.TransactionDraft;
+import io.corduroy.broker.attachment.WorkQueue;
 import io.corduroy.broker.connection.AttachedClients;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.Branches;
@@ -117,7 +118,11 @@ public final class XABranches {
             answerAgain(client, command, draft);
         } else if (isDecided(command.branch())) {
             transactions.abort(client, session, draft);
-            refuse(client, command, ErrorCode.TRANSACTION_ROLLED_BACK, command.branch() + " is already completed");
+            AttachedClient.LinkSide link = client.link;
+            client.work.then(() -> link.failed(
+                    command.requestId(),
+                    ErrorCode.TRANSACTION_ROLLED_BACK,
+                    command.branch() + " is already completed"));
         } else if (!Transactions.isWhole(draft, command.sends(), command.acknowledgments())) {
             transactions.refuseIncomplete(
                     client, session, draft, command.sends(), command.acknowledgments(), command.requestId());
@@ -218,6 +223,7 @@ public final class XABranches {
      */
     public void decide(BranchId branch, boolean commit, boolean byOperator, Consumer<BranchState> then) {
         List<InDoubtTransactions.Part> parts = inDoubt.of(branch);
+        WorkQueue work = clients.newWorkQueue();
         if (!parts.isEmpty()) {
             BranchState outcome = BranchState.decided(commit, byOperator);
             if (byOperator) {
@@ -225,9 +231,17 @@ public final class XABranches {
             }
             journal.append(journal.write.branchDecided(outcome, 0, branch));
             onDeciding(branch, outcome);
-            parts.forEach(part -> end(part, commit));
+            parts.forEach(part -> end(work, part, commit));
         }
-        journal.whenApplied(() -> then.accept(known().state(branch)));
+        boolean sliced = !work.isIdle();
+        journal.whenApplied(() -> {
+            BranchState outcome = known().state(branch); // it may be forgotten before the last slice
+            if (sliced) {
+                work.whenIdle(() -> journal.whenApplied(() -> then.accept(outcome)));
+            } else {
+                then.accept(outcome);
+            }
+        });
     }
 
     private void onDeciding(BranchId branch, BranchState outcome) {
@@ -235,12 +249,12 @@ public final class XABranches {
         journal.whenApplied(() -> deciding.remove(branch, outcome));
     }
 
-    private void end(InDoubtTransactions.Part part, boolean commit) {
+    private void end(WorkQueue work, InDoubtTransactions.Part part, boolean commit) {
         if (commit) {
             transactions.onCommitting(part.draft);
         } else {
             transactions.onRollingBack(part.draft);
-            transactions.returns.returnOnceDecided(part.draft);
+            transactions.returns.returnOnceDecided(work, part.draft);
             journal.whenApplied(() -> part.draft.others.forEach(other -> decider.tell(other, part.draft.name, false)));
         }
         Transactions.decided(clients.find(part.draft.name.instance()), part.draft);

@@ -26,13 +26,16 @@ import io.corduroy.transport.Loop;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +82,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     private final Silence silence = new Silence();
     private boolean endOfTurnAsked;
     private boolean commandsPaused;
+    private final Set<ClientInstanceId> pausedClients = new HashSet<>();
     private final CompletableFuture<Throwable> failed = new CompletableFuture<>();
     private volatile @Nullable Throwable failure;
     private volatile long recoveryMs;
@@ -169,6 +173,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         engine = null;
         log = null;
         commandsPaused = false;
+        pausedClients.clear();
         disk.endCheckpoint();
         List.copyOf(ports.values()).forEach(port -> port.refuse(ErrorCode.NOT_LEADER, why));
         ports.clear();
@@ -199,6 +204,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
                 guarded(PartitionEngine::prepareStop); // a replica does so while its peers can still commit
             }
             whenAnswered(
+                    PartitionEngine::whenDone,
                     () -> disk.checkpointAll(() -> guarded(PartitionEngine::checkpoint), () -> stopped.complete(null)));
         });
         return stopped;
@@ -236,7 +242,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             return;
         }
         ports.put(client.instance(), port);
-        if (commandsPaused) {
+        if (commandsPaused || pausedClients.contains(client.instance())) {
             port.pauseReading(number);
         }
         ClientInfo info = new ClientInfo(
@@ -313,16 +319,28 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         }
         if (orderly) {
             // Everything it said before has to be done and answered; only then its sessions end.
-            whenAnswered(() -> leave(client, port));
+            whenAnswered((running, task) -> running.whenDone(client, task), () -> leave(client, port));
         } else if (ports.remove(client, port)) { // if not, it is back by a newer link that has overtaken this
             guarded(running -> running.onDisconnected(client, false, clockMs.getAsLong()));
         }
     }
 
     private void leave(ClientInstanceId client, ClientPort port) {
-        if (ports.remove(client, port)) {
-            guarded(running -> running.onDisconnected(client, true, clockMs.getAsLong()));
+        if (ports.get(client) != port) {
+            sayFarewell(port);
+            return;
         }
+        guarded(
+                running -> { // if the partition stops meanwhile, refusing the port says farewell
+                    running.onDisconnected(client, true, clockMs.getAsLong());
+                    running.whenGone(client, () -> {
+                        ports.remove(client, port);
+                        sayFarewell(port);
+                    });
+                });
+    }
+
+    private void sayFarewell(ClientPort port) {
         if (silence.isOn()) {
             silence.keep(() -> port.onFarewell(number));
         } else {
@@ -452,12 +470,25 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     @Override
     public void pauseCommands(boolean paused) {
         commandsPaused = paused;
-        for (ClientPort port : List.copyOf(ports.values())) {
-            if (paused) {
-                port.pauseReading(number);
-            } else {
-                port.resumeReading(number);
-            }
+        List.copyOf(ports.keySet()).forEach(this::updateReading);
+    }
+
+    @Override
+    public void pauseCommands(ClientInstanceId client, boolean paused) {
+        if (paused) {
+            pausedClients.add(client);
+        } else {
+            pausedClients.remove(client);
+        }
+        updateReading(client);
+    }
+
+    private void updateReading(ClientInstanceId client) {
+        ClientPort port = ports.get(client);
+        if (port != null && (commandsPaused || pausedClients.contains(client))) {
+            port.pauseReading(number);
+        } else if (port != null) {
+            port.resumeReading(number);
         }
     }
 
@@ -575,8 +606,8 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     }
 
     /** When all that came so far is applied, and after the end of that turn, which sends the last confirmations. */
-    private void whenAnswered(Runnable task) {
-        atNextTurnEnd.add(running -> running.whenDone(() -> atNextTurnEnd.add(later -> task.run())));
+    private void whenAnswered(BiConsumer<PartitionEngine, Runnable> whenDone, Runnable task) {
+        atNextTurnEnd.add(running -> whenDone.accept(running, () -> atNextTurnEnd.add(later -> task.run())));
         askForEndOfTurn();
     }
 

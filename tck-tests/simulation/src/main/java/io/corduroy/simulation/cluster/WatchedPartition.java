@@ -29,6 +29,7 @@ import io.corduroy.simulation.history.Letter;
 import io.corduroy.simulation.node.DispatchWatch;
 import io.corduroy.simulation.node.NodeSettings;
 import io.corduroy.simulation.node.PartitionAtRest;
+import io.corduroy.simulation.node.SimulatedPartition;
 import io.corduroy.simulation.script.Stage;
 import io.corduroy.transport.Loop;
 import java.io.IOException;
@@ -383,6 +384,16 @@ final class WatchedPartition implements PartitionDoor {
         @Override
         public void pauseCommands(boolean paused) {
             runner.pauseCommands(paused);
+        }
+
+        @Override
+        public void pauseCommands(ClientInstanceId client, boolean paused) {
+            runner.pauseCommands(client, paused);
+        }
+
+        @Override
+        public int messagesPerSlice() {
+            return SimulatedPartition.sliceSizeFor(process.world.seed());
         }
 
         @Override

@@ -36,6 +36,7 @@ public final class SimulatedPartition {
     private static final int LOST_MESSAGES = 10;
     private static final int NO_ROOM_BYTES = 64;
     private static final long LATE_FLUSH_US = 20_000;
+    private static final int[] SLICE_SIZES = {2_048, 3, 2_048, 8, 20};
 
     private final NodeProcess process;
     private final int number;
@@ -218,8 +219,18 @@ public final class SimulatedPartition {
         }
     }
 
+    /** Three seeds in five use tiny slices, so that faults and other clients get between the slices of ordinary requests. */
+    public static int sliceSizeFor(long seed) {
+        return SLICE_SIZES[Math.floorMod(seed, SLICE_SIZES.length)];
+    }
+
     /** The effects of the engine. */
     private final class Shell implements PartitionShell {
+        @Override
+        public int messagesPerSlice() {
+            return sliceSizeFor(process.world.seed());
+        }
+
         @Override
         public int standaloneLevel() {
             return process.world.clusterLevel();

@@ -1,0 +1,97 @@
+package io.corduroy.broker.attachment;
+
+import io.corduroy.broker.delivery.SubscriptionDelivery;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/**
+ * Gives the {@link WorkQueue}s of a partition their turns. A queue continues once the records of its last slice are applied,
+ * so applying them is sliced too, and the records of other clients get in between.
+ */
+public final class WorkScheduler {
+    final int sliceSize;
+    final long maxRetainedBytes;
+
+    /** What remains of this turn's allowance. */
+    int left;
+
+    long retainedBytes;
+    boolean stopped;
+
+    private final Executor whenApplied;
+    private final Set<WorkQueue> busy = new LinkedHashSet<>();
+
+    /** Ready, or waiting for the log. */
+    private final Set<WorkQueue> scheduled = new LinkedHashSet<>();
+
+    private final ArrayDeque<WorkQueue> ready = new ArrayDeque<>();
+
+    /**
+     * A scheduler without work.
+     *
+     * @param sliceSize how many messages the commands of one turn may handle, and how many the queued steps may
+     * @param memoryBytes the partition's share of the heap
+     * @param whenApplied runs a task when everything appended so far is applied
+     */
+    public WorkScheduler(int sliceSize, long memoryBytes, Executor whenApplied) {
+        this.sliceSize = sliceSize;
+        this.left = sliceSize;
+        this.maxRetainedBytes = memoryBytes / 16;
+        this.whenApplied = whenApplied;
+    }
+
+    /** An empty queue. Its listener is told when steps are left for later turns, and when they are done. */
+    public WorkQueue newQueue(Consumer<Boolean> onBusy) {
+        return new WorkQueue(this, onBusy);
+    }
+
+    void onBusy(WorkQueue queue) {
+        busy.add(queue);
+        if (scheduled.add(queue)) {
+            whenApplied.execute(() -> ready.add(queue));
+        }
+    }
+
+    void onIdle(WorkQueue queue, List<SubscriptionDelivery> paused) {
+        busy.remove(queue);
+        if (!paused.isEmpty()) {
+            whenApplied.execute(() -> paused.forEach(SubscriptionDelivery::resume));
+        }
+    }
+
+    /** Continues the queues that are ready, and renews the allowance for the next turn. */
+    public void run() {
+        left = sliceSize;
+        for (int count = ready.size(); count > 0 && left > 0; count--) {
+            WorkQueue queue = ready.remove();
+            queue.run();
+            scheduled.remove(queue);
+            if (!queue.isIdle()) {
+                onBusy(queue);
+            }
+        }
+        left = sliceSize;
+    }
+
+    /** Whether {@link #run} has something to do at once. */
+    public boolean hasReady() {
+        return !ready.isEmpty();
+    }
+
+    /** Runs all remaining steps within this call. Returns whether there were any. */
+    public boolean finishAll() {
+        List<WorkQueue> all = List.copyOf(busy);
+        all.forEach(WorkQueue::finish);
+        return !all.isEmpty();
+    }
+
+    /** The epoch ends as planned, so its successor relies on whole requests: no step is left for later any more. */
+    public void stop() {
+        stopped = true;
+        finishAll();
+    }
+}

@@ -1,0 +1,47 @@
+package io.corduroy.broker.command;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.protocol.frame.ClientFrame;
+
+/** Estimates the heap of commands that are kept while their client's work runs in slices. */
+public final class CommandSizes {
+    private static final int COMMAND_BYTES = 128;
+
+    /** As decoded, and in the sorted copy. */
+    private static final int RANGE_BYTES = 64;
+
+    private CommandSizes() {}
+
+    /** Counts a command that is unfinished, or waits for one that is. */
+    public static void retainIfBusy(AttachedClient client, ClientFrame.Command command) {
+        if (!client.work.isIdle()) {
+            client.work.retain(COMMAND_BYTES + (long) RANGE_BYTES * rangeCount(command) + payloadBytes(command));
+        }
+    }
+
+    private static int rangeCount(ClientFrame.Command command) {
+        if (command instanceof ClientFrame.Acknowledge acknowledge) {
+            return acknowledge.ranges().size();
+        } else if (command instanceof ClientFrame.Release release) {
+            return release.ranges().size();
+        } else if (command instanceof ClientFrame.Processing processing) {
+            return processing.ranges().size();
+        } else if (command instanceof ClientFrame.CloseConsumer close) {
+            return close.kept().size();
+        }
+        return command instanceof ClientFrame.OpenConsumer open ? open.held().size() : 0;
+    }
+
+    private static int payloadBytes(ClientFrame.Command command) {
+        if (command instanceof ClientFrame.Send send) {
+            return send.message().remaining();
+        } else if (command instanceof ClientFrame.SendPiece piece) {
+            return piece.bytes().remaining();
+        } else if (command instanceof ClientFrame.Append append) {
+            return append.messages().remaining();
+        } else if (command instanceof ClientFrame.Admin admin) {
+            return admin.arguments().values().stream().mapToInt(String::length).sum();
+        }
+        return command instanceof ClientFrame.GroupCall call ? call.request().remaining() : 0;
+    }
+}
