@@ -1,6 +1,9 @@
 package io.corduroy.broker.access;
 
 import io.corduroy.protocol.InvalidArgumentException;
+import io.corduroy.protocol.NearestName;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,6 +13,7 @@ import java.util.regex.Pattern;
  */
 final class RuleNames {
 
+    private static final List<String> KINDS = List.of("queue", "topic", "temporary");
     private static final Pattern KIND = Pattern.compile("(?i)(queue|topic|stream|temporary)s?\\s*:");
 
     /** A comma also occurs in one name: in a distinguished name, and before a space as in "Smith, John". */
@@ -25,6 +29,17 @@ final class RuleNames {
                     "pattern",
                     pattern,
                     "the prefix is queue:, topic: (also for a stream) or temporary:, in lower case");
+        }
+        if (prefix.isEmpty() && pattern.contains(":")) {
+            Optional<String> meant =
+                    NearestName.find(pattern.substring(0, pattern.indexOf(':')).strip(), KINDS);
+            if (meant.isPresent()) {
+                throw invalid(
+                        "pattern",
+                        pattern,
+                        "did you mean \"" + meant.get()
+                                + ":\"? If the colon is part of the name, put queue: or topic: before it");
+            }
         }
         if (pattern.contains(",")) {
             throw invalid("pattern", pattern, "grant one pattern per command; * matches a comma in a name");

@@ -1,6 +1,7 @@
 package io.corduroy.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -27,6 +28,19 @@ class RuleNamesTest {
     void acceptsUnusualNames(String principal, String on) throws InvalidArgumentException {
         assertThat(apply(AccessPolicy.NONE, AdminVerb.ACL_GRANT, principal, on).entries())
                 .containsExactly(new AccessPolicy.Entry(principal, "send", on));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"qeue:a,queue", "Queeu:a,queue", "toipc:a.*,topic", "topc :a,topic", "temporay:*,temporary"})
+    void refusesAMisspelledKindUnlessItIsStored(String on, String meant) throws InvalidArgumentException {
+        assertThatThrownBy(() -> apply(AccessPolicy.NONE, AdminVerb.ACL_GRANT, "user:bob", on))
+                .hasMessageContaining("did you mean \"" + meant + ":\"?");
+
+        AccessPolicy stored = AccessPolicy.parse(1, "on\nuser:bob\tsend\t" + on);
+        assertThat(apply(stored, AdminVerb.ACL_GRANT, "user:bob", "queue:" + on).entries())
+                .hasSize(2);
+        assertThat(apply(stored, AdminVerb.ACL_REVOKE, "user:bob", on).entries())
+                .isEmpty();
     }
 
     @Test
