@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,9 +62,25 @@ final class DefinitionsExport implements Callable<Integer> {
             return;
         }
         try {
-            Files.writeString(Path.of(file), text);
+            writePrivately(Path.of(file), text);
         } catch (IOException e) {
             throw new CommandFailure(ExitCode.FAILED, "cannot write " + file + ": " + e, e);
+        }
+    }
+
+    /** The file has user names and access rules. A temporary file is readable by its owner only; a pipe or device is not replaced. */
+    private static void writePrivately(Path path, String text) throws IOException {
+        if (Files.exists(path) && !Files.isRegularFile(path)) {
+            Files.writeString(path, text);
+            return;
+        }
+        Path target = Files.exists(path) ? path.toRealPath() : path.toAbsolutePath();
+        Path next = Files.createTempFile(Objects.requireNonNull(target.getParent()), ".definitions", ".new");
+        try {
+            Files.writeString(next, text);
+            Files.move(next, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } finally {
+            Files.deleteIfExists(next);
         }
     }
 }

@@ -12,9 +12,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -265,6 +269,20 @@ class DefinitionsCommandTest {
         assertThat(file).hasContent("old");
         node.administer("definitions export --force " + file);
         assertThat(Files.readString(file)).isEqualTo(export(node));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void onlyItsOwnerCanReadAnExport() throws IOException {
+        Path created = directory.resolve("new.json");
+        Path replaced = Files.writeString(directory.resolve("public.json"), "old");
+        Files.setPosixFilePermissions(replaced, PosixFilePermissions.fromString("rw-r--r--"));
+
+        node.administer("definitions export " + created);
+        node.administer("definitions export --force " + replaced);
+
+        assertThat(List.of(Files.getPosixFilePermissions(created), Files.getPosixFilePermissions(replaced)))
+                .containsOnly(PosixFilePermissions.fromString("rw-------"));
     }
 
     private CommandRun importText(String user, String text) throws IOException {
