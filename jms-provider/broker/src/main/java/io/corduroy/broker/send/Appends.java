@@ -88,9 +88,7 @@ final class Appends {
         Destination stream = state.destination(append.destinationId());
         if (stream == null || stream.isOnlyLayoutOn(partition) || !deletions.admit(stream)) {
             client.link.failed(
-                    append.requestId(),
-                    ErrorCode.DESTINATION_UNKNOWN,
-                    "destination " + append.destinationId() + " does not exist or was deleted");
+                    append.requestId(), ErrorCode.DESTINATION_UNKNOWN, "the topic does not exist or was deleted");
             return;
         }
         Request request = new Request(client.link, append.requestId(), stream);

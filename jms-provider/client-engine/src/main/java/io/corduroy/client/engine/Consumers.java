@@ -234,7 +234,7 @@ final class Consumers {
                         consumer.destination.onGone();
                     }
                     registry.remove(consumer);
-                    completion.onFailed(failure);
+                    completion.onFailed(failure.naming(consumer.destination.name));
                 }));
     }
 

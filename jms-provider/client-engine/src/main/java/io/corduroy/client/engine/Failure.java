@@ -1,6 +1,9 @@
 package io.corduroy.client.engine;
 
+import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Why a request came to nothing.
@@ -11,6 +14,7 @@ import io.corduroy.protocol.ErrorCode;
  * @param cause the rejection that led to this one, such as that of a send to a rollback; otherwise the code itself
  */
 public record Failure(Kind kind, ErrorCode code, String text, ErrorCode cause) {
+    private static final Pattern DESTINATION_ID = Pattern.compile("destination -?\\d+");
     /** A failure that no other has led to. */
     public Failure(Kind kind, ErrorCode code, String text) {
         this(kind, code, text, code);
@@ -30,6 +34,14 @@ public record Failure(Kind kind, ErrorCode code, String text, ErrorCode cause) {
 
     static Failure refused(ErrorCode code, String text) {
         return new Failure(Kind.REFUSED, code, text);
+    }
+
+    /** Puts a destination's name in place of its ID, which is all that a partition knows of a deleted one. */
+    Failure naming(DestinationName destination) {
+        Matcher id = DESTINATION_ID.matcher(text);
+        return code == ErrorCode.DESTINATION_UNKNOWN && id.lookingAt()
+                ? new Failure(kind, code, destination + text.substring(id.end()), cause)
+                : this;
     }
 
     static Failure outcomeUnknown(String text) {

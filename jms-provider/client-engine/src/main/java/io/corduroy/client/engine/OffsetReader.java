@@ -225,7 +225,7 @@ final class OffsetReader {
 
     private void fail(Failure failure) {
         if (!closed && failure.kind() == Failure.Kind.REFUSED) { // the end of the connection is reported elsewhere
-            outbox.onConsumerClosed(spec.consumerId(), failure);
+            outbox.onConsumerClosed(spec.consumerId(), failure.naming(spec.destination()));
         }
         close();
     }

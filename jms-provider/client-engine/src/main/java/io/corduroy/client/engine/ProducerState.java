@@ -264,9 +264,11 @@ final class ProducerState {
                 break;
             }
             if (send.sequence() == frame.sequence()) {
-                send.onFailed(failure);
                 if (frame.code() == ErrorCode.DESTINATION_UNKNOWN && send instanceof PendingSend message) {
+                    send.onFailed(failure.naming(message.destination.name));
                     message.destination.onGone(); // to be looked for again by the next one
+                } else {
+                    send.onFailed(failure);
                 }
             }
         }

@@ -268,7 +268,7 @@ final class Resumption {
                 Repetition.PER_LINK,
                 id -> openFrame(consumer, id),
                 answer -> {},
-                failure -> ends.onLost(consumer, failure)));
+                failure -> ends.onLost(consumer, failure.naming(consumer.destination.name))));
         reportLastSeen(consumer);
         if (consumer.state == ConsumerState.State.CLOSED) {
             wire.sendNow(new Request(

@@ -42,12 +42,14 @@ final class StartLookup {
         Countdown all = new Countdown(
                 shares.length,
                 Completion.of(done -> completion.onDone(List.copyOf(found.values())), completion::onFailed));
+        Completion<Nothing> named =
+                Completion.of(all::onDone, failure -> all.onFailed(failure.naming(spec.destination())));
         for (int share : shares) {
             DestinationState destination = openings.share(home, share);
             openings.whenOpen(
                     destination,
                     Completion.of(
-                            partition -> ask(new ReadPosition(share, partition, destination.id, 0), all),
+                            partition -> ask(new ReadPosition(share, partition, destination.id, 0), named),
                             all::onFailed));
         }
     }

@@ -99,6 +99,7 @@ public final class BrokerTwin implements EngineOutbox, ClientFrame.Handler, Clie
 
     Predicate<ClientFrame.Send> rejects = send -> false;
     ErrorCode rejectionCode = ErrorCode.RESOURCE_EXHAUSTED;
+    String rejectionText = "full";
     boolean refusesAcknowledgments;
     /** Whether the end of a consumer is answered much later than it happens, as when a log's replicas are slow. */
     boolean closesInSilence;
@@ -472,7 +473,7 @@ public final class BrokerTwin implements EngineOutbox, ClientFrame.Handler, Clie
     public void onSend(ClientFrame.Send command) {
         if (rejects.test(command)) {
             answer(new ServerFrame.SendRejected(
-                    command.partition(), command.producer(), command.sequence(), rejectionCode, "full"));
+                    command.partition(), command.producer(), command.sequence(), rejectionCode, rejectionText));
             return;
         }
         if (!producers.containsValue(command.producer())) {

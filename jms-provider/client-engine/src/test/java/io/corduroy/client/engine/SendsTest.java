@@ -54,6 +54,19 @@ class SendsTest extends EngineFixture {
     }
 
     @Test
+    void namesADeletedDestinationThatTheBrokerKnowsOnlyByItsId() {
+        connect();
+        broker.rejects = command -> true;
+        broker.rejectionCode = ErrorCode.DESTINATION_UNKNOWN;
+        broker.rejectionText = "destination 64 does not exist or was deleted";
+
+        Outcome<Nothing> outcome = send("a");
+        broker.run();
+
+        assertThat(outcome.failure().text()).isEqualTo(ORDERS + " does not exist or was deleted");
+    }
+
+    @Test
     void failsSendsToADestinationThatIsMissing() {
         connect();
         Outcome<Nothing> outcome = new Outcome<>();
