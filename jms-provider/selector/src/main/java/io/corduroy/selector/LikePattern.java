@@ -1,7 +1,6 @@
 package io.corduroy.selector;
 
 import java.util.Arrays;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,17 +60,16 @@ final class LikePattern {
     }
 
     private LikePattern(int[] written) {
-        symbols = IntStream.range(0, written.length)
-                .filter(i -> i == 0 || written[i] != ANY_SEQUENCE || written[i - 1] != ANY_SEQUENCE)
-                .map(i -> written[i])
-                .toArray();
+        symbols = withoutRepeatedGaps(written);
         firstGap = gapFrom(0);
-        lastGap = IntStream.range(0, symbols.length)
-                .filter(i -> symbols[i] == ANY_SEQUENCE)
-                .max()
-                .orElse(symbols.length);
-        minLength = (int)
-                Arrays.stream(symbols).filter(symbol -> symbol != ANY_SEQUENCE).count();
+        int last = symbols.length;
+        int gaps = 0;
+        for (int i = firstGap; i < symbols.length; i = gapFrom(i + 1)) {
+            last = i;
+            gaps++;
+        }
+        lastGap = last;
+        minLength = symbols.length - gaps;
         borders = new int[firstGap < lastGap ? lastGap : 0];
         int longestMasked = 0;
         for (int start = firstGap + 1; start < lastGap; start = gapFrom(start) + 1) {
@@ -86,8 +84,27 @@ final class LikePattern {
         costPerCharacter = firstGap < lastGap ? searchCost : 0;
     }
 
+    /** A selector can have thousands of patterns and is parsed on an event loop, where streams cost too much before they are compiled. */
+    private static int[] withoutRepeatedGaps(int[] written) {
+        int[] kept = new int[written.length];
+        int count = 0;
+        for (int symbol : written) {
+            if (count == 0 || symbol != ANY_SEQUENCE || kept[count - 1] != ANY_SEQUENCE) {
+                kept[count++] = symbol;
+            }
+        }
+        return Arrays.copyOf(kept, count);
+    }
+
     static LikePattern withoutEscape(String pattern) {
-        return new LikePattern(pattern.codePoints().map(LikePattern::symbol).toArray());
+        int[] symbols = new int[pattern.codePointCount(0, pattern.length())];
+        int at = 0;
+        for (int i = 0; i < symbols.length; i++) {
+            int character = pattern.codePointAt(at);
+            symbols[i] = symbol(character);
+            at += Character.charCount(character);
+        }
+        return new LikePattern(symbols);
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.corduroy.selector;
 
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /**
  * The tables of the Shift-And algorithm: for each character, a bit for each position of a pattern that accepts it. Only
@@ -16,12 +15,7 @@ final class SymbolMasks {
 
     /** Negative symbols other than the wildcard accept nothing. */
     SymbolMasks(int[] symbols, int wildcard) {
-        keys = IntStream.range(0, symbols.length)
-                .filter(i -> symbols[i] >= 0)
-                .mapToLong(i -> key(symbols[i], i / Long.SIZE))
-                .sorted()
-                .distinct()
-                .toArray();
+        keys = keysOf(symbols);
         masks = new long[keys.length];
         wildcards = new long[symbols.length / Long.SIZE + 1];
         for (int i = 0; i < symbols.length; i++) {
@@ -31,6 +25,24 @@ final class SymbolMasks {
                 wildcards[i / Long.SIZE] |= bit(i);
             }
         }
+    }
+
+    private static long[] keysOf(int[] symbols) {
+        long[] all = new long[symbols.length];
+        int count = 0;
+        for (int i = 0; i < symbols.length; i++) {
+            if (symbols[i] >= 0) {
+                all[count++] = key(symbols[i], i / Long.SIZE);
+            }
+        }
+        Arrays.sort(all, 0, count);
+        int distinct = 0;
+        for (int i = 0; i < count; i++) {
+            if (distinct == 0 || all[distinct - 1] != all[i]) {
+                all[distinct++] = all[i];
+            }
+        }
+        return Arrays.copyOf(all, distinct);
     }
 
     /** The initial state for the positions from {@code start} to before {@code end}, in the given array if it fits. */

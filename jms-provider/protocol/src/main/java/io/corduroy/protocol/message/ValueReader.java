@@ -1,6 +1,7 @@
 package io.corduroy.protocol.message;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -133,26 +134,54 @@ public final class ValueReader {
 
     /** Reads the first value of each of some names, in one pass. As with {@link #findNamed}, other values are not decoded. */
     void collectNamed(Set<String> names, Map<String, @Nullable Object> found) {
+        int[] hashes = hashesOf(names);
         while (at < end && found.size() < names.size()) {
             long head = readVarint();
             int length = checkLength(head >>> ValueType.BITS, "name");
             int nameAt = at;
             at += length;
             int type = (int) head & ValueType.MASK;
-            int valueAt = at;
-            try {
+            if (Arrays.binarySearch(hashes, hash(buffer, nameAt, length)) >= 0) { // decoding each name costs far more
                 String name = TextEncoding.decodeLeniently(buffer, nameAt, length);
                 if (names.contains(name) && !found.containsKey(name)) {
-                    found.put(name, null);
-                    namedType = type;
-                    found.put(name, nextPropertyValue());
+                    found.put(name, peekPropertyValue(type));
                 }
-            } catch (MalformedMessageException e) {
-                namedType = NO_TYPE; // this property has no value, but later ones may
             }
-            at = valueAt;
             skip(ValueType.of(type));
         }
+    }
+
+    /** Null if it is malformed; later properties may still have values. */
+    private @Nullable Object peekPropertyValue(int type) {
+        int valueAt = at;
+        try {
+            namedType = type;
+            return nextPropertyValue();
+        } catch (MalformedMessageException e) {
+            return null;
+        } finally {
+            namedType = NO_TYPE;
+            at = valueAt;
+        }
+    }
+
+    private static int[] hashesOf(Set<String> names) {
+        int[] hashes = new int[names.size()];
+        int count = 0;
+        for (String name : names) {
+            byte[] bytes = TextEncoding.encode(name);
+            hashes[count++] = hash(ByteBuffer.wrap(bytes), 0, bytes.length);
+        }
+        Arrays.sort(hashes);
+        return hashes;
+    }
+
+    private static int hash(ByteBuffer bytes, int offset, int length) {
+        int hash = 0;
+        for (int i = 0; i < length; i++) {
+            hash = 257 * hash + bytes.get(offset + i);
+        }
+        return hash;
     }
 
     /** The value of a property, whose name was just read. */
