@@ -9,6 +9,7 @@ import io.corduroy.client.engine.Failure;
 import io.corduroy.client.engine.admin.AdminOperation;
 import io.corduroy.client.engine.admin.ListRows;
 import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.server.link.AdminEndpoint;
 import io.corduroy.server.link.LinkContext;
@@ -162,6 +163,11 @@ public final class AdminService implements AdminEndpoint {
             new AclCommands(policies, clients, worker).run(caller, request, completion);
         } else if (request.verb().isOfCluster() || !clients.isAvailable()) {
             AdminEndpoint.askCluster(cluster, request, completion);
+        } else if (request.verb() == AdminVerb.GROUP_LIST) {
+            GroupQueries.run(
+                    clients,
+                    queries -> new GroupCommand(queries, request, user, caller.user()).list(),
+                    worker.completion(rows -> completion.onDone(rows.get()), completion::onFailed));
         } else if (request.verb().isOfGroups()) {
             GroupQueries.run(
                     clients, queries -> new GroupCommand(queries, request, user, caller.user()).run(), completion);

@@ -22,13 +22,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Lists, describes, deletes or resets consumer groups. The rights depend on a group's topics, so they are checked here. */
 record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user, String userName) {
 
+    /** Queries all that a list needs. Computing its rows takes long, so that is left to the caller's choice of thread. */
+    CompletableFuture<Supplier<List<Map<String, String>>>> list() {
+        return queries.groups(queries.partitions())
+                .thenCompose(all -> GroupQueries.concat(
+                        shown(all),
+                        group -> queries.sharesOf(group).thenApply(shares -> List.of(Map.entry(group, shares)))))
+                .thenApply(found -> () -> found.stream()
+                        .map(each -> summary(GroupProgress.of(each.getKey(), each.getValue())))
+                        .toList());
+    }
+
+    /** Any verb but the list. */
     CompletableFuture<List<Map<String, String>>> run() {
         return switch (request.verb()) {
-            case GROUP_LIST -> queries.groups(queries.partitions()).thenCompose(this::list);
             case GROUP_DESCRIBE -> find().thenCompose(queries::progress).thenApply(this::describe);
             case GROUP_DELETE -> find().thenCompose(this::delete);
             case GROUP_RESET -> find().thenCompose(this::reset);
@@ -53,16 +65,14 @@ record GroupCommand(GroupQueries queries, AdminRequest request, Permissions user
         });
     }
 
-    private CompletableFuture<List<Map<String, String>>> list(List<GroupView> all) {
+    private List<GroupView> shown(List<GroupView> all) {
         Optional<String> topic = request.text(AdminArgument.ONLY_TOPIC);
-        List<GroupView> shown = all.stream()
-                .filter(group -> topic.map(group.topics()::contains).orElse(true))
+        return all.stream()
+                .filter(group -> topic.isEmpty() || group.topics().contains(topic.get()))
                 .filter(group -> GroupRules.denialToSee(user, group, userName).isEmpty())
                 .sorted(Comparator.comparing(GroupView::name))
                 .limit(request.count(AdminArgument.LIMIT).orElse(Long.MAX_VALUE))
                 .toList();
-        return GroupQueries.concat(
-                shown, group -> queries.progress(group).thenApply(progress -> List.of(summary(progress))));
     }
 
     private Map<String, String> summary(GroupProgress progress) {

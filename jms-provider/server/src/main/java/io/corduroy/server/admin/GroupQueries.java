@@ -108,8 +108,12 @@ final class GroupQueries {
     }
 
     CompletableFuture<GroupProgress> progress(GroupView group) {
-        return concat(group.topics(), topic -> streams.computeIfAbsent(topic, first -> shares(topic, "latest")))
-                .thenApply(shares -> GroupProgress.of(group, shares));
+        return sharesOf(group).thenApply(shares -> GroupProgress.of(group, shares));
+    }
+
+    /** The partitions of the streams that a group subscribes to or has offsets for. */
+    CompletableFuture<List<Share>> sharesOf(GroupView group) {
+        return concat(group.topics(), topic -> streams.computeIfAbsent(topic, first -> shares(topic, "latest")));
     }
 
     /** The partitions of a stream; none if there is no such stream. */
