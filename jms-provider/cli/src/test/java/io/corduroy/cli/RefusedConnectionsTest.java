@@ -9,16 +9,20 @@ import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.server.Node;
 import io.corduroy.server.config.ListenAddress;
 import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.login.Users;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.Base64;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -106,6 +110,48 @@ class RefusedConnectionsTest {
             }
 
             assertThat(refusals).hasSize(10).allMatch(line -> line.contains("malformed Kafka request"));
+        }
+    }
+
+    @Test
+    void theHttpPortLogsRefusedLoginsHostsAndRequests(@TempDir Path directory) throws Exception {
+        Users.none().write(directory.resolve("users"));
+        try (Node node = Node.start(plain().withAssignment("http.address=127.0.0.1:0")
+                .withAssignment("login.users=" + directory.resolve("users")))) {
+            node.listen();
+            String post = "POST /api/v1/queue/list HTTP/1.1\r\nContent-Type: application/json\r\nHost: ";
+            String basic = Base64.getEncoder().encodeToString("ann:secret".getBytes(StandardCharsets.UTF_8));
+
+            sendToHttpPort(node, post + "localhost"); // only asks how to log in
+            sendToHttpPort(node, post + "localhost\r\nAuthorization: Basic " + basic);
+            assertThat(nextRefusal())
+                    .contains("peer=127.0.0.1:", "cause=LOGIN_FAILED", "wrong user name or password")
+                    .doesNotContain("secret", basic);
+            sendToHttpPort(node, post + "elsewhere.example");
+            assertThat(nextRefusal()).contains("cause=FORBIDDEN_REQUEST", "http.allowed-hosts");
+            sendToHttpPort(node, "nonsense");
+            assertThat(nextRefusal()).contains("cause=MALFORMED_REQUEST");
+        }
+    }
+
+    @Test
+    void theHttpPortLogsAFailedHandshake() throws Exception {
+        try (Node node = Node.start(
+                tls("none").withAssignment("http.address=127.0.0.1:0").withAssignment("http.tls=true"))) {
+            node.listen();
+
+            sendToHttpPort(node, "GET /?token=secret HTTP/1.1");
+
+            assertThat(nextRefusal())
+                    .contains("peer=127.0.0.1:", "cause=TLS_FAILED", "HTTP port: the client does not use TLS");
+        }
+    }
+
+    private static void sendToHttpPort(Node node, String head) throws IOException {
+        int port = URI.create(node.httpUrl().orElseThrow()).getPort();
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write((head + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+            socket.getInputStream().readAllBytes();
         }
     }
 

@@ -1,23 +1,36 @@
 package io.corduroy.http;
 
 import io.corduroy.client.engine.Failure;
+import io.corduroy.http.transport.HttpRefusals;
 import io.corduroy.http.transport.Response;
 import io.corduroy.protocol.ErrorCode;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a request with an error response. */
 final class ApiException extends RuntimeException {
     private final int status;
     private final String code;
+    private final boolean ofCaller;
 
     ApiException(int status, String code, @Nullable String message) {
+        this(status, code, message, status == 401);
+    }
+
+    private ApiException(int status, String code, @Nullable String message, boolean ofCaller) {
         super(message, null, false, false);
+        this.ofCaller = ofCaller;
         this.status = status;
         this.code = code;
     }
 
     ApiException(ErrorCode code, @Nullable String message) {
         this(statusOf(code), code.name(), message);
+    }
+
+    /** The caller is not served, whatever the operation and their rights. */
+    static ApiException forbidden(String code, String message) {
+        return new ApiException(403, code, message, true);
     }
 
     static ApiException invalid(@Nullable String message) {
@@ -36,6 +49,13 @@ final class ApiException extends RuntimeException {
 
     int status() {
         return status;
+    }
+
+    /** Why the caller was refused; empty if it was only the operation. */
+    Optional<HttpRefusals.Cause> refusal() {
+        return ofCaller
+                ? Optional.of(status == 401 ? HttpRefusals.Cause.LOGIN_FAILED : HttpRefusals.Cause.FORBIDDEN_REQUEST)
+                : Optional.empty();
     }
 
     Response response() {

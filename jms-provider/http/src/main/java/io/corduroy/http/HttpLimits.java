@@ -5,7 +5,7 @@ package io.corduroy.http;
  *
  * @param bufferBytes for the request bodies and for the responses in transit, each
  * @param cursorBytes for the messages that browse cursors have read ahead
- * @param threads how many lists, and how many pages of messages, are built at once
+ * @param threads how many lists, pages of messages and large requests are handled at once, each
  */
 record HttpLimits(long bufferBytes, long cursorBytes, int threads) {
     static final HttpLimits OF_THIS_HEAP = of(Runtime.getRuntime().maxMemory());

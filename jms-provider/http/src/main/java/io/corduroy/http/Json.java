@@ -94,8 +94,8 @@ final class Json {
         return Response.of(status, "application/json", format(value));
     }
 
-    /** Measures first, so that an oversized result takes no memory and any other takes exactly its size. */
-    static byte[] format(Object value) {
+    /** Measures first, so that an oversized result takes no memory. */
+    static List<ByteBuffer> format(Object value) {
         long size = sizeOf(value);
         if (size > HttpLimits.OF_THIS_HEAP.bufferBytes()) {
             throw new ApiException(
@@ -103,18 +103,18 @@ final class Json {
                     "the response would have " + size + " bytes, and this heap allows "
                             + HttpLimits.OF_THIS_HEAP.bufferBytes() + "; ask for fewer rows with \"count\"");
         }
-        Sink sink = new Sink(new byte[(int) size]);
-        writeTo(sink, value);
-        return sink.bytes;
+        BodyParts body = new BodyParts();
+        writeTo(body, value);
+        return body.toList();
     }
 
     static long sizeOf(Object value) {
-        Sink counter = new Sink(new byte[0]);
+        Counter counter = new Counter();
         writeTo(counter, value);
         return counter.size;
     }
 
-    private static void writeTo(Sink sink, Object value) {
+    private static void writeTo(OutputStream sink, Object value) {
         try (JsonGenerator out = FACTORY.createGenerator(sink)) {
             write(out, value);
             out.writeRaw('\n');
@@ -123,25 +123,16 @@ final class Json {
         }
     }
 
-    /** Counts bytes, and keeps them if its array is not empty. */
-    private static final class Sink extends OutputStream {
-        final byte[] bytes;
+    private static final class Counter extends OutputStream {
         long size;
-
-        Sink(byte[] bytes) {
-            this.bytes = bytes;
-        }
 
         @Override
         public void write(int value) {
-            write(new byte[] {(byte) value}, 0, 1);
+            size++;
         }
 
         @Override
         public void write(byte[] source, int offset, int length) {
-            if (bytes.length > 0) {
-                System.arraycopy(source, offset, bytes, (int) size, length);
-            }
             size += length;
         }
     }

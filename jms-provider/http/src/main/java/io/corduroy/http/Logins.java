@@ -58,11 +58,12 @@ final class Logins {
     /** Throws if this listener serves no caller with such a connection, whatever the credentials. */
     void requireEnabled(Request request) {
         if (!loopback && !authenticator.vouches()) {
-            throw new ApiException(ErrorCode.NOT_AUTHORIZED, DISABLED);
+            throw ApiException.forbidden(ErrorCode.NOT_AUTHORIZED.name(), DISABLED);
         }
         if (needsCertificate && request.certificate().isEmpty()) {
-            throw new ApiException(
-                    ErrorCode.NOT_AUTHORIZED, "tls.client-auth is need: set http.tls and present a client certificate");
+            throw ApiException.forbidden(
+                    ErrorCode.NOT_AUTHORIZED.name(),
+                    "tls.client-auth is need: set http.tls and present a client certificate");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.corduroy.http;
 
+import io.corduroy.http.transport.HttpRefusals;
 import io.corduroy.http.transport.HttpServer;
 import io.corduroy.server.HttpService;
 import io.corduroy.server.config.HttpSettings;
@@ -35,9 +36,11 @@ public final class ManagementHttp implements HttpService {
         } else if (!loopback && tls.isEmpty()) {
             LOG.warn("passwords sent to http.address {} are not encrypted; set http.tls", address);
         }
-        Router router =
-                new Router(context, new Logins(context.config(), context.authenticator(), loopback, System::nanoTime));
-        HttpServer server = new HttpServer(socket, tls, HttpLimits.OF_THIS_HEAP.bufferBytes(), router::handle);
+        HttpRefusals refusals = new HttpRefusals();
+        Router router = new Router(
+                context, new Logins(context.config(), context.authenticator(), loopback, System::nanoTime), refusals);
+        HttpServer server =
+                new HttpServer(socket, tls, HttpLimits.OF_THIS_HEAP.bufferBytes(), refusals, router::handle);
         String url = (tls.isPresent() ? "https://" : "http://") + new ListenAddress(address.host(), server.port());
         LOG.info("HTTP listening: url={}", url);
         return new Running(url, server, router);

@@ -41,7 +41,7 @@ final class RequestGuard {
     void checkHost(Request request) {
         String host = request.header("host").toLowerCase(Locale.ROOT).replaceFirst(":\\d{1,5}$", "");
         if (!hosts.contains(host) && !IP_ADDRESS.matcher(host).matches()) {
-            throw new ApiException(403, "HOST_NOT_ALLOWED", "host \"" + host + "\" is not in http.allowed-hosts");
+            throw ApiException.forbidden("HOST_NOT_ALLOWED", "host \"" + host + "\" is not in http.allowed-hosts");
         }
     }
 
@@ -53,7 +53,7 @@ final class RequestGuard {
                 ? origin.isEmpty() || origin.equalsIgnoreCase(request.header("host"))
                 : site.equals("same-origin");
         if (!same) {
-            throw new ApiException(403, "CROSS_SITE", "requests from other origins are not allowed");
+            throw ApiException.forbidden("CROSS_SITE", "requests from other origins are not allowed");
         }
         if (!request.header("content-type").split(";", 2)[0].strip().equalsIgnoreCase("application/json")) {
             throw new ApiException(415, "UNSUPPORTED_MEDIA_TYPE", "set Content-Type: application/json");

@@ -1,5 +1,6 @@
 package io.corduroy.http;
 
+import io.corduroy.http.transport.HttpRefusals;
 import io.corduroy.http.transport.Request;
 import io.corduroy.http.transport.Response;
 import io.corduroy.protocol.AdminVerb;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -24,12 +26,14 @@ final class Router implements AutoCloseable {
     static final String API = "/api/v1/";
     private static final int API_THREADS = 16;
     private static final int MAX_QUEUED = 64;
+    private static final int SMALL_BODY_BYTES = 16 << 10;
     private static final String CONTENT_POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
                     + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
     private final HttpService.Context context;
     private final Logins logins;
+    private final HttpRefusals refusals;
     private final ClusterSessions sessions;
     private final MetricsAccess metricsAccess;
     private final RequestGuard guard;
@@ -40,14 +44,19 @@ final class Router implements AutoCloseable {
     private final ThreadPoolExecutor browseThreads = pool("corduroy-http-browse", HttpLimits.OF_THIS_HEAP.threads());
     private final ThreadPoolExecutor downloadThreads =
             pool("corduroy-http-download", HttpLimits.OF_THIS_HEAP.threads());
+    private final ThreadPoolExecutor largeSendThreads = pool("corduroy-http-send", HttpLimits.OF_THIS_HEAP.threads());
     private final ThreadPoolExecutor publicThread = pool("corduroy-http-public", 1);
+
+    /** A large body grows several times over when it is parsed, and many busy threads would starve the event loops. */
+    private final Semaphore largeParses = new Semaphore(HttpLimits.OF_THIS_HEAP.threads());
 
     private interface Operation {
         Object run(Caller caller, Map<String, ?> body, Map<String, String> query);
     }
 
-    Router(HttpService.Context context, Logins logins) {
+    Router(HttpService.Context context, Logins logins, HttpRefusals refusals) {
         this.context = context;
+        this.refusals = refusals;
         this.logins = logins;
         sessions = new ClusterSessions(logins, context.node().administration().nodeQueries());
         metricsAccess = new MetricsAccess(context.config(), context.authenticator(), sessions);
@@ -122,9 +131,9 @@ final class Router implements AutoCloseable {
                     .thenApplyAsync(
                             identity -> operation.run(
                                     new Caller(AdminAuthorizer.Source.HTTP, identity, request.peer()),
-                                    Json.parse(request.body()),
+                                    parse(request),
                                     request.query()),
-                            threadsFor(request.path()));
+                            threadsFor(request));
         }
         if (request.path().endsWith("close")) {
             return sessions.close(request).thenApply(closed -> Map.of());
@@ -143,8 +152,26 @@ final class Router implements AutoCloseable {
                         context.node().clusterHealth().isPresent()));
     }
 
-    /** Operations with large results have few threads, which bounds their memory. */
-    private ThreadPoolExecutor threadsFor(String path) {
+    private Map<String, Object> parse(Request request) {
+        int permits = isLarge(request) ? 1 : 0;
+        largeParses.acquireUninterruptibly(permits);
+        try {
+            return Json.parse(request.body());
+        } finally {
+            largeParses.release(permits);
+        }
+    }
+
+    private static boolean isLarge(Request request) {
+        return request.body().remaining() > SMALL_BODY_BYTES;
+    }
+
+    /** Operations with large messages or results have few threads, which bounds their memory. */
+    private ThreadPoolExecutor threadsFor(Request request) {
+        String path = request.path();
+        if (path.equals(API + "message/send") && isLarge(request)) {
+            return largeSendThreads;
+        }
         if (path.equals(API + "message/browse")) {
             return browseThreads;
         }
@@ -157,11 +184,7 @@ final class Router implements AutoCloseable {
 
     private Response read(Request request) {
         Response response = switch (request.path()) {
-            case Routes.METRICS ->
-                Response.of(
-                        200,
-                        "text/plain; version=0.0.4",
-                        context.node().metrics().text().getBytes(StandardCharsets.UTF_8));
+            case Routes.METRICS -> metrics();
             case Routes.OPEN_API -> Json.response(200, OpenApi.describe());
             default ->
                 ConsoleAssets.find(request.path())
@@ -170,6 +193,15 @@ final class Router implements AutoCloseable {
         };
         requireRead(request);
         return response;
+    }
+
+    private Response metrics() {
+        BodyParts body = new BodyParts();
+        context.node().metrics().forEachLine(line -> {
+            byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
+            body.write(bytes, 0, bytes.length);
+        });
+        return Response.of(200, "text/plain; version=0.0.4", body.toList());
     }
 
     private CompletableFuture<Response> onFailure(Request request, Throwable failure) {
@@ -181,6 +213,9 @@ final class Router implements AutoCloseable {
         if (!(failure instanceof ApiException rejected)) {
             return CompletableFuture.failedFuture(failure);
         }
+        rejected.refusal()
+                .filter(cause -> rejected.status() != 401 || hasCredentials(request))
+                .ifPresent(cause -> refusals.report(request.peer(), cause, String.valueOf(rejected.getMessage())));
         Response response = rejected.response();
         // A Basic challenge would open the browser's password prompt over the console's form.
         String scheme = request.header("x-requested-with").isEmpty() ? "Basic" : "Bearer";
@@ -190,6 +225,12 @@ final class Router implements AutoCloseable {
                     case 405 -> response.with("Allow", isCall(request.path()) ? "POST" : "GET, HEAD");
                     default -> response;
                 });
+    }
+
+    /** Browsers and many libraries send credentials only after a first request without them was rejected. */
+    private static boolean hasCredentials(Request request) {
+        return !request.header("authorization").isEmpty()
+                || request.certificate().isPresent();
     }
 
     private static void requireRead(Request request) {
@@ -222,6 +263,7 @@ final class Router implements AutoCloseable {
         listThreads.shutdownNow();
         browseThreads.shutdownNow();
         downloadThreads.shutdownNow();
+        largeSendThreads.shutdownNow();
         publicThread.shutdownNow();
         browsing.close();
     }

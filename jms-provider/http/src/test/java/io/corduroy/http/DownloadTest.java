@@ -128,13 +128,13 @@ class DownloadTest {
     }
 
     private static HttpResponse<InputStream> download(String queue, Map<String, Object> row) {
-        byte[] body = Json.format(Json.object(
+        byte[] body = TestNode.json(
                 "name",
                 queue,
                 "id",
                 Objects.requireNonNull(row.get("id")),
                 "address",
-                Objects.requireNonNull(row.get("address"))));
+                Objects.requireNonNull(row.get("address")));
         return node.client
                 .sendAsync(
                         HttpRequest.newBuilder(URI.create(node.url + Router.API + "message/download"))

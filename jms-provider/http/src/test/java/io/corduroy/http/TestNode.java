@@ -9,6 +9,7 @@ import io.corduroy.server.login.PasswordHash;
 import io.corduroy.server.login.Users;
 import io.corduroy.transport.LocalPorts;
 import jakarta.jms.JMSContext;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -141,7 +142,13 @@ final class TestNode implements AutoCloseable {
     }
 
     Answer post(String operation, Object... arguments) {
-        return postText(operation, new String(Json.format(Json.object(arguments)), StandardCharsets.UTF_8));
+        return postText(operation, new String(json(arguments), StandardCharsets.UTF_8));
+    }
+
+    static byte[] json(Object... members) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        Json.format(Json.object(members)).forEach(part -> out.write(part.array(), part.arrayOffset(), part.limit()));
+        return out.toByteArray();
     }
 
     Answer ok(String operation, Object... arguments) {

@@ -12,7 +12,9 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +47,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private final SocketChannel channel;
     private final BodyAdmission bodies;
     private final BodyBudget responses;
+    private final HttpRefusals refusals;
+    private final String peer;
     private final Function<Request, CompletableFuture<Response>> handler;
     private ScheduledFuture<?> timeout;
     private boolean busy;
@@ -53,10 +58,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             SocketChannel channel,
             BodyAdmission bodies,
             BodyBudget responses,
+            HttpRefusals refusals,
             Function<Request, CompletableFuture<Response>> handler) {
         this.channel = channel;
         this.bodies = bodies;
         this.responses = responses;
+        this.refusals = refusals;
+        InetSocketAddress remote = channel.remoteAddress();
+        this.peer = remote == null ? "unknown" : remote.getHostString() + ":" + remote.getPort();
         this.handler = handler;
         timeout = startTimeout();
     }
@@ -73,6 +82,24 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         channel.close();
     }
 
+    void refuse(HttpRefusals.Cause cause, String reason) {
+        refusals.report(peer, cause, reason);
+        close();
+    }
+
+    /** A peer that closes without a handshake, such as a port check, is not refused. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.cause() instanceof SSLException cause) {
+            // The message of the former has all bytes of the request, including its credentials.
+            String reason = cause instanceof NotSslRecordException
+                    ? "the client does not use TLS"
+                    : String.valueOf(cause.getMessage());
+            refusals.report(peer, HttpRefusals.Cause.TLS_FAILED, reason);
+        }
+        context.fireUserEventTriggered(event);
+    }
+
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest message) {
         if (busy) {
@@ -83,6 +110,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         busy = true;
         timeout.cancel(false);
         Optional<Request> request = decode(message);
+        if (request.isEmpty() && channel.isActive()) {
+            refusals.report(peer, HttpRefusals.Cause.MALFORMED_REQUEST, "malformed HTTP request");
+        }
         keepAlive = request.isPresent() && HttpUtil.isKeepAlive(message);
         Runnable release = bodies.take();
         request.map(bodies.isRefused() ? any -> CompletableFuture.completedFuture(busy()) : handler)
@@ -94,7 +124,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                 .thenAcceptAsync(
                         response -> {
                             release.run();
-                            respond(responses.reserve(response.body().remaining()) ? response : busy());
+                            respond(responses.reserve(response.length()) ? response : busy());
                         },
                         channel.eventLoop());
     }
@@ -111,7 +141,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         message.headers()
                 .forEach(each ->
                         headers.merge(each.getKey().toLowerCase(Locale.ROOT), each.getValue(), (a, b) -> a + "," + b));
-        InetSocketAddress peer = channel.remoteAddress();
         try {
             QueryStringDecoder uri = new QueryStringDecoder(message.uri());
             Map<String, String> query = new HashMap<>();
@@ -122,7 +151,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                     query,
                     headers,
                     ByteBuffer.wrap(ByteBufUtil.getBytes(message.content())),
-                    peer.getHostString() + ":" + peer.getPort(),
+                    peer,
                     certificate()));
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // invalid percent-encoding
@@ -150,7 +179,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             new StreamedResponse(channel, response.stream().get(), this::restartTimeout).start(response);
             return;
         }
-        int bytes = response.body().remaining();
+        int bytes = response.length();
         if (!channel.isActive()) {
             responses.release(bytes);
             return;
@@ -158,9 +187,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         FullHttpResponse message = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
                 HttpResponseStatus.valueOf(response.status()),
-                Unpooled.wrappedBuffer(response.body()));
+                Unpooled.wrappedBuffer(response.body().toArray(ByteBuffer[]::new)));
         response.headers().forEach(message.headers()::set);
-        HttpUtil.setContentLength(message, response.body().remaining());
+        HttpUtil.setContentLength(message, response.length());
         HttpUtil.setKeepAlive(message, keepAlive);
         timeout = startTimeout();
         channel.writeAndFlush(message).addListener(written -> {

@@ -47,6 +47,7 @@ public final class HttpServer implements AutoCloseable {
             InetSocketAddress address,
             Optional<ReloadingTls> tls,
             long bufferBytes,
+            HttpRefusals refusals,
             Function<Request, CompletableFuture<Response>> handler)
             throws IOException {
         BodyBudget requests = new BodyBudget(bufferBytes);
@@ -65,7 +66,7 @@ public final class HttpServer implements AutoCloseable {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         BodyAdmission bodies = new BodyAdmission(requests, MAX_BODY_BYTES);
-                        HttpConnection connection = new HttpConnection(channel, bodies, responses, handler);
+                        HttpConnection connection = new HttpConnection(channel, bodies, responses, refusals, handler);
                         tls.ifPresent(keys -> channel.pipeline().addLast(new SslHandler(keys.newEngine())));
                         channel.pipeline()
                                 .addLast(
@@ -96,7 +97,9 @@ public final class HttpServer implements AutoCloseable {
         if (connections.size() > MAX_CONNECTIONS) {
             connections.stream()
                     .min(Comparator.comparingLong(HttpConnection::nanosToTimeout))
-                    .ifPresent(HttpConnection::close);
+                    .ifPresent(idle -> idle.refuse(
+                            HttpRefusals.Cause.TOO_MANY_CONNECTIONS,
+                            "closed the longest idle of more than " + MAX_CONNECTIONS + " connections"));
         }
     }
 

@@ -27,7 +27,7 @@ public final class BlockingClient implements AutoCloseable {
     private final AtomicLong bufferedBytes = new AtomicLong();
     private volatile long maxBufferedBytes = Long.MAX_VALUE;
     private volatile Runnable onBuffered = () -> {};
-    private boolean overflowed; // on the loop only
+    private Optional<Failure> overflow = Optional.empty(); // on the loop only
 
     /** A browsed message, a failure, or with neither the end of a browser. A failure has no consumer ID. */
     public record Event(Optional<Delivery> delivery, Optional<Failure> failure, int consumer) {
@@ -61,16 +61,15 @@ public final class BlockingClient implements AutoCloseable {
     }
 
     private void buffer(Delivery delivery) {
-        if (overflowed) {
+        if (overflow.isPresent()) {
             return;
         }
-        overflowed = bufferedBytes.get() + delivery.sizeBytes() > maxBufferedBytes;
-        if (overflowed) {
+        if (bufferedBytes.get() + delivery.sizeBytes() > maxBufferedBytes) {
             String text = "one message from each partition of this destination exceeds the " + maxBufferedBytes
                     + " bytes that browsing may use; use \"corduroy message peek\", or raise the heap";
-            events.add(new Event(
-                    Optional.empty(),
-                    Optional.of(new Failure(Failure.Kind.REFUSED, ErrorCode.RESOURCE_EXHAUSTED, text))));
+            overflow = Optional.of(new Failure(Failure.Kind.REFUSED, ErrorCode.RESOURCE_EXHAUSTED, text));
+            events.add(new Event(Optional.empty(), overflow));
+            client.end(); // the other partitions would still read their messages
         } else {
             bufferedBytes.addAndGet(delivery.sizeBytes());
             events.add(new Event(Optional.of(delivery), Optional.empty()));
@@ -88,8 +87,12 @@ public final class BlockingClient implements AutoCloseable {
             return;
         }
         try {
-            loop.execute(() -> client.whenOpen(
-                    Completion.of(open -> request.accept(client.engine, completion), completion::onFailed)));
+            Completion<T> explained =
+                    Completion.of(completion::onDone, failure -> completion.onFailed(overflow.orElse(failure)));
+            loop.execute(() -> overflow.ifPresentOrElse(
+                    completion::onFailed,
+                    () -> client.whenOpen(
+                            Completion.of(open -> request.accept(client.engine, explained), completion::onFailed))));
         } catch (RejectedExecutionException e) {
             completion.onFailed(Failure.closed());
         }

@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -141,8 +142,15 @@ public final class NodeMetrics implements AutoCloseable {
 
     /** The latest snapshot in the Prometheus text format. Never on a loop. */
     public String text() {
+        StringBuilder text = new StringBuilder();
+        forEachLine(line -> text.append(line).append('\n'));
+        return text.toString();
+    }
+
+    /** The lines of {@link #text}, which with long names has megabytes. Never on a loop. */
+    public void forEachLine(Consumer<String> action) {
         sampleFirst();
-        return latest().map(PrometheusText::page).orElse("");
+        latest().ifPresent(snapshot -> PrometheusText.page(snapshot, action));
     }
 
     @Override

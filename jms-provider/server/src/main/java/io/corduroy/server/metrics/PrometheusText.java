@@ -10,14 +10,18 @@ import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * A snapshot in the Prometheus text format. Only this class refers to Micrometer's Prometheus registry, and it is loaded only when the
@@ -33,14 +37,15 @@ final class PrometheusText {
     private PrometheusText() {}
 
     /** The whole page: gauges and counters, histograms, and the JVM. */
-    static String page(NodeSnapshot node) {
-        StringBuilder text = new StringBuilder(of(node));
+    static void page(NodeSnapshot node, Consumer<String> lines) {
+        figures(node, lines);
+        StringBuilder text = new StringBuilder();
         for (Figures.Latency latency : Figures.LATENCIES) {
             String name = latency.prometheusName();
             text.append("# HELP " + name + " " + latency.description() + "\n# TYPE " + name + " histogram\n");
             node.partitions().forEach(each -> latency.histogram().apply(each).appendTo(text, name, each.partition()));
         }
-        return text.append(Jvm.REGISTRY.scrape()).toString();
+        text.append(Jvm.REGISTRY.scrape()).toString().lines().forEach(lines);
     }
 
     /** Initialized by the first scrape. It starts no thread and registers no listener, so it needs no closing. */
@@ -65,24 +70,60 @@ final class PrometheusText {
     }
 
     static String of(NodeSnapshot node) {
+        StringBuilder text = new StringBuilder();
+        figures(node, line -> text.append(line).append('\n'));
+        return text.toString();
+    }
+
+    private static void figures(NodeSnapshot node, Consumer<String> lines) {
         PrometheusText text = new PrometheusText();
         try {
-            return text.scrape(node);
+            text.scrape(node, lines);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } finally {
             text.registry.close();
         }
     }
 
-    private String scrape(NodeSnapshot node) {
+    private void scrape(NodeSnapshot node, Consumer<String> lines) throws IOException {
         add("corduroy.node.", Figures.OF_NODE, Tags.empty(), node);
         for (PartitionSnapshot partition : node.partitions()) {
             Tags tags = Tags.of("partition", String.valueOf(partition.partition()));
             add("corduroy.partition.", Figures.OF_PARTITION, tags, partition);
         }
         Family.ALL.forEach(family -> add(family, node));
-        return Arrays.stream(registry.scrape().split("\n", -1))
-                .map(line -> line.isEmpty() || line.startsWith("#") ? line : stableForm(line))
-                .collect(Collectors.joining("\n"));
+        registry.scrape(
+                new Lines(line -> lines.accept(line.isEmpty() || line.startsWith("#") ? line : stableForm(line))));
+    }
+
+    /** Cuts UTF-8 into lines. */
+    private static final class Lines extends OutputStream {
+        private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+        private final Consumer<String> action;
+
+        Lines(Consumer<String> action) {
+            this.action = action;
+        }
+
+        @Override
+        public void write(int value) {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) {
+            int start = offset;
+            for (int i = offset; i < offset + length; i++) {
+                if (bytes[i] == '\n') {
+                    line.write(bytes, start, i - start);
+                    action.accept(line.toString(StandardCharsets.UTF_8));
+                    line.reset();
+                    start = i + 1;
+                }
+            }
+            line.write(bytes, start, offset + length - start);
+        }
     }
 
     private <S> void add(Family<S> family, NodeSnapshot node) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,10 +46,13 @@ class MonitoringFilesTest {
                 List.of(new SubscriptionSnapshot("news", "archive", "", true, 0, DispatchSnapshot.NONE)));
         Availability cluster = new Availability(0, 0, List.of(new Availability.Replica(1, 1, true, 0)));
 
-        String page = PrometheusText.page(new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of(partition), cluster)
-                .withCertificates(Map.of("client", Instant.EPOCH)));
+        NodeSnapshot node = new NodeSnapshot(0, 0, 0, 0, 0, 0, List.of(partition), cluster)
+                .withCertificates(Map.of("client", Instant.EPOCH));
+        StringJoiner page = new StringJoiner("\n");
 
-        assertThat(namesIn(Files.readString(Path.of(file)))).isNotEmpty().isSubsetOf(namesIn(page));
+        PrometheusText.page(node, page::add);
+
+        assertThat(namesIn(Files.readString(Path.of(file)))).isNotEmpty().isSubsetOf(namesIn(page.toString()));
     }
 
     private static List<String> namesIn(String text) {
