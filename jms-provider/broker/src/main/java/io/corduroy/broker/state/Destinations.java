@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Which queues and topics there are, and who has subscribed to them. */
@@ -33,6 +35,7 @@ final class Destinations {
     final NumberMap<Subscription> subscriptions = new NumberMap<>();
     // For look-ups only, never iterated.
     private final Map<DestinationName, Destination> byName = new HashMap<>();
+    private final Map<Long, SortedSet<Integer>> idsByOwner = new HashMap<>();
     private final Map<SubscriptionName, List<Subscription>> subscriptionsByName = new HashMap<>();
 
     /** Durable and non-durable subscriptions have name spaces of their own (Jakarta Messaging 3.1, 4.2). */
@@ -118,6 +121,9 @@ final class Destinations {
     void add(Destination destination) {
         all.put(destination.id(), destination);
         byName.put(destination.name(), destination);
+        if (destination.owner() != 0) {
+            idsByOwner.computeIfAbsent(destination.owner(), owner -> new TreeSet<>()).add(destination.id());
+        }
         retention.onCreated(destination);
         lanes.routes.onCreated(destination);
         destination.traffic().contributeTo(traffic);
@@ -147,6 +153,10 @@ final class Destinations {
             return;
         }
         byName.remove(destination.name());
+        SortedSet<Integer> owned = idsByOwner.get(destination.owner());
+        if (owned != null && owned.remove(destination.id()) && owned.isEmpty()) {
+            idsByOwner.remove(destination.owner());
+        }
         destination.markDeleted();
         topicHistory.onDeleted(destination.name());
         retention.onDeleted(destination);
@@ -160,11 +170,10 @@ final class Destinations {
 
     /** Temporary destinations go with their client. */
     void deleteOwnedBy(Client client) {
-        all.forEach(destination -> {
-            if (destination.owner() == client.number()) {
-                applyDeleted(destination.id());
-            }
-        });
+        SortedSet<Integer> owned = idsByOwner.remove(client.number());
+        if (owned != null) {
+            owned.forEach(this::applyDeleted);
+        }
     }
 
     // Subscriptions
