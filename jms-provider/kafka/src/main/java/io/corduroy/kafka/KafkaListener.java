@@ -27,6 +27,9 @@ public final class KafkaListener implements ListenerService {
     /** For each of: running requests, and unsent responses. */
     private static final int LARGE_HEAP_PART = 4;
 
+    /** For requests that were unread when their client disconnected. A socket holds several MiB of them. */
+    private static final int ABANDONED_HEAP_PART = 8;
+
     /** For the service loader. */
     public KafkaListener() {}
 
@@ -42,7 +45,10 @@ public final class KafkaListener implements ListenerService {
         MemoryBudget records = new MemoryBudget(heapBytes / HEAP_PART);
         BufferBudget buffers = new BufferBudget(heapBytes / HEAP_PART, heapBytes / LARGE_HEAP_PART);
         RequestMemory.Budgets requests = new RequestMemory.Budgets(
-                buffers, new MemoryBudget(heapBytes / LARGE_HEAP_PART), new MemoryBudget(heapBytes / HEAP_PART));
+                buffers,
+                new MemoryBudget(heapBytes / LARGE_HEAP_PART),
+                new MemoryBudget(heapBytes / HEAP_PART),
+                new MemoryBudget(heapBytes / ABANDONED_HEAP_PART));
         RefusalLog refusals = new RefusalLog();
         KafkaCodec codec = new KafkaCodec(Math.toIntExact(context.config().get(KafkaSettings.MAX_REQUEST_SIZE)));
         return new TcpTransport<>(codec, context.linkOptions().withIdle(IDLE_MS, 0))

@@ -122,7 +122,9 @@ final class Destinations {
         all.put(destination.id(), destination);
         byName.put(destination.name(), destination);
         if (destination.owner() != 0) {
-            idsByOwner.computeIfAbsent(destination.owner(), owner -> new TreeSet<>()).add(destination.id());
+            idsByOwner
+                    .computeIfAbsent(destination.owner(), owner -> new TreeSet<>())
+                    .add(destination.id());
         }
         retention.onCreated(destination);
         lanes.routes.onCreated(destination);

@@ -9,6 +9,9 @@ import java.util.function.Supplier;
 /** Combines the results of a request's parts. */
 public final class Futures {
 
+    /** How many actions of a request are in progress at once, unless they are costly. */
+    public static final int PARALLEL = 16;
+
     private Futures() {}
 
     /** A completed future. */
@@ -31,7 +34,13 @@ public final class Futures {
     /** As {@link #each}, with a bounded number of actions in progress and in each turn. They must complete on the call's loop. */
     public static <I, T> CompletableFuture<List<T>> throttled(
             Call call, Collection<I> items, Function<I, CompletableFuture<T>> action) {
-        return new Throttle<>(call.session().loop(), items.iterator(), action).start();
+        return throttled(call, PARALLEL, items, action);
+    }
+
+    /** The same with a given number of actions in progress. */
+    public static <I, T> CompletableFuture<List<T>> throttled(
+            Call call, int parallel, Collection<I> items, Function<I, CompletableFuture<T>> action) {
+        return new Throttle<>(call.session().loop(), parallel, items.iterator(), action).start();
     }
 
     /** Turns an exception of the action into a failed future. */

@@ -9,19 +9,27 @@ public final class RequestMemory {
 
     private static final int MAX_SMALL_BATCHES_BYTES = 4 * SMALL_BYTES;
 
+    /** Appending a record costs its partition about as much time as this many bytes of payload. */
+    private static final int RECORD_BYTES = 128;
+
+    /** The objects around a copy. */
+    private static final int COPY_BYTES = 80;
+
     /**
      * What all connections share.
      *
      * @param buffers counts copies of requests as input, so that further large requests are not read
      * @param parsed requests that are running; a large one is refused beyond it
      * @param converted record batches until they are appended; a large one waits beyond it
+     * @param abandoned requests that were unread when their client disconnected; they are discarded beyond it
      */
-    public record Budgets(BufferBudget buffers, MemoryBudget parsed, MemoryBudget converted) {}
+    public record Budgets(BufferBudget buffers, MemoryBudget parsed, MemoryBudget converted, MemoryBudget abandoned) {}
 
     private final Budgets budgets;
     private long copiedBytes;
     private long parsedBytes;
     private long convertedBytes;
+    private long abandonedBytes;
     private boolean closed;
 
     public RequestMemory(Budgets budgets) {
@@ -34,6 +42,16 @@ public final class RequestMemory {
             copiedBytes += bytes;
             budgets.buffers().chargeInput(bytes);
         }
+    }
+
+    /** Counts a request of a client that has disconnected, until {@link #close}; false if there is no room. */
+    public boolean admitAbandoned(int bytes) {
+        if (closed || budgets.abandoned().excess() > 0) {
+            return false;
+        }
+        abandonedBytes += bytes + COPY_BYTES;
+        budgets.abandoned().add(bytes + COPY_BYTES);
+        return true;
     }
 
     /** Whether a parsed request of this size may run. */
@@ -55,6 +73,11 @@ public final class RequestMemory {
             return Integer.MAX_VALUE;
         }
         return convertedBytes < MAX_SMALL_BATCHES_BYTES ? SMALL_BYTES : 0;
+    }
+
+    /** What a batch counts for, so that the budget also bounds the work that waits for the partitions. */
+    public static long weightOf(long bytes, int records) {
+        return bytes + (long) records * RECORD_BYTES;
     }
 
     /** Counts records that are being converted or appended, or releases them if negative. */
@@ -85,6 +108,8 @@ public final class RequestMemory {
         holdCopy(-copiedBytes);
         holdParsed(-parsedBytes);
         holdConverted(-convertedBytes);
+        budgets.abandoned().add(-abandonedBytes);
+        abandonedBytes = 0;
         closed = true;
     }
 }

@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** Starts an action for each item of a request, a few at a time and a few in each turn of the loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // failures complete the result
 final class Throttle<I, T> {
-    private static final int PARALLEL = 16;
-
     private final Loop loop;
+    private final int parallel;
     private final Iterator<I> items;
     private final Function<I, CompletableFuture<T>> action;
     private final List<CompletableFuture<T>> parts = new ArrayList<>();
@@ -21,8 +20,9 @@ final class Throttle<I, T> {
     private int running;
     private boolean sliceDue;
 
-    Throttle(Loop loop, Iterator<I> items, Function<I, CompletableFuture<T>> action) {
+    Throttle(Loop loop, int parallel, Iterator<I> items, Function<I, CompletableFuture<T>> action) {
         this.loop = loop;
+        this.parallel = parallel;
         this.items = items;
         this.action = action;
     }
@@ -35,7 +35,7 @@ final class Throttle<I, T> {
 
     private void runSlice() {
         sliceDue = true;
-        for (int room = PARALLEL - running; room > 0 && items.hasNext() && !result.isDone(); room--) {
+        for (int room = parallel - running; room > 0 && items.hasNext() && !result.isDone(); room--) {
             CompletableFuture<T> part = Futures.attempt(() -> action.apply(items.next()));
             parts.add(part);
             running++;
@@ -57,7 +57,7 @@ final class Throttle<I, T> {
         if (sliceDue || result.isDone()) {
             return;
         }
-        if (items.hasNext() && running < PARALLEL) {
+        if (items.hasNext() && running < parallel) {
             sliceDue = true;
             loop.schedule(0, this::runSlice);
         } else if (running == 0) {

@@ -25,7 +25,7 @@ final class Conversion {
         final CompletableFuture<ProducedBatch> batch = new CompletableFuture<>();
         MemoryRecords records;
         long copiedBytes;
-        long bufferBytes;
+        long weightBytes;
         boolean begun;
 
         /** The limit at which it was found too large. */
@@ -96,15 +96,15 @@ final class Conversion {
             return false;
         }
         part.begun = true;
-        part.bufferBytes = reader.bufferBytes();
-        memory.holdConverted(part.bufferBytes);
+        part.weightBytes = RequestMemory.weightOf(reader.bufferBytes(), reader.recordCount());
+        memory.holdConverted(part.weightBytes);
         return true;
     }
 
     private CompletableFuture<ProducedBatch> finish(Part part) {
         parts.remove();
         memory.holdCopy(-part.copiedBytes);
-        memory.holdConverted(-part.bufferBytes);
+        memory.holdConverted(-part.weightBytes);
         return part.batch;
     }
 

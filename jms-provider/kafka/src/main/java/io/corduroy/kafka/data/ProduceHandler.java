@@ -5,6 +5,7 @@ import io.corduroy.kafka.api.Call;
 import io.corduroy.kafka.api.FailureLog;
 import io.corduroy.kafka.api.Futures;
 import io.corduroy.kafka.api.KeyedLists;
+import io.corduroy.kafka.api.RequestMemory;
 import io.corduroy.kafka.record.BatchReader;
 import io.corduroy.kafka.record.ProducedBatch;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -96,8 +97,9 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
     private static CompletableFuture<ServerFrame.Appended> append(
             Call call, String topic, int partition, ProducedBatch batch) {
         int bytes = batch.messages().capacity();
+        long weightBytes = RequestMemory.weightOf(bytes, batch.count());
         call.connection().hold(bytes);
-        call.memory().holdConverted(bytes);
+        call.memory().holdConverted(weightBytes);
         boolean resumes =
                 call.connection().isLibrdkafka() && oldestBatches(call).onArrived(topic, partition, batch);
         CompletableFuture<Share> opening = OpenShares.open(call, topic, partition);
@@ -108,7 +110,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
         order.submitted = submitted;
         return submitted.thenCompose(Function.identity()).whenComplete((appended, failure) -> {
             call.connection().hold(-bytes);
-            call.memory().holdConverted(-bytes);
+            call.memory().holdConverted(-weightBytes);
         });
     }
 

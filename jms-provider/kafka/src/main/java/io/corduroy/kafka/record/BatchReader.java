@@ -45,6 +45,7 @@ public final class BatchReader {
     private long producerId;
     private int producerEpoch;
     private int baseSequence;
+    private int recordCount;
     private int recordsLeft;
 
     /**
@@ -96,6 +97,7 @@ public final class BatchReader {
             producerId = batch.hasProducerId() ? batch.producerId() : RecordBatch.NO_PRODUCER_ID;
             producerEpoch = batch.hasProducerId() ? batch.producerEpoch() : 0;
             baseSequence = batch.hasProducerId() ? batch.baseSequence() : 0;
+            recordCount = count;
             recordsLeft = count;
             return true;
         } catch (IOException | RuntimeException e) {
@@ -121,7 +123,7 @@ public final class BatchReader {
                 }
             }
             require(!in.hasRemaining(), "bytes follow its last record");
-            ProducedBatch batch = new ProducedBatch(producerId, producerEpoch, baseSequence, out.flip());
+            ProducedBatch batch = new ProducedBatch(producerId, producerEpoch, baseSequence, recordCount, out.flip());
             dropBuffers();
             return Optional.of(batch);
         } catch (RuntimeException e) {
@@ -132,6 +134,11 @@ public final class BatchReader {
     /** The memory that the batch which has begun takes. */
     public long bufferBytes() {
         return (long) in.capacity() + out.capacity();
+    }
+
+    /** The number of records in the batch that has begun. */
+    public int recordCount() {
+        return recordCount;
     }
 
     /** Makes the batch that has begun independent of the request's buffer. */

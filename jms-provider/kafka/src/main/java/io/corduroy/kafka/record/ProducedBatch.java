@@ -7,4 +7,4 @@ import java.nio.ByteBuffer;
  *
  * @param producerId -1 unless the producer is idempotent
  */
-public record ProducedBatch(long producerId, int producerEpoch, int baseSequence, ByteBuffer messages) {}
+public record ProducedBatch(long producerId, int producerEpoch, int baseSequence, int count, ByteBuffer messages) {}

@@ -21,8 +21,18 @@ final class Outcomes {
             Collection<I> entries,
             Function<I, CompletableFuture<Void>> action,
             BiFunction<I, ApiError, R> result) {
+        return of(call, Futures.PARALLEL, entries, action, result);
+    }
+
+    static <I, R> CompletableFuture<List<R>> of(
+            Call call,
+            int parallel,
+            Collection<I> entries,
+            Function<I, CompletableFuture<Void>> action,
+            BiFunction<I, ApiError, R> result) {
         return Futures.throttled(
                 call,
+                parallel,
                 entries,
                 entry -> Futures.attempt(() -> action.apply(entry))
                         .handle((done, failure) ->

@@ -34,8 +34,17 @@ record TopicAdministration(NodeConfig config, TopicConfigs configs) {
 
     private static final int DEFAULT = -1;
 
+    /** Spreading a topic over the log partitions visits their destinations, and creates up to 64 more. */
+    private static final int PARALLEL_SPREADS = 4;
+
     CompletableFuture<CreateTopicsResponseData> createTopics(Call call, CreateTopicsRequestData request) {
-        return Outcomes.of(call, request.topics(), topic -> create(call, topic, request.validateOnly()), this::created)
+        boolean spreads = request.topics().stream().anyMatch(topic -> partitionsOf(topic) > 1);
+        return Outcomes.of(
+                        call,
+                        spreads ? PARALLEL_SPREADS : Futures.PARALLEL,
+                        request.topics(),
+                        topic -> create(call, topic, request.validateOnly()),
+                        this::created)
                 .thenApply(results -> {
                     CreateTopicsResponseData response = new CreateTopicsResponseData();
                     KeyedLists.fill(
@@ -120,6 +129,7 @@ record TopicAdministration(NodeConfig config, TopicConfigs configs) {
     CompletableFuture<CreatePartitionsResponseData> createPartitions(Call call, CreatePartitionsRequestData request) {
         return Outcomes.of(
                         call,
+                        PARALLEL_SPREADS,
                         request.topics(),
                         topic -> widen(call, topic, request.validateOnly()),
                         (topic, error) -> new CreatePartitionsTopicResult()

@@ -44,6 +44,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private static final int MAX_RUNNING_BYTES = 4 * 1024 * 1024;
     private static final int MAX_WAITING = 256;
     private static final int MAX_WAITING_BYTES = 256 * 1024;
+    private static final int MAX_STARTS_PER_TURN = 64;
     private static final int HEADER_BYTES = 8;
     private static final int DRAIN_TIMEOUT_MS = 30_000;
     private static final int STALL_MS = 10_000;
@@ -79,8 +80,10 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
     private boolean loggingIn;
     private boolean writingRecords;
     private boolean advancing;
+    private boolean yielding;
     private boolean paused;
     private boolean disconnected;
+    private boolean discarding;
     private boolean ended;
 
     /** Call on the link's loop, when the link opens. */
@@ -119,15 +122,31 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         ByteBuffer bytes = frame.parts().get(0);
         if (bytes.remaining() < HEADER_BYTES) {
             reject(Cause.KAFKA_PROTOCOL, "malformed Kafka request: it is shorter than a header");
-        } else if (waiting.isEmpty() && !needsLogin(bytes) && mayStart(bytes)) {
+        } else if (waiting.isEmpty() && !discarding && !needsLogin(bytes) && mayStart(bytes)) {
             start(bytes);
             advance();
-        } else if (!ended) {
+        } else if (!ended && ((!paused && !discarding) || keepsAbandoned(bytes))) {
             waitingBytes += bytes.remaining();
             memory.holdCopy(bytes.remaining());
             waiting.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
             advance();
         }
+    }
+
+    /** A request arrives during a pause only if the client is gone: the transport then hands out all that it holds. */
+    private boolean keepsAbandoned(ByteBuffer request) {
+        if (discarding || (waiting.size() >= MAX_WAITING && !isProduce(request))) {
+            return false;
+        }
+        discarding = !memory.admitAbandoned(request.remaining());
+        if (discarding) {
+            refusals.refused(
+                    link.peer(),
+                    Cause.KAFKA_MEMORY,
+                    "the memory for requests of disconnected clients is used up, and its last ones are discarded;"
+                            + " use acks=1, or raise the heap");
+        }
+        return !discarding;
     }
 
     @Override
@@ -249,15 +268,18 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         }
         advancing = true;
         try {
+            int starts = 0;
             while (!ended) {
                 if (!running.isEmpty() && running.element().response().isDone()) {
                     respond(running.remove());
-                } else if (waiting.isEmpty() || !mayStart(waiting.element())) {
+                } else if (waiting.isEmpty() || yielding || !mayStart(waiting.element())) {
                     adjustReading();
                     watchForStall();
                     return;
                 } else if (needsLogin(waiting.element())) {
                     logIn();
+                } else if (++starts > MAX_STARTS_PER_TURN) {
+                    continueInNextTurn();
                 } else {
                     int bytes = waiting.element().remaining();
                     waitingBytes -= bytes;
@@ -271,6 +293,14 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         } finally {
             advancing = false;
         }
+    }
+
+    private void continueInNextTurn() {
+        yielding = true;
+        link.loop().schedule(0, () -> {
+            yielding = false;
+            advance();
+        });
     }
 
     private void adjustReading() {

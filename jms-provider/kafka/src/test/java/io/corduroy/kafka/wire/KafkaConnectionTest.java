@@ -25,6 +25,7 @@ import io.corduroy.server.partition.ClientPort;
 import io.corduroy.server.partition.PartitionDoor;
 import io.corduroy.transport.BufferBudget;
 import io.corduroy.transport.Cancellable;
+import io.corduroy.transport.CloseReason;
 import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkOptions;
 import io.corduroy.transport.Loop;
@@ -37,8 +38,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -47,13 +50,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A connection whose request holds all memory for batches and never completes. */
-class StalledRequestTest {
+/** A connection with a stalled request or a disconnected client, on a loop that the test runs. */
+class KafkaConnectionTest {
     private static final int BUDGET_BYTES = 1 << 20;
     private static final short VERSION = 8;
 
     private final Loops unused = Loops.start("unused", 1);
     private final ManualLoop loop = new ManualLoop();
+    private final Apis apis = new Apis();
     private final Socket socket = new Socket();
     private final NodeAccess access = new NodeAccess();
 
@@ -85,26 +89,55 @@ class StalledRequestTest {
         assertThat(socket.closeReason).contains("stalled");
     }
 
+    @Test
+    void whatADisconnectedClientHasSentRunsInOrderInSlicesAndWithinItsBudget() {
+        List<Integer> handled = new ArrayList<>();
+        apis.add(ApiKeys.PRODUCE, VERSION, VERSION, ProduceRequestData.class, (call, request) -> {
+            handled.add(request.timeoutMs());
+            return CompletableFuture.completedFuture(new ProduceResponseData());
+        });
+        KafkaConnection connection = connect();
+        connection.onFrame(socket, frame(new ProduceRequestData().setTimeoutMs(0)));
+        loop.runTasks();
+
+        socket.writable = false;
+        for (int i = 1; i < 20_000; i++) { // the transport hands out all that it has, although reading is paused
+            connection.onFrame(socket, frame(new ProduceRequestData().setTimeoutMs(i)));
+        }
+        connection.onClosed(socket, new CloseReason(CloseReason.Kind.PEER, "gone"));
+        int inOneTurn = handled.size();
+        loop.runTasks();
+
+        assertThat(inOneTurn).isLessThan(1_000);
+        assertThat(handled.size()).isBetween(BUDGET_BYTES / 200, BUDGET_BYTES / 80);
+        assertThat(handled).isEqualTo(IntStream.range(0, handled.size()).boxed().toList());
+        assertThat(socket.closeReason).isEqualTo("closed by the client");
+    }
+
+    /** The request holds all memory for batches and never completes. */
     private void stall(ApiMessage request) {
-        ApiKeys key = ApiKeys.forId(request.apiKey());
-        Apis apis = new Apis();
-        apis.add(key, VERSION, VERSION, ApiMessage.class, (call, any) -> append(call));
-        MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
-        KafkaConnection connection = new KafkaConnection(
-                context(),
-                apis,
-                budget,
-                new RequestMemory.Budgets(new BufferBudget(BUDGET_BYTES, BUDGET_BYTES), budget, budget),
-                new RefusalLog(),
-                socket);
-        RequestHeader header = new RequestHeader(key, VERSION, "client", 1);
-        connection.onFrame(
-                socket,
-                new KafkaFrame(
-                        List.of(RequestUtils.serialize(header.data(), header.headerVersion(), request, VERSION))));
+        apis.add(ApiKeys.forId(request.apiKey()), VERSION, VERSION, ApiMessage.class, (call, any) -> append(call));
+        connect().onFrame(socket, frame(request));
         loop.runTasks();
         assertThat(loop.timers).as("the watch for a stall").isNotEmpty();
         loop.passTenSeconds();
+    }
+
+    private KafkaConnection connect() {
+        MemoryBudget budget = new MemoryBudget(BUDGET_BYTES);
+        return new KafkaConnection(
+                context(),
+                apis,
+                budget,
+                new RequestMemory.Budgets(
+                        new BufferBudget(BUDGET_BYTES, BUDGET_BYTES), budget, budget, new MemoryBudget(BUDGET_BYTES)),
+                new RefusalLog(),
+                socket);
+    }
+
+    private static KafkaFrame frame(ApiMessage request) {
+        RequestHeader header = new RequestHeader(ApiKeys.forId(request.apiKey()), VERSION, "client", 1);
+        return new KafkaFrame(List.of(RequestUtils.serialize(header.data(), header.headerVersion(), request, VERSION)));
     }
 
     private static CompletableFuture<ApiMessage> append(Call call) {
@@ -209,7 +242,9 @@ class StalledRequestTest {
 
         @Override
         public Cancellable schedule(long delayMs, Runnable task) {
-            if (delayMs <= 10_000) {
+            if (delayMs == 0) {
+                tasks.add(task);
+            } else if (delayMs <= 10_000) {
                 timers.add(task);
             }
             return () -> timers.remove(task);
@@ -223,6 +258,7 @@ class StalledRequestTest {
 
     private final class Socket implements Link<KafkaFrame> {
         private String closeReason = "";
+        private boolean writable = true;
 
         @Override
         public Loop loop() {
@@ -244,7 +280,7 @@ class StalledRequestTest {
 
         @Override
         public boolean isWritable() {
-            return true;
+            return writable;
         }
 
         @Override
