@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Gathers the acknowledgments of a turn by consumer, and sends them before whatever has to find them done. */
+/**
+ * Batches the acknowledgments of an event-loop turn by consumer, and sends them before any request that depends on
+ * them.
+ */
 final class Acknowledgments {
 
-    /** The session of the consumer. */
+    /** Stands for the consumer's session. */
     private static final int OWN_SESSION = 0;
 
     private final EngineOutbox outbox;
@@ -23,7 +26,7 @@ final class Acknowledgments {
     private final Credits credits;
     private final List<Gathered> gathered = new ArrayList<>();
 
-    /** Mostly the session is the consumer's own; an application server's sessions acknowledge what another one consumed. */
+    /** The session is usually the consumer's; an application server's sessions acknowledge for another session. */
     private record Gathered(int sessionId, ConsumerState consumer) {}
 
     Acknowledgments(EngineOutbox outbox, Registry registry, Openings openings, Credits credits) {
@@ -101,7 +104,6 @@ final class Acknowledgments {
         consumer.addAcknowledgment(sessionId, transacted, ranges, completion);
     }
 
-    /** Sends what was gathered. */
     void sendAll() {
         if (!gathered.isEmpty()) {
             List<Gathered> dirty = List.copyOf(gathered);
@@ -110,7 +112,7 @@ final class Acknowledgments {
         }
     }
 
-    /** Sends what was gathered of a session, or of its consumers: what it asks next has to come behind. */
+    /** Sends the batched acknowledgments of a session or its consumers, so that they precede its next request. */
     void sendOf(int sessionId) {
         if (!gathered.isEmpty()) {
             List<Gathered> dirty = new ArrayList<>();
@@ -169,7 +171,7 @@ final class Acknowledgments {
                 tx.isPresent() ? Repetition.OF_TRANSACTION : Repetition.REPEATED,
                 id -> {
                     sent[0]++;
-                    boolean replaced = consumer.replacements() != replacements; // while this waited for a link
+                    boolean replaced = consumer.replacements() != replacements; // while queued for a link
                     if (replaced && outright) {
                         consumer.onFormerAcknowledged(ranges);
                     }
@@ -210,9 +212,8 @@ final class Acknowledgments {
     }
 
     /**
-     * Whether an acknowledgment that was repeated had been applied before: a closed consumer holds nothing any more then, and
-     * is forgotten when it has said so on the new link. As long as the broker knows this client nobody else can have got what
-     * it held.
+     * Whether a retried acknowledgment was already applied. A closed consumer then holds nothing, so the broker removes
+     * it when it resumes. No other consumer can have received its messages unless the broker expired this client.
      */
     private static boolean isSettledBefore(ConsumerState consumer, Failure failure) {
         return failure.code() == ErrorCode.DELIVERY_UNKNOWN

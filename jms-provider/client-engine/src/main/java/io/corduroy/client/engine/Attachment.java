@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * This client at one partition.
+ * This client's attachment to one log partition.
  *
- * <p>DETACHED → ATTACHING → RESTORING → LIVE, and back to DETACHED when its link is lost or another node leads. Requests are sent at once while LIVE and
- * wait in order otherwise; what resumption itself asks is sent while RESTORING.
+ * <p>DETACHED → ATTACHING → RESTORING → LIVE, and back to DETACHED when the link is lost or the leader changes.
+ * Requests are sent at once while LIVE and are queued in order otherwise. Resumption sends its requests while
+ * RESTORING.
  */
 final class Attachment {
 
@@ -21,7 +22,7 @@ final class Attachment {
     }
 
     final int partition;
-    /** What it was asked and did not answer. */
+    /** Requests in flight. */
     final RequestTable underWay = new RequestTable();
 
     private State state = State.DETACHED;
@@ -48,7 +49,7 @@ final class Attachment {
         return state == State.LIVE;
     }
 
-    /** What the broker remembers this client by, as it has said; 0 if it never did. */
+    /** The number that the broker assigned to this client; 0 if none. */
     long client() {
         return client;
     }
@@ -57,18 +58,15 @@ final class Attachment {
         return everLive;
     }
 
-    /**
-     * Whether the broker waits to hear that this client has resumed: also if the link before was lost before anything could
-     * be done on it.
-     */
+    /** Whether the broker expects a Resumed frame, even if the previous link was lost before it was used. */
     boolean isAwaited() {
         return everLive || known;
     }
 
     /**
-     * The partition has told its epoch.
+     * Records the partition's epoch.
      *
-     * @return whether it is another one than at the last attachment
+     * @return whether it has changed since the last attachment
      */
     boolean onEpoch(long told) {
         boolean changed = epoch != 0 && told != epoch;
@@ -81,10 +79,10 @@ final class Attachment {
     }
 
     /**
-     * The partition has answered.
+     * Handles the Attach response.
      *
-     * @param newKnown whether the broker has kept what this client had on a link before
-     * @param newClient what the broker remembers it by
+     * @param newKnown whether the broker has kept this client's state from an earlier link
+     * @param newClient the number that the broker assigned to this client
      */
     void onRestoring(boolean newKnown, long newClient) {
         state = State.RESTORING;
@@ -98,7 +96,7 @@ final class Attachment {
         everLive = true;
     }
 
-    /** The partition is lost: what it was asked waits again, before what waited already. */
+    /** Detaches and puts the requests to retry at the head of the queue. */
     void onDetached(List<Request> again) {
         state = State.DETACHED;
         openAnswers = 0;
@@ -117,7 +115,7 @@ final class Attachment {
         return all;
     }
 
-    /** Takes out the waiting requests that a condition holds for. */
+    /** Removes and returns the matching queued requests. */
     List<Request> takeWaiting(Predicate<Request> condition) {
         List<Request> taken = new ArrayList<>();
         waiting.removeIf(request -> condition.test(request) && taken.add(request));
@@ -128,12 +126,12 @@ final class Attachment {
         waiting.forEach(Request::onForgotten);
     }
 
-    /** One more answer is needed before what is open can be opened again. */
+    /** Counts a response that must arrive before the attachment goes live. */
     void onRestoreAsked() {
         openAnswers++;
     }
 
-    /** Returns whether it was the last one. */
+    /** Returns whether it was the last outstanding response. */
     boolean onRestoreAnswered() {
         openAnswers--;
         return openAnswers == 0;

@@ -3,8 +3,8 @@ package io.corduroy.client.engine;
 import java.util.random.RandomGenerator;
 
 /**
- * Pauses between attempts. Each lasts as long as the first one and an eighth of all before it, with jitter, so that a broker that is back is found soon after: a
- * search takes an eighth longer than it had to, or the longest pause, and a thousand clients do not knock at the same time.
+ * Delays between connection attempts. Each is the initial delay plus an eighth of all earlier ones, so reconnecting
+ * takes at most an eighth, or the maximum delay, longer than the outage. Jitter keeps clients from retrying together.
  */
 final class Backoff {
 
@@ -25,7 +25,7 @@ final class Backoff {
         passedMs = 0;
     }
 
-    /** The next pause: between the half and the whole of what it may be. */
+    /** Returns the next delay: between 50 and 100 percent of its nominal value. */
     long onFailure() {
         long whole = Math.min(maxMs, firstMs + passedMs / SHARE);
         long pauseMs = whole - (long) (random.nextDouble() * whole / 2);

@@ -58,7 +58,7 @@ final class BlockedSends {
                 failure -> resume.run()));
     }
 
-    /** A response may have made room for more sends of a producer that was blocked. */
+    /** Sends more for a throttled producer after a response. */
     void pump(ProducerState producer) {
         if (producer.isThrottled()) {
             producer.pump(wire.uplink, wire.isLive(producer.partition));

@@ -21,9 +21,9 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work of sessions in branches of global transactions (X/Open XA). A session enters a branch and leaves it; what it did meanwhile
- * is a transaction of its own, which waits under a number until it is prepared under the branch's name and decided. One partition
- * keeps the branch; the others with work of it hear from there what was decided.
+ * Session work in XA transaction branches. The work between entering and leaving a branch is one transaction, stored
+ * under a work number until it is prepared and decided. One log partition coordinates the branch; the other
+ * participants get the decision from it.
  */
 final class Branches {
 
@@ -39,7 +39,7 @@ final class Branches {
         this.acknowledgments = acknowledgments;
     }
 
-    // Working
+    // Association
 
     void enter(int sessionId) {
         acknowledgments.sendOf(sessionId);
@@ -59,7 +59,7 @@ final class Branches {
                 .toList();
     }
 
-    // Ending
+    // Completion
 
     void prepare(
             int sessionId, int work, BranchId branch, int keeper, boolean onePhase, Completion<Nothing> completion) {
@@ -76,11 +76,11 @@ final class Branches {
         }
         List<Part> parts = new ArrayList<>(tx.parts());
         if (!tx.hasPart(keeper)) {
-            parts.add(new Part(keeper)); // nothing of it is there but the decision
+            parts.add(new Part(keeper)); // the coordinator holds only the decision
         }
         List<Integer> participants = List.copyOf(
                 new TreeSet<>(parts.stream().map(part -> part.partition).toList()));
-        Countdown countdown = Countdown.ofAllAnswers( // only then is it known what the session has no more
+        Countdown countdown = Countdown.ofAllAnswers( // to know which parts the session still owns
                 parts.size(),
                 Completion.of(
                         done -> {
@@ -110,7 +110,7 @@ final class Branches {
                             keeper,
                             participants);
             Repetition repetition = onePhase ? Repetition.DECISION : Repetition.OF_TRANSACTION;
-            part.givenUp = true; // unless it is refused
+            part.givenUp = true; // reset if the broker rejects it
             Completion<Nothing> answer = Completion.of(
                     done -> {
                         tx.onGivenUp(part.partition);
@@ -134,12 +134,14 @@ final class Branches {
         }
     }
 
-    /** Who is refused hears what was lost before; whether a commit in one phase was done is not known from that. */
+    /**
+     * A rejection reports the earlier cause, if any. Other failures are kept: a one-phase commit may have succeeded.
+     */
     private static Failure reason(TransactionState tx, Failure failure) {
         return failure.kind() == Failure.Kind.REFUSED ? tx.doom().orElse(failure) : failure;
     }
 
-    /** The branch is committed where it is kept: the other partitions with work of it hear so, if they have not yet. */
+    /** Commits on the other participants after the coordinator has committed. */
     void finishCommitted(int sessionId, int work, int keeper, Completion<Nothing> completion) {
         TransactionState tx = take(sessionId, work);
         List<Part> others = tx == null
@@ -150,7 +152,7 @@ final class Branches {
             return;
         }
         Countdown countdown = new Countdown(others.size(), completion);
-        // The decision is durable: whatever one of them says, it will learn of it from who keeps the branch.
+        // The decision is durable: a participant that fails here gets it from the coordinator.
         Completion<Nothing> told = Completion.of(countdown::onDone, failure -> countdown.onDone(Nothing.NOTHING));
         for (Part part : others) {
             LongFunction<ClientFrame.Command> frame = id ->
@@ -160,10 +162,10 @@ final class Branches {
     }
 
     /**
-     * Undoes what is not prepared; what is prepared asks who keeps the branch.
+     * Rolls back unprepared parts; prepared parts ask the coordinator for the outcome.
      *
-     * @param seen what was received in it, by consumer
-     * @param completion told what of that the session still holds
+     * @param seen the messages received in the branch, by consumer
+     * @param completion receives those that the session still holds
      */
     void finishRolledBack(
             int sessionId,

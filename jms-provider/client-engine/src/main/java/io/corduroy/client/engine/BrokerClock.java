@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Estimates the broker's clock, which decides about expiry and delivery delays. A sample can arrive late but never early, so
- * the highest recent one counts. Small differences are ignored. Immutable.
+ * Estimates the broker's clock, which determines expiry and delivery delays. A sample can arrive late but never early,
+ * so the highest recent one counts. Small differences are ignored. Immutable.
  */
 public final class BrokerClock {
     /** No sample yet: the local clock is used. */

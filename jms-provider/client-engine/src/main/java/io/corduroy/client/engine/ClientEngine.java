@@ -20,17 +20,17 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * One connection to a broker: what is open, what is under way, and how to take it up again after a link was lost, or a partition is led by
- * another node.
+ * The protocol state of one connection: its open resources, its requests in flight, and their resumption after a link
+ * is lost or a leader changes.
  *
- * <p>Pure: everything happens within a call, on the caller's thread; time is an argument, effects go to the {@link EngineOutbox},
- * results to {@link Completion}s. Requests made while there is no link wait for the next one. When none is found in time
- * everything fails with {@link Failure.Kind#CONNECTION_LOST} and so does every later request.
+ * <p>Not thread-safe; all work happens on the caller's thread. Time is an argument, effects go to the
+ * {@link EngineOutbox} and results to {@link Completion}s. Requests made without a link wait for the next one. After
+ * the reconnect timeout they fail with {@link Failure.Kind#CONNECTION_LOST}, as does every later request.
  *
- * <p>Calls of one session take effect in their order. Acknowledgments and credit are gathered until {@link #onTurnEnd()}.
+ * <p>The calls of one session take effect in order. Acknowledgments and credit are batched until {@link #onTurnEnd()}.
  *
- * <p>This is the door. Behind it each part does what its name says; they share what is open ({@link Registry}) and what is on
- * its way ({@link Wire}).
+ * <p>This class is a facade. Its components share the open resources ({@link Registry}) and the pending requests
+ * ({@link Wire}).
  */
 public final class ClientEngine {
 
@@ -84,21 +84,21 @@ public final class ClientEngine {
         reader = new FrameReader(life, wire, registry, openings, blockedSends, credits, releases, ends, outbox);
     }
 
-    /** How the names of an instance's temporary destinations begin; others' it finds but never creates. */
+    /** The name prefix of an instance's temporary destinations. It resolves those of others but never creates them. */
     public static String temporaryPrefix(ClientInstanceId instance) {
         return instance + "-";
     }
 
     // The connection
 
-    /** Connects; done when a broker has said Welcome, failed when none of the addresses leads to one that does. */
+    /** Connects. Completes on a broker's Welcome, and fails if no address yields one. */
     public void open(long nowMs, Completion<Nothing> completion) {
         life.open(nowMs, completion);
     }
 
     /**
-     * Sets the JMS client identifier; before anything was opened only. Refused with CLIENT_ID_IN_USE, the connection goes on
-     * without one.
+     * Sets the JMS client identifier; allowed only before anything is opened. After CLIENT_ID_IN_USE the connection
+     * continues without one.
      */
     public void setClientId(String clientId, long nowMs, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
@@ -106,7 +106,7 @@ public final class ClientEngine {
         }
     }
 
-    /** Lets deliveries come: grants credit to all consumers, present and future. */
+    /** Starts delivery: grants credit to all present and future consumers. */
     public void start() {
         registry.startFlowing();
         streams.start();
@@ -114,12 +114,12 @@ public final class ClientEngine {
         registry.consumers().forEach(consumer -> credits.grant(consumer, true));
     }
 
-    /** The application has stopped the connection: until {@link #start}, consumers that may have competitors prefetch nothing. */
+    /** Stops delivery: until {@link #start}, consumers that may have competitors prefetch nothing. */
     public void stop() {
         credits.onStopped();
     }
 
-    /** Says good-bye after everything that was asked before; what was not answered fails. */
+    /** Sends Bye after all earlier requests, and fails those that have no response yet. */
     public void close() {
         if (life.end().isEmpty()) {
             onTurnEnd();
@@ -127,7 +127,7 @@ public final class ClientEngine {
         }
     }
 
-    /** Sends what was gathered: call when nothing more is to be done at the moment. */
+    /** Sends the batched acknowledgments. Call it when there is no more work for now. */
     public void onTurnEnd() {
         acknowledgments.sendAll();
     }
@@ -142,7 +142,9 @@ public final class ClientEngine {
         return uplink.version(partition);
     }
 
-    /** Whether more than about so many bytes of sends and acknowledgments are not confirmed, and so may be unread. */
+    /**
+     * Whether the unconfirmed sends and acknowledgments, which the broker may not have read, exceed about this size.
+     */
     public boolean hasMoreUnconfirmedThan(long limitBytes) {
         long bytes = 0;
         for (SessionState session : registry.sessions()) {
@@ -158,14 +160,14 @@ public final class ClientEngine {
 
     // Links
 
-    /** A link asked for by {@link EngineOutbox#connect} is open. */
+    /** Reports that a link requested by {@link EngineOutbox#connect} is open. */
     public void onLinkOpened(int link) {
         if (links.onOpened(link)) {
             uplink.onOpened();
         }
     }
 
-    /** A frame has come. Its payload need not stay valid after this call. */
+    /** Handles a received frame. Its payload need not stay valid after this call. */
     public void onFrame(int link, ServerFrame frame, long nowMs) {
         if (links.isOrdinary(link, frame)) {
             reader.read(frame, nowMs);
@@ -184,7 +186,7 @@ public final class ClientEngine {
         }
     }
 
-    /** A link is lost, or could not be opened. */
+    /** Reports that a link is lost or could not be opened. */
     public void onLinkClosed(int link, String why, long nowMs) {
         if (links.onClosed(link, why, nowMs)) {
             life.onLinkClosed(why, nowMs);
@@ -192,13 +194,13 @@ public final class ClientEngine {
         takeUpLost();
     }
 
-    /** A time given to {@link EngineOutbox#wakeAt} has come. */
+    /** Reports that the time given to {@link EngineOutbox#wakeAt} has been reached. */
     public void onTimer(long nowMs) {
         links.onTimer(nowMs).ifPresent(why -> life.onLinkClosed(why, nowMs));
         life.onTimer(nowMs);
     }
 
-    // Sessions and destinations. A session may be closed by one thread while another one asks something of it.
+    // Sessions and destinations. One thread may close a session while another uses it.
 
     private boolean failsWithout(int sessionId, Completion<?> completion) {
         if (life.failsAtOnce(completion)) {
@@ -211,14 +213,14 @@ public final class ClientEngine {
         return !open;
     }
 
-    /** Opens a session; nobody is asked. */
+    /** Opens a session without contacting the broker. */
     public void openSession(int sessionId) {
         sessions.open(sessionId);
     }
 
     /**
-     * A session is about to close: sends that the overflow policy {@code block} holds back wait for a limited time, and are then
-     * stored beyond the limit.
+     * Limits how long a closing session's sends wait under the overflow policy {@code block}. After that the broker
+     * stores them beyond the destination's limit.
      *
      * @param maxWaitMs 1 or more
      */
@@ -226,14 +228,16 @@ public final class ClientEngine {
         registry.findSession(sessionId).ifPresent(session -> blockedSends.limitWait(session, maxWaitMs));
     }
 
-    /** A session's sends fail with {@code RESOURCE_EXHAUSTED} where the overflow policy {@code block} would make them wait. */
+    /**
+     * Makes a session's sends fail with {@code RESOURCE_EXHAUSTED} instead of waiting under the policy {@code block}.
+     */
     public void failBlockedSends(int sessionId) {
         registry.findSession(sessionId).ifPresent(session -> session.failsBlockedSends = true);
     }
 
     /**
-     * Closes a session whose consumers are closed: its transaction is rolled back, what it still holds goes back. Done when its
-     * acknowledgments are durable too.
+     * Closes a session whose consumers are closed: rolls back its transaction and releases the messages it holds.
+     * Completes once its acknowledgments are durable too.
      */
     public void closeSession(int sessionId, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
@@ -243,10 +247,10 @@ public final class ClientEngine {
     }
 
     /**
-     * Finds a destination.
+     * Resolves a destination.
      *
-     * @param create create it if it is missing and that is allowed; a temporary one becomes ours
-     * @param completion told the destination's partition
+     * @param create create it if it is missing and that is allowed; this connection then owns a temporary one
+     * @param completion receives the destination's log partition
      */
     public void openDestination(DestinationName name, boolean create, Completion<Integer> completion) {
         if (!life.failsAtOnce(completion)) {
@@ -254,7 +258,7 @@ public final class ClientEngine {
         }
     }
 
-    /** Looks anew for a queue, and sees to it that each partition that it is spread over has its share. */
+    /** Resolves a queue again and creates its missing shares. */
     public void openShares(DestinationName queue, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
             // A server's client must not bring back a destination that has just been deleted.
@@ -262,7 +266,7 @@ public final class ClientEngine {
         }
     }
 
-    /** Forgets what is known of a destination, which was deleted. */
+    /** Removes a deleted destination from the cache. */
     public void forgetDestination(DestinationName name) {
         registry.forget(name);
     }
@@ -275,8 +279,8 @@ public final class ClientEngine {
     // Producing
 
     /**
-     * Finds out where a session's messages to a destination go. To be asked once by each session that sends there, and again when a message
-     * was refused with {@link ErrorCode#DESTINATION_UNKNOWN}.
+     * Resolves the route of a session's messages to a destination. Call it once per session and destination, and again
+     * after a send fails with {@link ErrorCode#DESTINATION_UNKNOWN}.
      *
      * @param create as with {@link #openDestination}
      */
@@ -286,7 +290,7 @@ public final class ClientEngine {
         }
     }
 
-    /** Makes a session known as a producer on a partition; its number names its messages. */
+    /** Registers a session as a producer on a partition. The producer number is part of its message IDs. */
     public void openProducer(int sessionId, int partition, Completion<ProducerIdentity> completion) {
         if (!failsWithout(sessionId, completion)) {
             sends.openProducer(sessionId, partition, completion);
@@ -294,8 +298,8 @@ public final class ClientEngine {
     }
 
     /**
-     * Sends a message. It is repeated after the loss of a link until it is confirmed or refused. The caller bounds how many
-     * are under way.
+     * Sends a message, and resends it after a link loss until it is confirmed or rejected. The caller limits the number
+     * of sends in flight.
      */
     public void send(SendRequest request, SendCompletion completion) {
         Optional<Failure> end = life.end();
@@ -309,9 +313,9 @@ public final class ClientEngine {
     }
 
     /**
-     * Sends a part of a large body ahead of the message.
+     * Sends a chunk of a large body ahead of the message.
      *
-     * @param completion done when it is stored
+     * @param completion completes when it is stored
      */
     public void sendPiece(
             int sessionId,
@@ -328,7 +332,7 @@ public final class ClientEngine {
 
     // Consuming
 
-    /** Opens a consumer; deliveries come to {@link EngineOutbox#deliver}, from within this call's answer on. */
+    /** Opens a consumer. Deliveries go to {@link EngineOutbox#deliver} and can begin before the completion. */
     public void openConsumer(ConsumerSpec spec, Completion<Nothing> completion) {
         if (!failsWithout(spec.sessionId(), completion)) {
             streams.open(spec, completion);
@@ -341,29 +345,29 @@ public final class ClientEngine {
         streams.reader(consumerId).ifPresent(OffsetReader::pull);
     }
 
-    /** The application waits for messages of a consumer whose credit was recalled. */
+    /** Reports that the application waits for messages on a consumer whose credit was recalled. */
     public void wanted(int consumerId) {
         consumers.wanted(consumerId);
     }
 
-    /** The application is about to get a redelivered message; returns whether the broker is being told. */
+    /** Reports that the application is about to get a redelivery; returns whether the broker is notified. */
     public boolean processing(Delivery delivery) {
         return life.end().isEmpty() && !delivery.readByOffset() && credits.reportProcessing(delivery);
     }
 
-    /** Nobody waits any more: what a consumer without prefetch is given later goes back unseen. */
+    /** Ends a pull: later deliveries to a consumer without prefetch are released unseen. */
     public void endPull(int consumerId) {
         consumers.endPull(consumerId);
         streams.reader(consumerId).ifPresent(OffsetReader::endPull);
     }
 
-    /** The application has taken messages from what waits: there is room for others. */
+    /** Reports that the application has taken messages from the prefetch buffer. */
     public void taken(int consumerId, int count) {
         consumers.taken(consumerId, count);
         streams.reader(consumerId).ifPresent(offsets -> offsets.taken(count));
     }
 
-    /** Done when everything that the broker can deliver now, within the credit, has been delivered. */
+    /** Completes when the broker has delivered all messages available now, within the credit. */
     public void drain(int consumerId, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
             streams.reader(consumerId)
@@ -373,11 +377,11 @@ public final class ClientEngine {
     }
 
     /**
-     * Acknowledges deliveries of one consumer. Gathered until the end of the turn; repeated until confirmed.
+     * Acknowledges deliveries of one consumer. Batched until the end of the turn, and retried until confirmed.
      *
      * @param transacted as a part of the session's transaction
-     * @param completion done when durable; refused with {@link ErrorCode#DELIVERY_UNKNOWN} if the connection was lost for so
-     *     long that some of them were given to others: those will not be acknowledged by this
+     * @param completion completes when durable; fails with {@link ErrorCode#DELIVERY_UNKNOWN} if a long disconnect has
+     *     moved some of the messages to other consumers, in which case those are not acknowledged
      */
     public void acknowledge(
             int consumerId, boolean transacted, List<LaneRange> ranges, Completion<Nothing> completion) {
@@ -387,9 +391,9 @@ public final class ClientEngine {
     }
 
     /**
-     * Acknowledges as {@link #acknowledge} does, but through another session of this connection than the consumer's: it is
-     * a part of that one's transaction, and that one's close waits for it. So do sessions of an application server, to which
-     * a connection consumer has given messages (Jakarta Messaging 3.1, 11.2).
+     * Like {@link #acknowledge}, but through another session of this connection: the acknowledgment joins that
+     * session's transaction, and its close waits for it. Used by application server sessions that get their messages
+     * from a connection consumer (Jakarta Messaging 3.1, 11.2).
      */
     public void acknowledgeThrough(
             int sessionId, int consumerId, boolean transacted, List<LaneRange> ranges, Completion<Nothing> completion) {
@@ -399,7 +403,8 @@ public final class ClientEngine {
     }
 
     /**
-     * Gives deliveries back. Seen ones count as delivered. Return unseen ones only if expired: later ones could overtake them.
+     * Releases deliveries. Seen ones count as delivered. Release unseen ones only if expired: later ones could overtake
+     * them.
      */
     public void release(int consumerId, boolean seen, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.releases(consumerId, seen, ranges, completion)) {
@@ -407,7 +412,7 @@ public final class ClientEngine {
         }
     }
 
-    /** Gives back what a closed consumer has seen. It counts as delivered, but is neither delayed nor dead-lettered. */
+    /** Releases a closed consumer's seen messages. They count as delivered, but are not delayed or dead-lettered. */
     public void releaseClosed(int consumerId, List<LaneRange> ranges, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion) && !streams.releases(consumerId, true, ranges, completion)) {
             releases.release(consumerId, Releases.Reason.CLOSED, ranges, completion);
@@ -415,9 +420,9 @@ public final class ClientEngine {
     }
 
     /**
-     * Closes a consumer. What its session has seen of it can be acknowledged afterwards.
+     * Closes a consumer. Its session can still acknowledge the messages it has seen.
      *
-     * @param unseen what the application never saw; it goes back to its place, uncounted
+     * @param unseen messages that the application never saw; they keep their position and delivery count
      */
     public void closeConsumer(int consumerId, List<LaneRange> unseen, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
@@ -426,7 +431,7 @@ public final class ClientEngine {
         }
     }
 
-    /** Asks for one piece of a large message that a consumer holds. */
+    /** Fetches one chunk of a large message that a consumer holds. */
     public void fetchPiece(int consumerId, int lane, long sequence, int piece, Completion<ByteBuffer> completion) {
         if (!life.failsAtOnce(completion)) {
             consumers.fetchPiece(consumerId, lane, sequence, piece, completion);
@@ -435,14 +440,14 @@ public final class ClientEngine {
 
     // Transactions
 
-    /** Commits what the session has sent and acknowledged as transacted; done when durable and visible. */
+    /** Commits the session's transacted sends and acknowledgments; completes when they are durable and visible. */
     public void commit(int sessionId, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
             commits.commit(sessionId, completion);
         }
     }
 
-    /** Rolls back; what was acknowledged stays held by the session, to be {@linkplain #release released}. */
+    /** Rolls back. The session keeps the acknowledged messages until they are {@linkplain #release released}. */
     public void rollback(int sessionId, Completion<Nothing> completion) {
         if (!failsWithout(sessionId, completion)) {
             commits.rollback(sessionId, completion);
@@ -451,7 +456,7 @@ public final class ClientEngine {
 
     // Branches of global transactions
 
-    /** What the session sends and acknowledges as transacted from now on is work in a branch. */
+    /** Assigns the session's further transacted sends and acknowledgments to an XA branch. */
     public void enterBranch(int sessionId) {
         if (life.end().isEmpty()) {
             branches.enter(sessionId);
@@ -459,10 +464,10 @@ public final class ClientEngine {
     }
 
     /**
-     * The session leaves a branch, and its work waits for the end of that.
+     * Ends a session's association with a branch, and keeps its work until the branch completes.
      *
-     * @param work the caller's number for the work since it entered, used once per session
-     * @param seen by consumer: what it acknowledges as a part of the work
+     * @param work the caller's number for the work since it entered, unique in the session
+     * @param seen the messages to acknowledge as a part of the work, by consumer
      */
     public void leaveBranch(int sessionId, int work, Map<Integer, List<LaneRange>> seen) {
         if (life.end().isEmpty()) {
@@ -470,7 +475,7 @@ public final class ClientEngine {
         }
     }
 
-    /** Tells on which partitions work was done. */
+    /** Reports the log partitions that take part in the work. */
     public void branchPartitions(int sessionId, int work, Completion<List<Integer>> completion) {
         if (!life.failsAtOnce(completion)) {
             completion.onDone(branches.partitions(sessionId, work));
@@ -478,10 +483,10 @@ public final class ClientEngine {
     }
 
     /**
-     * Prepares work: done when it survives everything until the branch is decided.
+     * Prepares work; completes when it is durable until the branch is decided.
      *
-     * @param keeper the partition that keeps the branch, the same for all work in it
-     * @param onePhase commits it at once: this work is all there is, on the keeper
+     * @param keeper the coordinating partition, the same for all work in the branch
+     * @param onePhase commit at once; only if this is the branch's only work and all of it is on the coordinator
      */
     public void prepareBranch(
             int sessionId, int work, BranchId branch, int keeper, boolean onePhase, Completion<Nothing> completion) {
@@ -490,7 +495,7 @@ public final class ClientEngine {
         }
     }
 
-    /** A branch was committed where it is kept: done when the session's work in it is visible on the other partitions. */
+    /** Follows the coordinator's commit; completes when the session's work is visible on the other partitions. */
     public void finishCommitted(int sessionId, int work, int keeper, Completion<Nothing> completion) {
         if (!life.failsAtOnce(completion)) {
             branches.finishCommitted(sessionId, work, keeper, completion);
@@ -498,11 +503,11 @@ public final class ClientEngine {
     }
 
     /**
-     * Undoes work that is not prepared, or was where its branch is rolled back. What was acknowledged where it was not
-     * prepared stays held by the session, to be {@linkplain #release released}; elsewhere the broker gives it back.
+     * Rolls back work that is unprepared, or whose coordinator has rolled back. The session keeps the messages
+     * acknowledged in unprepared parts until they are {@linkplain #release released}; the broker releases the others.
      *
-     * @param seen what was received in it, by consumer
-     * @param completion told what is to be released
+     * @param seen the messages received in the branch, by consumer
+     * @param completion receives the messages to release
      */
     public void finishRolledBack(
             int sessionId,
@@ -514,28 +519,28 @@ public final class ClientEngine {
         }
     }
 
-    /** Decides about a branch that is prepared on a partition; told what it has come to, UNKNOWN if it is not there. */
+    /** Commits or rolls back a prepared branch; yields its resulting state, or UNKNOWN if the partition lacks it. */
     public void decideBranch(int partition, BranchId branch, boolean commit, Completion<BranchState> completion) {
         if (!life.failsAtOnce(completion)) {
             branches.decide(partition, branch, commit, completion);
         }
     }
 
-    /** Lists the branches that a partition keeps: prepared, or decided by an operator. */
+    /** Lists the prepared and heuristically completed branches that a partition coordinates. */
     public void recoverBranches(int partition, Completion<List<BranchEntry>> completion) {
         if (!life.failsAtOnce(completion)) {
             branches.recover(partition, completion);
         }
     }
 
-    /** Lets a partition forget what an operator has decided about a branch; told what it was. */
+    /** Makes a partition forget a heuristically completed branch; yields its last state. */
     public void forgetBranch(int partition, BranchId branch, Completion<BranchState> completion) {
         if (!life.failsAtOnce(completion)) {
             branches.forget(partition, branch, completion);
         }
     }
 
-    /** The log of the first partition: tells this broker, or cluster, from others. */
+    /** The log ID of the first partition, which identifies the broker or cluster. */
     public long brokerIdentity() {
         List<Integer> partitions = registry.partitions();
         return partitions.isEmpty() ? 0 : registry.logIdOf(partitions.get(0));
@@ -563,7 +568,7 @@ public final class ClientEngine {
         }
     }
 
-    /** Sends an administrative command to a partition, or to the cluster, which is 0; not repeated after the loss of a link. */
+    /** Sends an administrative command to a partition, or to the cluster (0). It is not retried after a link loss. */
     public void admin(
             int partition,
             String verb,
@@ -584,7 +589,7 @@ public final class ClientEngine {
                                 : failure));
         if (partition != 0) {
             openings.submit(request);
-        } else if (uplink.isReady()) { // of interest above all when some partition has no leader
+        } else if (uplink.isReady()) { // needed most when a partition has no leader
             wire.sendNow(request);
         } else {
             completion.onFailed(Failure.outcomeUnknown("the client is reconnecting to the broker; try again"));
@@ -611,7 +616,7 @@ public final class ClientEngine {
         return registry.partitions();
     }
 
-    /** The protocol version of the node that answers requests to partition 0; 0 while there is no connection. */
+    /** The protocol version of the node that serves requests to partition 0; 0 while there is no connection. */
     public int protocolVersion() {
         return uplink.isReady() ? uplink.version(0) : 0;
     }

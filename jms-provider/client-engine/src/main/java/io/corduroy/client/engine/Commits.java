@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Ends transactions. On one partition a commit is one request; on several, all prepare in parallel, the first one's commit is
- * the decision, then the others commit.
+ * Commits and rolls back local transactions. On one log partition a commit is one request. On several, all prepare in
+ * parallel; the first is the coordinator and its commit is the decision; then the others commit.
  */
 final class Commits {
 
@@ -109,7 +109,7 @@ final class Commits {
             SessionState session, TransactionState tx, List<Part> parts, Completion<Nothing> completion) {
         Countdown countdown =
                 new Countdown(parts.size() - 1, Completion.of(done -> onCommitted(tx, completion), failure -> {
-                    // The decision is durable: whatever this part says, it will learn of it from the decider.
+                    // The decision is durable: a participant that fails here gets it from the coordinator.
                     onCommitted(tx, completion);
                 }));
         for (Part part : parts.subList(1, parts.size())) {
@@ -169,7 +169,7 @@ final class Commits {
         }
     }
 
-    /** Nobody brings the decision any more: a prepared part that hears of a rollback asks who decides about it. */
+    /** Used when the outcome is unknown: a prepared participant that receives a rollback asks the coordinator. */
     private void leaveToDecider(SessionState session, TransactionState tx) {
         tx.parts().stream()
                 .skip(1)

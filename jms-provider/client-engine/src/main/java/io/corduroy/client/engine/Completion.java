@@ -3,34 +3,34 @@ package io.corduroy.client.engine;
 import java.util.function.Consumer;
 
 /**
- * Who wants to know how a request ended. Exactly one of the methods is called, once, within a call into the engine.
+ * Callback for the outcome of a request. Exactly one of the methods is called, once, within a call into the engine.
  *
  * @param <T> what the request yields
  */
 public interface Completion<T> {
 
-    /** The request is done, and durable where that was asked for. */
+    /** The request has succeeded, and is durable if it has to be. */
     void onDone(T value);
 
-    /** The request is refused, or it will never be known how it ended: see {@link Failure#kind()}. */
+    /** The request was rejected or its outcome is unknown: see {@link Failure#kind()}. */
     void onFailed(Failure failure);
 
-    /** Whether anybody wants to know. */
+    /** Whether a caller waits for the outcome. */
     default boolean isAwaited() {
         return true;
     }
 
-    /** For requests whose end interests nobody. */
+    /** Returns a completion that ignores the outcome. */
     static <T> Completion<T> ignored() {
         return new Completion<>() {
             @Override
             public void onDone(T value) {
-                // as it was meant to
+                // ignored
             }
 
             @Override
             public void onFailed(Failure failure) {
-                // who wants to know passes something else
+                // ignored
             }
 
             @Override
@@ -40,7 +40,7 @@ public interface Completion<T> {
         };
     }
 
-    /** From two functions. */
+    /** Returns a completion that calls one of two functions. */
     static <T> Completion<T> of(Consumer<? super T> done, Consumer<Failure> failed) {
         return new Completion<>() {
             @Override

@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether the connection is there: how it begins, is interrupted, taken up again as a whole or partition by partition, renamed,
- * and ends.
+ * The connection's life cycle: opening, interruption, resumption of all or single partitions, change of the client
+ * identifier, and close.
  *
- * <p>It ends once. Everything under way fails then, and what is asked for later is to be failed with
- * {@link #failsAtOnce}.
+ * <p>When it ends, all pending requests fail. Callers fail later ones with {@link #failsAtOnce}.
  */
 final class ConnectionLife {
 
@@ -22,7 +21,7 @@ final class ConnectionLife {
     private final Resumption resumption;
     private Optional<Completion<Nothing>> opening = Optional.empty();
     private Optional<String> formerClientId = Optional.empty();
-    /** What a broker said that is there, but of no use now: it knows more than those that do not answer. */
+    /** The last temporary rejection by a broker; a more useful error than an unreachable address. */
     private Optional<ServerFrame.Refused> refused = Optional.empty();
 
     private Optional<Failure> end = Optional.empty();
@@ -36,7 +35,7 @@ final class ConnectionLife {
         this.resumption = resumption;
     }
 
-    /** How it has ended; empty as long as it goes on. */
+    /** Why the connection ended; empty while it has not. */
     Optional<Failure> end() {
         return end;
     }
@@ -76,7 +75,7 @@ final class ConnectionLife {
         uplink.seekAs(clientId, nowMs);
     }
 
-    /** Says good-bye; what was not answered fails. */
+    /** Sends Bye and fails all pending requests. */
     void close() {
         uplink.end();
         endWith(Failure.closed());
@@ -87,7 +86,7 @@ final class ConnectionLife {
         afterLoss(why, wasReady, uplink.onLost(why, nowMs));
     }
 
-    /** Partitions have to be attached again, each by itself; what is done with others goes on. */
+    /** Attaches the lost partitions again; the others are unaffected. */
     void onPartitionsLost(List<Integer> partitions) {
         wire.onLost(partitions);
         for (int partition : partitions) {
@@ -139,7 +138,7 @@ final class ConnectionLife {
             afterLoss(refusal.text(), wasReady, true);
         } else if (opening.isPresent()) {
             endWith(Failure.refused(refusal.code(), refusal.text()));
-        } else { // it is the link that is refused: what was asked for on those before may have been done
+        } else { // only this link is rejected: requests sent on earlier links may have taken effect
             connectionFailed(refusal.text() + " (" + refusal.code() + ")");
         }
     }

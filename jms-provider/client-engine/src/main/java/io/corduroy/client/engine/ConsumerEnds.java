@@ -7,7 +7,7 @@ import io.corduroy.protocol.LaneRangeSet;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
 
-/** Ends consumers where they consume: asked to, or because a partition has ended its share of one. */
+/** Closes consumers at the broker, on request or because a partition has closed one of their shares. */
 final class ConsumerEnds {
 
     private final EngineOutbox outbox;
@@ -23,7 +23,7 @@ final class ConsumerEnds {
     /**
      * Closes a consumer on one partition.
      *
-     * @param unseen what the application never saw, as that partition calls it
+     * @param unseen messages that the application never saw, as plain lane sequences
      */
     void close(ConsumerState consumer, List<LaneRange> unseen, Completion<Nothing> completion) {
         consumer.state = ConsumerState.State.CLOSING;
@@ -50,7 +50,7 @@ final class ConsumerEnds {
                 }));
     }
 
-    /** One of its partitions does not have it any more: then it is over on all of them, and its user is told. */
+    /** Handles the loss of a consumer on one partition: closes it on all and notifies the session. */
     void onLost(ConsumerState consumer, Failure failure) {
         registry.remove(consumer);
         if (consumer.hasClaims() && failure.code() != ErrorCode.DESTINATION_UNKNOWN) {
@@ -59,14 +59,14 @@ final class ConsumerEnds {
         onFailed(consumer, failure);
     }
 
-    /** Closes a consumer on all shares and tells its user why. */
+    /** Closes a consumer on all shares and reports the cause to the session. */
     void onFailed(ConsumerState consumer, Failure failure) {
         consumer.window.end();
         closeAll(consumer.id());
         outbox.onConsumerClosed(consumer.id(), failure);
     }
 
-    /** Closes a consumer wherever it is still open; what waits for its user goes back. */
+    /** Closes a consumer on all open shares and releases its prefetched messages. */
     void closeAll(int consumerId) {
         for (ConsumerState share : registry.shares(consumerId)) {
             if (share.takesDeliveries()) {

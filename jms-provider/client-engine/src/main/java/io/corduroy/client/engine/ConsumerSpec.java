@@ -8,16 +8,16 @@ import java.util.Map;
 /**
  * A consumer to open.
  *
- * @param consumerId number within the connection, from 1, never used again
- * @param sessionId a session opened before
+ * @param consumerId number within the connection, from 1, never reused
+ * @param sessionId an open session
  * @param destination what to consume from
  * @param subscription which subscription of it
  * @param selector empty: all messages
  * @param mode how it consumes
- * @param prefetch how many messages may wait on this side; 0: none, each is asked for by {@link ClientEngine#pull}
- * @param prefetchBytes about how many bytes may wait on this side
- * @param redelivery settings that hold over the destination's for what comes back from it, see {@link
- *     io.corduroy.protocol.frame.ClientFrame.OpenConsumer}
+ * @param prefetch maximum number of buffered messages; 0: each is requested by {@link ClientEngine#pull}
+ * @param prefetchBytes approximate maximum of buffered bytes
+ * @param redelivery overrides of the destination's redelivery settings, see
+ *     {@link io.corduroy.protocol.frame.ClientFrame.OpenConsumer}
  */
 public record ConsumerSpec(
         int consumerId,
@@ -38,7 +38,7 @@ public record ConsumerSpec(
         }
     }
 
-    /** Leaves to the destination what becomes of messages that come back. */
+    /** A consumer that uses the destination's redelivery settings. */
     public ConsumerSpec(
             int consumerId,
             int sessionId,

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A consumer on one partition: its credit, what its session holds of it, and the acknowledgments that wait for the end of the
- * turn. A consumer of a queue that is spread has one of these for each share, and all draw on one {@link ReceiveWindow}.
+ * A consumer on one share: its credit, the messages its session holds, and its batched acknowledgments. A consumer of a
+ * partitioned destination has one instance per share, all with the same {@link ReceiveWindow}.
  *
- * <p>Credit: {@code granted} deliveries are still to come from here; with those that have come, from all shares, and were not yet
- * taken by the application they are kept at the window. What the application has taken and not acknowledged does not count, but
- * for acknowledgments under way: beyond a few windows of them credit waits, so that a broker which delivers faster than it
- * confirms does not run ahead without bound.
+ * <p>{@code granted} is the credit outstanding on this share. The credit and the buffered messages of all shares
+ * together are kept at the window size. Messages that the application has taken do not count. Credit pauses while
+ * several windows of acknowledgments are unconfirmed, so that a broker which delivers faster than it confirms cannot
+ * run ahead without bound.
  */
 final class ConsumerState {
 
@@ -28,7 +28,7 @@ final class ConsumerState {
         OPENING,
         OPEN,
         CLOSING,
-        /** Closed, but its session still has to acknowledge or release something that it delivered. */
+        /** Closed, but its session still has deliveries to acknowledge or release. */
         CLOSED
     }
 
@@ -37,32 +37,32 @@ final class ConsumerState {
     final ReceiveWindow window;
     State state = State.OPENING;
 
-    /** Held of a destination of the same name that was deleted since. */
+    /** Held messages of a deleted destination that had the same name. */
     private final LaneRangeSet ofFormer = new LaneRangeSet();
 
     private int replacements;
 
     private final DoubtfulDeliveries doubtful = new DoubtfulDeliveries();
 
-    /** Delivered, not given back, and its acknowledgment not confirmed; for a browser: everything it was given. */
+    /** Delivered and neither released nor confirmed as acknowledged; for a browser, all messages it received. */
     final LaneRangeSet held = new LaneRangeSet();
 
-    /** Claimed after the broker had given this client up, if nobody else had got it: only that broker knows. */
+    /** Claimed after the broker expired this client. Only that broker knows whether the claim succeeded. */
     private final LaneRangeSet reclaimed = new LaneRangeSet();
 
-    /** Not claimed any more, since others may have got it; the application may still have it. */
+    /** No longer claimed, because other consumers may have received them; the application may still have them. */
     private final LaneRangeSet unclaimed = new LaneRangeSet();
 
-    /** Of that, what has come here again, so that the application would get it twice. */
+    /** Unclaimed messages that were delivered here again, so that the application would get them twice. */
     private final LaneRangeSet twice = new LaneRangeSet();
 
-    /** Lost with the broker's memory; the application may still acknowledge or release it. */
+    /** Lost with the partition's epoch; the application may still acknowledge or release them. */
     private final LaneRangeSet vanished = new LaneRangeSet();
 
-    /** Given back, and that is not confirmed. */
+    /** Unconfirmed releases. */
     private final List<Returned> releases = new ArrayList<>();
 
-    /** Acknowledgments that wait for the end of the turn, by the session that they are made through. */
+    /** Acknowledgments batched until the end of the turn, by acknowledging session. */
     private final NavigableMap<Integer, PendingAcknowledgment> pending = new TreeMap<>();
 
     /** By lane, the highest sequence that the application has acknowledged or rolled back, or has seen and cannot claim. */
@@ -74,7 +74,7 @@ final class ConsumerState {
     private boolean browsed;
     private boolean forgotten;
 
-    /** One that consumes from this partition only. */
+    /** A consumer of a single share. */
     ConsumerState(ConsumerSpec spec, DestinationState destination) {
         this(spec, destination, new ReceiveWindow(spec.prefetch(), spec.prefetchBytes(), 1));
     }
@@ -103,12 +103,11 @@ final class ConsumerState {
         return destination.partition;
     }
 
-    /** The number of the share that it consumes. */
     int share() {
         return destination.share;
     }
 
-    /** What has come from here, as the engine's users name it. */
+    /** Whether a delivery comes from this share. */
     boolean isFromHere(Delivery delivery) {
         return ShareSequence.shareOf(delivery.sequence()) == share();
     }
@@ -122,12 +121,12 @@ final class ConsumerState {
         return spec.mode() == Mode.SHARED && spec.subscription().kind().isShared();
     }
 
-    /** Whether what comes from a lane is in the broker's memory only. */
+    /** Whether a lane's delivery state is transient, and so lost with the epoch. */
     boolean isFleeting(int lane) {
         return lane >= LaneRange.FIRST_VOLATILE || !spec.subscription().kind().isDurable();
     }
 
-    /** The broker has given this client up: before the end of what it had in its memory, if that has come as well. */
+    /** Handles the broker's expiry of this client. Call it before {@link #onEpochChanged} if both apply. */
     void onGivenUp() {
         if (!isBrowser() && spec.subscription().kind().isShared()) {
             doubtful.onGivenUp(held.toList().stream()
@@ -137,8 +136,8 @@ final class ConsumerState {
     }
 
     /**
-     * What was in the broker's memory only is not held any more: there is nothing to acknowledge. Nor is what others may have got instead of this client, who would claim it
-     * as well.
+     * Drops the transient messages, which need no acknowledgment now, and stops claiming reclaimed ones, which another
+     * consumer may claim too.
      */
     void onEpochChanged() {
         doubtful.onEpochChanged();
@@ -156,8 +155,8 @@ final class ConsumerState {
     }
 
     /**
-     * Whether a group that it has something of may go on with somebody else in a new epoch. Not if the subscription is not durable: then it
-     * has ended with the former epoch, and the new one follows nothing.
+     * Whether its message groups can move to another consumer in a new epoch. A non-durable subscription ends with the
+     * epoch, so its groups cannot.
      */
     boolean hasRivals() {
         Kind kind = spec.subscription().kind();
@@ -176,7 +175,7 @@ final class ConsumerState {
         return state == State.OPENING || state == State.OPEN;
     }
 
-    /** What to grant in the frame that opens it; forgets what was granted on an earlier link. */
+    /** The credit for the OpenConsumer frame. Discards credit granted on an earlier link. */
     int creditToOpenWith(boolean flowing) {
         granted = 0;
         window.onWanted();
@@ -186,7 +185,7 @@ final class ConsumerState {
     /**
      * Credit to grant now, 0 if it is not worth a frame yet.
      *
-     * @param atOnce whether even one is worth a frame
+     * @param atOnce whether to grant even a single credit
      */
     long creditDue(boolean flowing, boolean atOnce) {
         long due = flowing || isBrowser() ? window.dueTo(granted, atOnce) : 0;
@@ -195,7 +194,7 @@ final class ConsumerState {
         return due;
     }
 
-    /** More than the window, so that what is released can come back although the window is full. */
+    /** Grants credit beyond the window, so that released messages can be redelivered while it is full. */
     void onExtraCredit(long count) {
         granted += count;
     }
@@ -214,7 +213,7 @@ final class ConsumerState {
         window.onDelivered(delivery.sizeBytes(), granted == 0);
     }
 
-    /** A browser got again what it has shown: it used credit, and takes no room. */
+    /** Counts a delivery that a browser has already shown: it uses credit but no buffer space. */
     void onShownBefore() {
         granted = Math.max(0, granted - 1);
     }
@@ -223,7 +222,7 @@ final class ConsumerState {
         window.onTaken(count);
     }
 
-    /** What waits goes back, and the credit is used up. */
+    /** Handles a recall: the buffered messages are released and the credit is void. */
     void onRecalled(long unseenCount) {
         granted = 0;
         window.onReturned(unseenCount);
@@ -235,12 +234,12 @@ final class ConsumerState {
         return hasGranted;
     }
 
-    /** Whether somebody waits for what arrives. */
+    /** Whether a delivery is wanted now. */
     boolean wants() {
         return window.wants() || isBrowser();
     }
 
-    /** A browser has been given everything from here. */
+    /** Marks that a browser has received all messages of this share. */
     void onBrowsed() {
         browsed = true;
     }
@@ -259,7 +258,8 @@ final class ConsumerState {
     }
 
     /**
-     * The application acknowledges some messages: those among them that have come again, and that it need not see therefore, if it has not yet.
+     * Returns the acknowledged messages that were delivered a second time; the duplicate can be dropped if it is still
+     * buffered.
      */
     LaneRangeSet settleTwice(List<LaneRange> acknowledged) {
         LaneRangeSet settled = new LaneRangeSet();
@@ -274,12 +274,12 @@ final class ConsumerState {
         return settled;
     }
 
-    /** What waited for the application is acknowledged already, and was taken out. */
+    /** Counts buffered duplicates that were dropped because they are already acknowledged. */
     void onSuperseded(long count) {
         window.onDropped(count);
     }
 
-    /** What is to be sent of the acknowledgments made through a session. */
+    /** Removes and returns a session's batched acknowledgments. */
     PendingAcknowledgment takePendingAcknowledgments(int sessionId) {
         PendingAcknowledgment taken = pending.remove(sessionId);
         if (taken == null) {
@@ -287,7 +287,7 @@ final class ConsumerState {
         }
         for (LaneRange range : notHeld(taken.ranges.toList())) {
             if (isFleeting(range.lane())) {
-                taken.ranges.remove(range); // gone with the epoch that it came from
+                taken.ranges.remove(range); // lost with its epoch
                 vanished.remove(range);
                 taken.isDoubtful |= doubtful.settle(List.of(range));
             }
@@ -303,13 +303,13 @@ final class ConsumerState {
             }
         }
         if (rest.isEmpty()) {
-            return List.of(); // the usual case must not cost a pass over all that is held
+            return List.of(); // the usual case must not cost a pass over all held messages
         }
         rest.removeAll(held.toList());
         return rest.toList();
     }
 
-    /** Nothing is sent any more: who waits for it. */
+    /** Discards the batched acknowledgments and returns their completions. */
     List<Completion<Nothing>> dropPendingAcknowledgments() {
         List<Completion<Nothing>> completions = new ArrayList<>();
         pending.values().forEach(each -> completions.addAll(each.completions));
@@ -317,7 +317,7 @@ final class ConsumerState {
         return completions;
     }
 
-    /** Returns whether others may have got some of them, although the broker has not said so. */
+    /** Returns whether other consumers may have received some of them, although the broker has not reported it. */
     boolean onAcknowledgmentDone(List<LaneRange> ranges) {
         noteSeen(ranges);
         letGo(ranges);
@@ -325,17 +325,17 @@ final class ConsumerState {
     }
 
     /**
-     * Gives deliveries back.
+     * Begins a release.
      *
-     * @param seen whether the application saw them
-     * @return what the broker has to be told, now or after a reconnection: what has come again meanwhile, here or at
-     *     another consumer of the subscription, is no part of it any more, since the broker must have heard of it
+     * @param seen whether the application saw the messages
+     * @return the messages to report to the broker, now or after a reconnect. A message is removed from the set when it
+     *     is redelivered to any consumer of the subscription, which proves that the broker has processed its release.
      */
     LaneRangeSet beginRelease(boolean seen, List<LaneRange> ranges) {
         List<LaneRange> present = withoutFormer(ranges);
         LaneRangeSet release = new LaneRangeSet();
         release.addAll(present);
-        release.removeAll(notHeld(present)); // others have it
+        release.removeAll(notHeld(present)); // other consumers have them
         if (seen) {
             noteSeen(present);
         }
@@ -360,7 +360,7 @@ final class ConsumerState {
         return !releases.isEmpty();
     }
 
-    /** A delivery of the subscription has come: that it was given back before is settled. */
+    /** Removes a redelivered message of the same subscription from the unconfirmed releases. */
     void onCameAgain(ConsumerState where, LaneRange one) {
         if (where.destination == destination && where.spec.subscription().equals(spec.subscription())) {
             releases.forEach(release -> release.ranges.remove(one));
@@ -372,8 +372,8 @@ final class ConsumerState {
     }
 
     /**
-     * The destination was deleted and made again: its messages are others, with the same numbers. What is held of the former
-     * ones is claimed, acknowledged and given back no more.
+     * Handles the re-creation of the destination, which reuses sequences. Held messages of the deleted destination are
+     * no longer claimed, acknowledged or released.
      */
     void onDestinationReplaced() {
         ofFormer.addAll(held.toList());
@@ -401,7 +401,7 @@ final class ConsumerState {
         ofFormer.removeAll(ranges);
     }
 
-    /** Each is acknowledged or given back once, and the former one of a number came first. */
+    /** Filters out messages of the deleted destination. Each sequence is settled once, and the older message first. */
     private List<LaneRange> withoutFormer(List<LaneRange> ranges) {
         if (ofFormer.isEmpty()) {
             return ranges;
@@ -421,8 +421,8 @@ final class ConsumerState {
     }
 
     /**
-     * What this side has, or the application saw and it is not certain that it was given back. What nobody saw goes back without
-     * being claimed, and may be somebody else's already.
+     * The held messages, and the seen ones whose release is unconfirmed. Unseen released messages are not claimed:
+     * another consumer may already have them.
      */
     List<LaneRange> claims() {
         LaneRangeSet all = new LaneRangeSet();
@@ -431,7 +431,7 @@ final class ConsumerState {
         return all.toList();
     }
 
-    /** What stays here when it is closed and what nobody has seen goes back. */
+    /** The messages that stay claimed when the consumer closes and releases the unseen ones. */
     List<LaneRange> keptBut(List<LaneRange> unseen) {
         LaneRangeSet kept = new LaneRangeSet();
         kept.addAll(isBrowser() ? List.of() : claims());
@@ -441,7 +441,7 @@ final class ConsumerState {
 
     private void noteSeen(List<LaneRange> ranges) {
         for (LaneRange range : ranges) {
-            // A fleeting message that is not held is from an earlier epoch, whose sequences mean nothing now.
+            // A transient message that is not held is from an earlier epoch, whose sequences mean nothing now.
             if (!isBrowser()
                     && spec.subscription().kind().isShared()
                     && (!isFleeting(range.lane()) || held.containsAll(range))) {
@@ -450,7 +450,7 @@ final class ConsumerState {
         }
     }
 
-    /** Of each lane the last message that the application has finished with, unless it is among the {@link #claims}. */
+    /** Each lane's last message that the application has finished with, unless it is among the {@link #claims}. */
     List<LaneRange> lastSeen() {
         LaneRangeSet last = new LaneRangeSet();
         lastSeen.forEach(last::add);
@@ -472,12 +472,12 @@ final class ConsumerState {
         return !held.isEmpty() || !releases.isEmpty();
     }
 
-    /** Whether the broker has ever given up what this consumer held. */
+    /** Whether the broker has ever expired this client while the consumer was open. */
     boolean wasForgotten() {
         return forgotten;
     }
 
-    /** The broker has given away what was not seen. */
+    /** Handles the broker's revocation of the unseen messages. */
     void onRevoked(List<LaneRange> dropped) {
         forgotten = true;
         onDropped(dropped);
@@ -486,7 +486,7 @@ final class ConsumerState {
         window.onReturned(0);
     }
 
-    /** The application will not see some of what waited for it. */
+    /** Accounts for messages dropped from the prefetch buffer. */
     void onDropped(List<LaneRange> dropped) {
         letGo(dropped);
         window.onDropped(dropped.stream().mapToLong(LaneRange::count).sum());

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Opens and closes consumers, and learns from the session how much they can take. A consumer of a queue that is spread consumes
- * from all its partitions; its user sees one.
+ * Opens and closes consumers and tracks their demand. A consumer of a partitioned destination is opened on all shares
+ * and appears to the session as one.
  */
 final class Consumers {
 
@@ -199,7 +199,7 @@ final class Consumers {
     private void openShare(
             ConsumerSpec spec, DestinationState share, ReceiveWindow window, Completion<Nothing> completion) {
         if (share.isWildcard()) {
-            share.lookAgain(); // keeps its partition from deleting it as unused
+            share.lookAgain(); // refresh, so that the partition does not delete it as unused
         }
         openings.whenOpen(
                 share,
@@ -208,7 +208,7 @@ final class Consumers {
     }
 
     private void openOn(ConsumerState consumer, Completion<Nothing> completion) {
-        if (!registry.isOpen(consumer.spec.sessionId())) { // closed while its destination was sought
+        if (!registry.isOpen(consumer.spec.sessionId())) { // closed while its destination was being resolved
             completion.onFailed(Failure.sessionClosed());
             return;
         }
@@ -238,7 +238,7 @@ final class Consumers {
                 }));
     }
 
-    // Room for deliveries
+    // Flow control
 
     void pull(int consumerId) {
         List<ConsumerState> shares = registry.shares(consumerId);
@@ -254,8 +254,8 @@ final class Consumers {
     }
 
     /**
-     * Asks one partition after the other, the next if there is nothing: if all were asked at once, what comes second would have to go
-     * back. Once asked, each may send the next message that it gets.
+     * Asks one share at a time until one has a message: asking all at once would fetch extra messages that must be
+     * released. A share that was asked may send the next message it gets.
      */
     private void ask(List<ConsumerState> shares, int first) {
         ConsumerState asked = shares.get(first % shares.size());
@@ -297,9 +297,9 @@ final class Consumers {
         });
     }
 
-    // Questions
+    // Drain and fetch
 
-    /** Asks every partition before it says that there is nothing. */
+    /** Drains every share of a consumer. */
     void drain(int consumerId, Completion<Nothing> completion) {
         List<ConsumerState> shares = registry.shares(consumerId);
         if (shares.isEmpty()) {
@@ -360,7 +360,7 @@ final class Consumers {
                 completion::onFailed));
     }
 
-    // The end
+    // Closing
 
     void close(int consumerId, List<LaneRange> unseen, Completion<Nothing> completion) {
         List<ConsumerState> shares = registry.shares(consumerId);

@@ -2,7 +2,7 @@ package io.corduroy.client.engine;
 
 import java.util.Optional;
 
-/** Several answers as one: done when all are done, failed with the first failure. */
+/** Combines several completions: succeeds when all have succeeded, or fails with the first failure. */
 final class Countdown implements Completion<Nothing> {
 
     private final Completion<Nothing> whole;
@@ -21,7 +21,7 @@ final class Countdown implements Completion<Nothing> {
         this.waitsForAll = waitsForAll;
     }
 
-    /** Fails when all have been answered. */
+    /** Reports a failure only after all have completed. */
     static Countdown ofAllAnswers(int count, Completion<Nothing> whole) {
         return new Countdown(count, whole, true);
     }

@@ -4,7 +4,7 @@ import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ClientFrame;
 import java.util.List;
 
-/** Grants consumers the deliveries that they have room for, and reports their progress. */
+/** Grants credit to consumers and reports their progress to the broker. */
 final class Credits {
 
     private final Wire wire;
@@ -17,9 +17,9 @@ final class Credits {
     }
 
     /**
-     * Grants what is due to a consumer.
+     * Grants the credit that is due to a consumer.
      *
-     * @param atOnce whether even one delivery is worth a frame
+     * @param atOnce whether to grant even a single credit
      */
     void grant(ConsumerState consumer, boolean atOnce) {
         if (consumer.state == ConsumerState.State.OPEN && wire.isLive(consumer.partition())) {
@@ -27,7 +27,7 @@ final class Credits {
         }
     }
 
-    /** The same for all shares of a consumer: they draw on one window. */
+    /** Grants credit on all shares of a consumer, which use one window. */
     void grantAll(int consumerId, boolean atOnce) {
         registry.forEachShare(consumerId, share -> grant(share, atOnce));
     }
@@ -61,7 +61,7 @@ final class Credits {
         stopped = false;
     }
 
-    /** Has the broker take back the credit and the prefetch that competitors can use. */
+    /** Suspends competing consumers, so that the broker recalls their credit and prefetched messages. */
     void onStopped() {
         if (stopped || !registry.isFlowing()) {
             return;

@@ -14,8 +14,8 @@ import java.util.Optional;
 /**
  * A message handed to a consumer.
  *
- * @param partition where it lies
- * @param consumerId whom it is for
+ * @param partition its log partition
+ * @param consumerId the receiving consumer
  * @param lane lane of the destination
  * @param sequence identity in the lane, different for each partition that the consumer consumes from
  * @param deliveryCount 1 for the first time
@@ -25,13 +25,14 @@ import java.util.Optional;
  * @param timestampMs JMSTimestamp
  * @param expirationMs JMSExpiration, 0: never
  * @param deliveryTimeMs JMSDeliveryTime
- * @param bodyBytes length of the body of a message in pieces; 0 if it is whole
- * @param pieces how many pieces it has; 0 if it is whole
- * @param origin where it was sent to, if it was moved
+ * @param bodyBytes length of the body of a large message; otherwise 0
+ * @param pieces number of chunks of a large message; otherwise 0
+ * @param origin its original destination, if it was moved
  * @param message its bytes; they stay valid and do not change
  * @param sentLane see {@link ServerFrame.Deliver#sentLane}
  * @param fromStream whether it has a stream partition and an offset
- * @param readByOffset whether it was read without a subscription, so that it neither expires nor needs an acknowledgment
+ * @param readByOffset whether it was read without a subscription, so that it neither expires nor needs an
+ *     acknowledgment
  */
 public record Delivery(
         int partition,
@@ -111,14 +112,14 @@ public record Delivery(
         return sentLane != ServerFrame.Deliver.SAME_LANE ? sentLane < LaneRange.FIRST_VOLATILE : persistent();
     }
 
-    /** About what it costs to keep it waiting. */
+    /** Approximate memory use while buffered. */
     public int sizeBytes() {
         return message.remaining() + 128;
     }
 
     /**
-     * Adds it to the messages that wait for the same consumer: ahead of those with a lower priority and, if it is a
-     * redelivery, ahead of later ones of its lane (Jakarta Messaging 3.1, 6.2.9).
+     * Inserts it into a consumer's buffer: ahead of those with a lower priority and, if it is a redelivery, ahead of
+     * later ones of its lane (Jakarta Messaging 3.1, 6.2.9).
      */
     public void addTo(Deque<Delivery> waiting) {
         int behind = deliveryCount > 1 ? countBehind(waiting) : countLessUrgent(waiting);
@@ -158,7 +159,7 @@ public record Delivery(
         return behind;
     }
 
-    /** What is acknowledged, or given back, when it is this message alone. */
+    /** The range that contains only this message. */
     public LaneRange range() {
         return new LaneRange(lane, sequence, sequence);
     }
@@ -173,7 +174,7 @@ public record Delivery(
         try {
             return EncodedMessage.of(message).groupId();
         } catch (MalformedMessageException e) {
-            return Optional.empty(); // who is shown it will hear of it
+            return Optional.empty(); // reported when the session decodes it
         }
     }
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A destination as one of its partitions knows it. The entry at its home has the layout and is usually the first share too;
- * every other share has its own entry.
+ * The client's view of a destination on one log partition. The home entry has the layout and is usually share 0 too;
+ * every other share has a separate entry.
  */
 final class DestinationState {
 
@@ -35,19 +35,19 @@ final class DestinationState {
     int id;
     private int idOfHome;
     private boolean logReplaced;
-    /** At home: the settings of what is spread, empty if it is not. */
+    /** Home entry only: the settings of a partitioned destination, otherwise empty. */
     private Map<String, String> settings = Map.of();
 
     private @Nullable ShareLayout layout;
 
-    /** At home: called when a stream has got more shares. */
+    /** Home entry only: called when a stream gets more shares. */
     Runnable whenWidened = () -> {};
 
     private long turns;
 
     final List<Completion<Integer>> waiting = new ArrayList<>();
 
-    /** A destination at its home. */
+    /** Creates the home entry. */
     DestinationState(DestinationName name, int partition, boolean create) {
         this.name = name;
         this.storedName = name;
@@ -57,7 +57,7 @@ final class DestinationState {
         this.home = this;
     }
 
-    /** A share other than the home's own. */
+    /** Creates the entry of another share. */
     DestinationState(DestinationState home, int share, ShareLayout layout) {
         this.name = home.name;
         this.storedName = layout.nameOf(name, share);
@@ -86,7 +86,7 @@ final class DestinationState {
         return "true".equals(home.settings.get(DestinationSetting.STREAM.key()));
     }
 
-    /** The home has reported its settings. */
+    /** Stores the settings that the home has reported. */
     void onSettings(Map<String, String> reported) {
         boolean changed = isStream() && isHome() && !settings.equals(reported);
         settings = reported;
@@ -104,7 +104,7 @@ final class DestinationState {
         return !home.settings.isEmpty() || isWildcard();
     }
 
-    /** Sessions that send to it take turns, so that its partitions have as many of them. */
+    /** Round-robin counter that balances sending sessions across the shares. */
     long nextTurn() {
         return turns++;
     }
@@ -113,33 +113,33 @@ final class DestinationState {
         return home == other;
     }
 
-    /** Somebody wants to know what it is like now. */
+    /** Makes the next use resolve it again. */
     void lookAgain() {
         state = state == State.OPEN ? State.CLOSED : state;
     }
 
-    /** What a partition has to know to create its share. */
+    /** The settings that a partition needs to create its share. */
     Map<String, String> settingsForShare() {
         return isHome() ? Map.of() : home.settings;
     }
 
-    /** A share is not the one any more if its queue was deleted and made again. */
+    /** A share is stale once its queue has been re-created. */
     boolean isOpen() {
         return state == State.OPEN && (isHome() || idOfHome == home.id);
     }
 
-    /** Its partition does not know it any more: it, and the queue that it is a share of, are looked for again when needed. */
+    /** Handles DESTINATION_UNKNOWN: this entry and its home are resolved again at their next use. */
     void onGone() {
         state = State.CLOSED;
         home.lookAgain();
     }
 
-    /** Its partition has a new log, in which the same IDs and sequences name other things. */
+    /** Marks that its partition has a new log, which reuses IDs and sequences. */
     void onLogReplaced() {
         logReplaced = true;
     }
 
-    /** Whether it was deleted or lost since it was opened last, and made again. */
+    /** Whether it was re-created since it was last opened. */
     boolean isReplacedBy(int newId) {
         return id != 0 && (id != newId || logReplaced);
     }

@@ -4,20 +4,20 @@ import io.corduroy.protocol.ClientInstanceId;
 import java.util.List;
 
 /**
- * What an engine has to know from the beginning.
+ * An engine's settings.
  *
- * @param instance identity of this connection, chosen at random
- * @param addresses where to find a broker, tried in this order; at least one
+ * @param instance random identity of this connection
+ * @param addresses broker addresses, tried in this order; at least one
  * @param clientId JMS client identifier, empty if none
  * @param user empty for anonymous
  * @param password empty if none
- * @param heartbeatMs we promise to send something at least this often; 0: no promise
- * @param resumable false for a broker in our own process
+ * @param heartbeatMs longest interval between frames from this client; 0: no heartbeats
+ * @param resumable false for an in-VM broker
  * @param product name and version, for the broker's log
  * @param connectRounds how often all addresses are tried before the first connection fails, 1 or more
- * @param reconnectTimeoutMs how long a lost connection is sought again before everything fails; 0: not at all, −1: for ever
- * @param firstBackoffMs pause after the first round of addresses without success; grows with each round, 1 or more
- * @param maxBackoffMs longest pause
+ * @param reconnectTimeoutMs how long to reconnect before the connection fails; 0: not at all, −1: unlimited
+ * @param firstBackoffMs delay after the first failed round of addresses, 1 or more; grows with each round
+ * @param maxBackoffMs longest delay
  */
 public record EngineConfig(
         ClientInstanceId instance,
@@ -33,7 +33,7 @@ public record EngineConfig(
         int firstBackoffMs,
         int maxBackoffMs) {
 
-    /** Checks the ranges, copies the list. */
+    /** Checks the ranges and makes the list immutable. */
     public EngineConfig {
         addresses = List.copyOf(addresses);
         if (addresses.isEmpty() || connectRounds < 1 || firstBackoffMs < 1 || maxBackoffMs < firstBackoffMs) {
@@ -42,7 +42,7 @@ public record EngineConfig(
         }
     }
 
-    /** Does not tell the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "client " + instance + " of " + addresses + " as \"" + clientId + "\"";

@@ -7,16 +7,13 @@ import io.corduroy.protocol.frame.ServerFrame;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * The engine's effects. Called within calls into the engine; an implementation must not call back into it before it has
- * returned.
- */
+/** The engine's effects. The engine calls these methods synchronously; they must not call back into it. */
 public interface EngineOutbox {
 
     /**
-     * Asks for a link beside those that are open; {@link ClientEngine#onLinkOpened} or {@link ClientEngine#onLinkClosed} answers.
+     * Opens another link; {@link ClientEngine#onLinkOpened} or {@link ClientEngine#onLinkClosed} reports the result.
      *
-     * @param link number of the link, rising
+     * @param link number of the link, increasing
      * @param address one of {@link EngineConfig#addresses()}, or the {@code host:port} of another node of the cluster
      */
     void connect(int link, String address);
@@ -24,17 +21,17 @@ public interface EngineOutbox {
     /** Sends a frame on a link that is open. */
     void send(int link, ClientFrame frame);
 
-    /** The broker has said Welcome: the link may carry large frames from now on, within the limits that it names. */
+    /** Reports a completed handshake: the link may now carry large frames, up to the limits in the Welcome. */
     void onWelcome(int link, ServerFrame.Welcome welcome);
 
-    /** Closes a link; {@link ClientEngine#onLinkClosed} is not expected any more. */
+    /** Closes a link; no call of {@link ClientEngine#onLinkClosed} is expected. */
     void close(int link, String reason);
 
     /** Sends a last frame and closes when it has been written. */
     void closeAfter(int link, ClientFrame lastFrame);
 
     /**
-     * Calls {@link ClientEngine#onTimer} at that time or a little later. The last call counts.
+     * Calls {@link ClientEngine#onTimer} at that time or a little later. Replaces the previous time.
      *
      * @param timeMs {@link Long#MAX_VALUE}: not at all
      */
@@ -43,7 +40,7 @@ public interface EngineOutbox {
     /**
      * Hands a message to the consumer's session.
      *
-     * @return false if the session is closing this consumer and takes nothing more: the message goes back unseen
+     * @return false if the session is closing this consumer; the engine then releases the message unseen
      */
     boolean deliver(Delivery delivery);
 
@@ -53,30 +50,30 @@ public interface EngineOutbox {
     }
 
     /**
-     * The broker has given away what waits unseen for this consumer: it must not be shown to the application any more.
+     * Drops buffered messages that the broker has revoked; the application must not see them.
      *
-     * @param which what is given away: all, unless the consumer has messages of several partitions
-     * @return what was dropped
+     * @param which selects the messages: all, unless the consumer has several shares
+     * @return the dropped messages
      */
     List<LaneRange> revoke(int consumerId, Predicate<Delivery> which);
 
     /**
-     * Some of what waits unseen for this consumer must not be shown to the application any more, and does not come again.
+     * Drops buffered messages that the application must not see and that are not redelivered.
      *
-     * @return what was dropped
+     * @return the dropped messages
      */
     List<LaneRange> drop(int consumerId, Predicate<Delivery> which);
 
     /**
-     * Other consumers are idle: what waits unseen for this one goes back to the broker. When the application wants messages again,
-     * or takes some, {@link ClientEngine#wanted} or {@link ClientEngine#taken} must be called.
+     * Removes buffered messages so that idle consumers can have them. The implementation must call
+     * {@link ClientEngine#wanted} or {@link ClientEngine#taken} when the application next waits for or takes a message.
      *
-     * @param which what is wanted back: all, unless the consumer has messages of several partitions
-     * @return what goes back
+     * @param which selects the messages: all, unless the consumer has several shares
+     * @return the removed messages
      */
     List<LaneRange> recall(int consumerId, Predicate<Delivery> which);
 
-    /** A browser has been given everything. */
+    /** A browser has received all messages. */
     void onBrowsed(int consumerId);
 
     /** The broker has closed a consumer. */
@@ -85,15 +82,15 @@ public interface EngineOutbox {
     /** A destination was deleted: routes to it are no longer valid. */
     default void onDestinationDeleted(DestinationName name) {}
 
-    /** A producer has got its number on a partition, or another one after the broker had forgotten it. */
+    /** A producer has got its number on a partition, or a new one after the broker expired this client. */
     void onProducerOpened(int sessionId, int partition, ProducerIdentity identity);
 
-    /** No link is left, and a first one is being sought again. */
+    /** All links are lost and the engine is reconnecting. */
     void onInterrupted(String why);
 
-    /** There is a link again, and everything open has been resumed or is being resumed. */
+    /** The engine has reconnected; open resources are resumed or being resumed. */
     void onReconnected();
 
-    /** The connection is lost for good; everything outstanding fails. */
+    /** The connection has failed permanently; all pending requests fail. */
     void onConnectionFailed(Failure failure);
 }

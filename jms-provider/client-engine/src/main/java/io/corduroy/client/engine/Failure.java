@@ -6,29 +6,29 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Why a request came to nothing.
+ * Why a request failed.
  *
- * @param kind who says so
- * @param code the broker's reason; {@link ErrorCode#INTERNAL} where the broker did not speak
- * @param text for people: what happened and what to do
- * @param cause the rejection that led to this one, such as that of a send to a rollback; otherwise the code itself
+ * @param kind the category
+ * @param code the broker's reason; {@link ErrorCode#INTERNAL} if the broker gave none
+ * @param text the error message: what happened and what to do
+ * @param cause the underlying rejection, such as that of a send which caused a rollback; otherwise the code itself
  */
 public record Failure(Kind kind, ErrorCode code, String text, ErrorCode cause) {
     private static final Pattern DESTINATION_ID = Pattern.compile("destination -?\\d+");
-    /** A failure that no other has led to. */
+    /** A failure without an underlying cause. */
     public Failure(Kind kind, ErrorCode code, String text) {
         this(kind, code, text, code);
     }
 
-    /** Who says that it failed. */
+    /** The category of a failure. */
     public enum Kind {
-        /** The broker refused, or the engine in its name; nothing has changed. */
+        /** The broker or the engine rejected the request; nothing has changed. */
         REFUSED,
-        /** The broker could not be reached for too long; whether it did what was under way is not known. */
+        /** The broker was unreachable for too long; the outcome of requests in flight is unknown. */
         CONNECTION_LOST,
-        /** The broker has forgotten us meanwhile: whether it did this before cannot be found out. */
+        /** The request may have taken effect, for example before the broker expired this client. */
         OUTCOME_UNKNOWN,
-        /** This side closed the connection, or the session. */
+        /** The client closed the connection or the session. */
         CLOSED
     }
 
@@ -52,7 +52,7 @@ public record Failure(Kind kind, ErrorCode code, String text, ErrorCode cause) {
         return new Failure(Kind.CONNECTION_LOST, ErrorCode.INTERNAL, text);
     }
 
-    /** Of what comes after the end of the connection. */
+    /** The failure of a request on a closed connection. */
     public static Failure closed() {
         return new Failure(Kind.CLOSED, ErrorCode.INTERNAL, "the connection is closed");
     }

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Leads each frame of the broker to whom it concerns. */
+/** Dispatches each server frame to the component that handles it. */
 final class FrameReader implements ServerFrame.Handler {
 
     private final ConnectionLife life;
@@ -141,11 +141,11 @@ final class FrameReader implements ServerFrame.Handler {
     public void onDeliver(ServerFrame.Deliver frame) {
         Optional<ConsumerState> found = registry.consumer(frame.consumerId(), frame.partition());
         if (found.isEmpty()) {
-            return; // a consumer that the broker has closed, or whose session is gone: the broker takes it back
+            return; // the consumer or its session is closed: the broker releases the message
         }
         ConsumerState consumer = found.get();
         if (consumer.isBrowser() && consumer.held.contains(frame.lane(), frame.sequence())) {
-            consumer.onShownBefore(); // opened again, a browser sees from the beginning what it has shown
+            consumer.onShownBefore(); // a reopened browser starts from the beginning
             credits.grant(consumer, false);
             return;
         }

@@ -29,23 +29,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The links to the nodes of a cluster, and who leads which partition.
+ * The links to a cluster's nodes, and the leader of each log partition.
  *
- * <p>The first one is the {@link Uplink}'s: over it the client learns who leads what, and talks to the partitions that its node leads. To each other node that leads a partition in use one more
- * is opened when it is needed, and every node tells when somebody else leads. A partition is <em>lost</em> when its link is, when its leader sends us away, or when another node is said to lead since:
- * the rest of the engine is told so by {@link #takeLost}, attaches again, and that waits here until the leader is known and linked. Other partitions do not notice. Only when no link is left the
- * uplink is sought anew, and everything with it.
+ * <p>The {@link Uplink} owns the first link, which supplies the metadata image and serves the partitions that its node
+ * leads. Links to other leaders are opened on demand, and every node reports leader changes. A partition is
+ * <em>lost</em> when its link closes, its leader rejects the client, or an image names a newer leader. The engine gets
+ * lost partitions from {@link #takeLost} and attaches again; the Attach waits here until the leader is known and
+ * connected. Other partitions are unaffected. The uplink reconnects only when no link is left.
  */
 final class Links {
     private static final Logger LOG = LoggerFactory.getLogger(Links.class);
 
-    /** How often a node is tried again that does not answer while it is said to lead. */
+    /** Interval between attempts to connect to an unreachable leader. */
     private static final int RETRY_MS = Way.RETRY_MS;
-    /** Who is linked may be the last to know who leads: another node is asked as well, every so often. */
+    /** Interval for asking another node for the leaders, because the connected nodes may have stale metadata. */
     private static final int ASK_ANOTHER_MS = 2_000;
-    /** How long the first link may wait to hear that nobody else has our client identifier. */
+    /** How long the first link waits for the check that the client identifier is free. */
     private static final int LET_IN_MS = 3_000;
-    /** How long a partition may at least take to get its first leader. */
+    /** Minimum time to wait for a partition's first leader. */
     private static final int ELECTION_MS = 10_000;
 
     private static final int UNKNOWN_NODE = -1;
@@ -62,7 +63,7 @@ final class Links {
     private final List<Integer> lost = new ArrayList<>();
     /** Nodes that a link was opened to since the last retry. */
     private final Set<Integer> tried = new HashSet<>();
-    /** Which node was found at an address. */
+    /** Node number by address. */
     private final Map<String, Integer> nodes = new HashMap<>();
 
     private MetadataImage image = new MetadataImage(-1, List.of());
@@ -75,11 +76,11 @@ final class Links {
     private long uplinkWakeAtMs = NEVER;
     private long ownWakeAtMs = NEVER;
 
-    /** A link and what it leads to. */
+    /** A link and its node. */
     private static final class NodeLink {
         final int number;
         final String address;
-        /** Until it is open: who should be there. */
+        /** The expected node, until the link is open. */
         int node;
 
         boolean open;
@@ -97,9 +98,9 @@ final class Links {
         this.outbox = outbox;
     }
 
-    // What the uplink wants
+    // Calls from the uplink
 
-    /** Connects to a node of which nothing is known but its address; other links are none of the engine's any more. */
+    /** Closes all links and connects to an address whose node is unknown. */
     void connect(int uplinkNumber, String address) {
         closeAll("reconnecting");
         uplink = uplinkNumber;
@@ -165,7 +166,7 @@ final class Links {
         forget();
     }
 
-    /** Says a last thing on every link. */
+    /** Sends a last frame on every link and closes it. */
     void closeAfter(int uplinkNumber, ClientFrame lastFrame) {
         for (NodeLink link : links.values()) {
             if (link.open) {
@@ -196,14 +197,14 @@ final class Links {
         outbox.wakeAt(Math.min(uplinkWakeAtMs, ownWakeAtMs));
     }
 
-    /** Everything that was open at a partition is open again. */
+    /** Marks a partition as fully resumed. */
     void onServed(int partition) {
         way(partition).onServed();
     }
 
-    // What the network tells
+    // Network events
 
-    /** A link is open; returns whether it is the uplink, which greets by itself. */
+    /** Handles an opened link; returns whether it is the first, on which the uplink sends the Hello. */
     boolean onOpened(int number) {
         NodeLink link = links.get(number);
         if (link != null && link != first && hello != null) {
@@ -212,22 +213,22 @@ final class Links {
         return link != null && link == first;
     }
 
-    /** Whether a frame is one of those that most are, and for the rest of the engine. */
+    /** Whether a frame does not affect links and can go straight to the frame reader. */
     boolean isOrdinary(int number, ServerFrame frame) {
         Way way = ways.get(frame.partition());
         return way != null && way.isOrdinary(number, frame);
     }
 
     /**
-     * A frame has come that may concern links. {@link #takeLost} tells what is lost by it.
+     * Handles a frame that may affect links. {@link #takeLost} returns the partitions lost by it.
      *
-     * @return what of it is for the rest of the engine
+     * @return the frames for the frame reader
      */
     List<ServerFrame> onFrame(int number, ServerFrame frame, long nowMs) {
         latestMs = nowMs;
         NodeLink link = links.get(number);
         if (link == null) {
-            return List.of(); // of a link that was given up
+            return List.of(); // the link was closed
         }
         if (frame instanceof Welcome welcome) {
             return onWelcome(link, welcome);
@@ -267,7 +268,7 @@ final class Links {
         return onImage(welcome.image());
     }
 
-    /** A node lets each client have one link: an older one has ended by this, though that may not be known here yet. */
+    /** A node allows one link per client, so it has closed any older one, even if that is not visible here yet. */
     private void replaceOlder(NodeLink link) {
         for (NodeLink older : List.copyOf(links.values())) {
             if (older != link && older.node == link.node && heldWelcome == null) {
@@ -293,7 +294,7 @@ final class Links {
         return passed;
     }
 
-    /** Somebody does not want us at all, or not now: then others may, and the uplink is told only if there are none. */
+    /** Passes a rejection to the uplink if it is permanent or no other link is left; otherwise closes the link. */
     private List<ServerFrame> onRefused(NodeLink link, Refused refusal) {
         boolean isBusy = refusal.code() == ErrorCode.RESOURCE_EXHAUSTED && link != first && heldWelcome == null;
         if (!(refusal.code().passes() || isBusy) || (link == first && findHeir().isEmpty())) {
@@ -310,7 +311,8 @@ final class Links {
     }
 
     /**
-     * A client identifier belongs to one connection (Jakarta Messaging 3.1, 6.1.2): whoever leads the partition that its name falls on knows about it. So nobody is let in before that node has agreed.
+     * Holds the Welcome back until the client identifier is checked. It must be unique (Jakarta Messaging 3.1, 6.1.2),
+     * which the leader of the partition that it hashes to enforces.
      */
     private List<ServerFrame> release() {
         Welcome welcome = heldWelcome;
@@ -341,12 +343,12 @@ final class Links {
         return link != null && link.open;
     }
 
-    // What is lost
+    // Link loss
 
     /**
-     * A link is lost or could not be opened. {@link #takeLost} tells what is lost by it.
+     * Handles a link that is lost or could not be opened. {@link #takeLost} returns the partitions lost by it.
      *
-     * @return whether no other one is left: everything has to be sought anew
+     * @return whether no link is left, so that the uplink must reconnect
      */
     boolean onClosed(int number, String why, long nowMs) {
         latestMs = nowMs;
@@ -363,7 +365,7 @@ final class Links {
                 return true;
             }
             first = heir.get();
-            lost.add(0); // what the node itself was asked
+            lost.add(0); // requests to the cluster
         }
         for (Way way : ways.values()) {
             if (way.isOver(link.number)) {
@@ -374,7 +376,7 @@ final class Links {
         return false;
     }
 
-    /** Another link that can be the first one. */
+    /** Another open link that can replace the first. */
     private Optional<NodeLink> findHeir() {
         return heldWelcome != null
                 ? Optional.empty()
@@ -394,14 +396,14 @@ final class Links {
         awaitNext();
     }
 
-    /** A partition has answered a request that it cannot serve us now. */
+    /** Handles a retriable rejection by a partition. */
     void onNotNow(int partition, String why, long nowMs) {
         latestMs = nowMs;
         refuse(way(partition), why);
     }
 
     /**
-     * Partitions that cannot be spoken to any more until they are attached again, and 0 for what was asked of the cluster.
+     * Takes the partitions that must be attached again; 0 stands for requests to the cluster.
      *
      * @return those that were lost since the last call
      */
@@ -424,9 +426,9 @@ final class Links {
     }
 
     /**
-     * Time has passed.
+     * Runs due retries and timeouts.
      *
-     * @return why everything has to be sought anew; empty if it has not
+     * @return why the uplink must reconnect; empty if it need not
      */
     Optional<String> onTimer(long nowMs) {
         latestMs = nowMs;
@@ -474,10 +476,10 @@ final class Links {
     }
 
     /**
-     * Whether some partition cannot be reached for too long.
+     * Checks whether a partition has been unreachable for too long.
      *
-     * @param limitMs how long a lost one may be sought
-     * @return which one and why, for people
+     * @param limitMs the reconnect timeout
+     * @return the error message, if one has
      */
     Optional<String> overdue(long nowMs, long limitMs) {
         return ways.values().stream()
@@ -486,9 +488,9 @@ final class Links {
                 .map(Way::plight);
     }
 
-    // Who leads
+    // Leaders
 
-    /** Asks the leaders of partitions that are sought, and connects to those that are not linked. */
+    /** Sends pending Attach requests to the leaders, and connects to those that have no link. */
     private void settle() {
         for (Way way : ways.values()) {
             PartitionInfo info = info(way.partition);
@@ -511,7 +513,7 @@ final class Links {
                 : image.partitions().get(partition - 1);
     }
 
-    /** The link to a partition's leader, opened if it has to be; null if none is known, or it was tried a moment ago. */
+    /** The link to a partition's leader, opened if necessary; null if the leader is unknown or was just tried. */
     private @Nullable NodeLink linkTo(PartitionInfo info) {
         NodeLink known = linkedLeader(info);
         return known != null || info.leaderNode() < 0 || !tried.add(info.leaderNode())
@@ -529,6 +531,6 @@ final class Links {
                 return link;
             }
         }
-        return info.leaderAddress().isEmpty() ? first : null; // nobody says where it is: perhaps there is only one
+        return info.leaderAddress().isEmpty() ? first : null; // no advertised address: probably a single node
     }
 }

@@ -3,9 +3,9 @@ package io.corduroy.client.engine;
 import io.corduroy.protocol.ErrorCode;
 
 /**
- * Makes the name of a durable or shared subscription free on the partitions where its topic does not lie: a consumer of another
- * topic ends the durable one that had its name before, and neither may have it while one is in use (Jakarta Messaging 3.1,
- * 8.3.2 to 8.3.4).
+ * Frees a durable or shared subscription's name on the partitions that do not hold its topic. Subscribing to another
+ * topic deletes the durable subscription of that name, and fails while it is in use (Jakarta Messaging 3.1, 8.3.2 to
+ * 8.3.4).
  */
 final class NameClaim implements Completion<Nothing> {
 

@@ -1,6 +1,6 @@
 package io.corduroy.client.engine;
 
-/** The value of a request that yields nothing but the fact that it is done. */
+/** The result of a request that returns no value. */
 public enum Nothing {
     /** The only value. */
     NOTHING

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A consumer that reads a stream by offset. Its position is on this side only, so it needs no acknowledgments and continues
- * exactly where it was after any reconnection or failover.
+ * A consumer that reads a stream by offset. Its position is kept only in the client, so it needs no acknowledgments and
+ * continues exactly where it was after any reconnection or failover.
  */
 final class OffsetReader {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetReader.class);
@@ -92,7 +92,7 @@ final class OffsetReader {
         endDrains();
     }
 
-    /** Delivers what there is room for, and reads on. */
+    /** Delivers as much as the window allows, and issues further reads. */
     void pump() {
         if (closed || !registry.isFlowing()) {
             endDrains();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** Opens at its partition what is needed there for the first time: the attachment, destinations, producers. */
+/** Opens attachments, destinations and producers at their partition on first use. */
 final class Openings {
 
     private final String temporaryPrefix;
@@ -30,7 +30,7 @@ final class Openings {
 
     // Partitions
 
-    /** Sends a request that yields nothing but its success. */
+    /** Sends a request that returns no value. */
     void submit(
             int partition,
             Repetition repetition,
@@ -40,13 +40,13 @@ final class Openings {
                 partition, repetition, frame, answer -> completion.onDone(Nothing.NOTHING), completion::onFailed));
     }
 
-    /** Sends a request as soon as its partition is attached, and sees to it that it will be. */
+    /** Attaches the request's partition if necessary, then sends the request. */
     void submit(Request request) {
         attached(request.partition());
         wire.submit(request);
     }
 
-    /** Whether requests can be sent to a partition now; if not, its attachment is under way and will open what is OPENING. */
+    /** Whether requests can be sent to a partition now. If not, attaches it, which opens all that is OPENING. */
     boolean attached(int partition) {
         Attachment attachment = wire.attachment(partition);
         if (attachment.state() == Attachment.State.DETACHED && uplink.isReady()) {
@@ -60,12 +60,12 @@ final class Openings {
     void openDestination(DestinationName name, boolean create, Completion<Integer> completion) {
         DestinationState destination = destination(name, create);
         if (name.kind().isTemporary() && !destination.create && destination.isOpen()) {
-            destination.state = DestinationState.State.CLOSED; // it may have gone with its connection: looked for anew
+            destination.state = DestinationState.State.CLOSED; // it may have ended with its connection
         }
         whenOpen(destination, completion);
     }
 
-    /** Tells its partition when a destination, or a share of one, is open there. */
+    /** Opens a destination or share if necessary, and completes with its partition. */
     void whenOpen(DestinationState destination, Completion<Integer> completion) {
         if (destination.isOpen()) {
             completion.onDone(destination.partition);
@@ -75,7 +75,7 @@ final class Openings {
         }
     }
 
-    /** What is known of a destination; not opened by this. */
+    /** Returns a destination's home entry, without opening it. */
     DestinationState destination(DestinationName name, boolean create) {
         DestinationState known = registry.findHome(name);
         if (known == null) {
@@ -93,14 +93,14 @@ final class Openings {
         wideningListeners.add(listener);
     }
 
-    /** The layout of a destination that is open at its home, or was. */
+    /** The layout of a destination whose home has been opened. */
     ShareLayout layoutOf(DestinationState home) {
         return home.isWildcard()
                 ? TopicPattern.layout(home.partition, registry.partitions())
                 : home.layout(registry.image().hashModulus());
     }
 
-    /** One share of a destination; not opened by this. */
+    /** Returns a share's entry, without opening it. */
     DestinationState share(DestinationState home, int share) {
         ShareLayout layout = layoutOf(home);
         if (share == 0 && layout.partitionOf(0) == home.partition) {
@@ -163,7 +163,7 @@ final class Openings {
         }
     }
 
-    /** A destination was found deleted: sends that were queued while it still seemed open must not wait for ever. */
+    /** Reopens the destinations of queued sends after a deletion, so that the sends do not wait forever. */
     void openForWaitingSends() {
         for (SessionState session : registry.sessions()) {
             for (ProducerState producer : List.copyOf(session.producers.values())) {

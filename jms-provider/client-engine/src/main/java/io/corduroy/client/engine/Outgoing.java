@@ -2,41 +2,41 @@ package io.corduroy.client.engine;
 
 import io.corduroy.protocol.frame.ClientFrame.Command;
 
-/** What a producer sends in order and repeats until it is confirmed: a message, or a piece of one. */
+/** A message or chunk that a producer sends in order and resends until it is confirmed. */
 sealed interface Outgoing permits PendingSend, PendingPiece {
 
     /** The sequence of the message that it is, or is a part of. */
     long sequence();
 
-    /** Whether it can be sent as far as its destination is concerned. */
+    /** Whether its destination is open. */
     boolean isReady();
 
-    /** The size of the message or piece. */
+    /** The size of the message or chunk. */
     int bytes();
 
     boolean isDone();
 
-    /** Whether it needs neither be sent nor confirmed any more, because its transaction is over. */
+    /** Whether its transaction has ended, so that it need not be sent or confirmed. */
     boolean isMoot();
 
     void onConfirmed();
 
-    /** Whether the broker keeps it in memory only, so that it is lost with the partition's epoch. */
+    /** Whether it is transient, and so lost with the partition's epoch. */
     boolean isFleeting();
 
-    /** It is lost with the epoch that it was sent, or partly sent, in: it is done, and no commit counts it. */
+    /** Completes it as lost with the epoch in which it was fully or partly sent. No commit counts it. */
     void onLost();
 
-    /** The epoch that it was sent in is over, and it is sent again. */
+    /** Marks it to be resent in a new epoch. */
     void onEpochOver();
 
     void onFailed(Failure failure);
 
-    /** Tells whoever waits how it ended. */
+    /** Reports the outcome to its completion. */
     void complete(ProducerIdentity identity);
 
     Command frame(long producer);
 
-    /** What it is, for messages. */
+    /** A description for error messages. */
     String describe();
 }

@@ -5,13 +5,13 @@ import io.corduroy.protocol.LaneRangeSet;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one session acknowledges of one consumer's deliveries in a turn: one frame. */
+/** One session's acknowledgments for one consumer in a turn, sent as one frame. */
 final class PendingAcknowledgment {
 
     final LaneRangeSet ranges = new LaneRangeSet();
     final List<Completion<Nothing>> completions = new ArrayList<>();
     boolean transacted;
-    /** Whether others may have got some of what is not in the ranges any more. */
+    /** Whether other consumers may have received messages that were removed from the ranges. */
     boolean isDoubtful;
 
     void add(boolean inTransaction, List<LaneRange> more, Completion<Nothing> completion) {
@@ -22,7 +22,7 @@ final class PendingAcknowledgment {
         }
     }
 
-    /** Whether nobody waits for it. */
+    /** Whether no caller waits for the confirmation. */
     boolean isPatient() {
         return completions.isEmpty();
     }

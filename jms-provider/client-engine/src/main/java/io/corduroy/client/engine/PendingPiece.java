@@ -4,7 +4,7 @@ import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** A part of a large body that is not confirmed. */
+/** An unconfirmed chunk of a large message. */
 final class PendingPiece implements Outgoing {
 
     private final int partition;
@@ -73,7 +73,7 @@ final class PendingPiece implements Outgoing {
 
     @Override
     public void onEpochOver() {
-        // what an epoch has of the pieces of a persistent message is in the log
+        // the chunks of a persistent message are in the log
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.corduroy.client.engine;
 
 /**
- * A session as a partition knows it as a producer.
+ * A session's identity as a producer on a partition.
  *
  * @param logId identity of the partition's log
  * @param number the producer's number there

@@ -13,9 +13,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session as a producer on one partition: its sends in order, those that wait to be sent and those that wait to be confirmed.
+ * A session's producer on one partition: its queued and unconfirmed sends.
  *
- * <p>Completions are told in the order of the sends, whatever the order of the confirmations.
+ * <p>Completions run in send order, whatever the order of the confirmations.
  */
 final class ProducerState {
 
@@ -35,11 +35,13 @@ final class ProducerState {
     private boolean everOpen;
     private final ArrayDeque<Outgoing> waiting = new ArrayDeque<>();
     private final ArrayDeque<Outgoing> unconfirmed = new ArrayDeque<>();
-    /** The NON_PERSISTENT message of which a piece was sent last, and one whose pieces are lost; 0 for none. */
+    /**
+     * Sequences of the NON_PERSISTENT message whose chunk was sent last, and of one whose chunks are lost; 0 for none.
+     */
     private long fleetingPieces;
 
     private long lostPieces;
-    /** The first of those that wait, while the broker has no room for it. */
+    /** The first queued send, while the broker has no room for it. */
     private @Nullable Outgoing blocked;
 
     /** How many sends may be unconfirmed. It is 1 after a block and grows with each response, so that few are sent in vain. */
@@ -75,9 +77,9 @@ final class ProducerState {
     }
 
     /**
-     * The partition has told our number.
+     * Stores the identity that the partition has assigned.
      *
-     * @return whether it is another one than before
+     * @return whether it has changed
      */
     boolean onOpened(ProducerIdentity told) {
         boolean changed = !told.equals(identity);
@@ -91,8 +93,8 @@ final class ProducerState {
     }
 
     /**
-     * Under a new number a repetition cannot be told from a new message, and a provider must never produce a message twice
-     * (Jakarta Messaging 3.1, 6.2.13): what may have arrived under the old one fails.
+     * Fails the sends that may have arrived under the old producer number. The broker cannot deduplicate them under the
+     * new one, and a provider must never produce duplicates (Jakarta Messaging 3.1, 6.2.13).
      */
     private void giveUpUncertain() {
         for (Outgoing send : unconfirmed) {
@@ -105,9 +107,9 @@ final class ProducerState {
     }
 
     /**
-     * What the partition had in memory only is lost with its epoch. It may have reached its consumers before, so it is not
-     * sent again: a NON_PERSISTENT message may be lost and never comes twice (Jakarta Messaging 3.1, 3.4.10). A message in
-     * pieces is lost with those of them that were sent. A persistent one is sent again, and the partition is told that it is.
+     * Completes unconfirmed transient sends as lost. They may have reached consumers, and a NON_PERSISTENT message is
+     * delivered at most once (Jakarta Messaging 3.1, 3.4.10). A large message is lost if any chunk was sent. Persistent
+     * messages are resent and flagged as repeated.
      */
     void onEpochChanged() {
         lostPieces = fleetingPieces;
@@ -126,7 +128,7 @@ final class ProducerState {
     }
 
     /**
-     * Sends what may be sent now, in order; drops what belongs to an ended transaction.
+     * Sends the queued messages that are ready, in order, and drops those of ended transactions.
      *
      * @param live whether the partition is attached
      */
@@ -154,13 +156,10 @@ final class ProducerState {
         }
     }
 
-    /** What comes behind sends. */
+    /** A request that waits for the queued sends. */
     private record Behind(Runnable action, Consumer<Failure> failed) {}
 
-    /**
-     * Makes a request when everything given so far has been sent, at once if it has. Makes it again if the broker answers that
-     * it has skipped some of that.
-     */
+    /** Makes a request once all queued sends have been sent. Repeats it if the broker responds with SEND_BLOCKED. */
     void afterSends(Consumer<Completion<Nothing>> request, Completion<Nothing> completion) {
         Runnable action = () -> request.accept(Completion.of(completion::onDone, failure -> {
             if (failure.code() == ErrorCode.SEND_BLOCKED) {
@@ -176,7 +175,7 @@ final class ProducerState {
         }
     }
 
-    /** The broker has skipped a message and everything after it: these wait to be sent again. */
+    /** Queues a blocked message and all later ones again, because the broker has skipped them. */
     void onBlocked(long sequence) {
         allowance = 1;
         fleetingPieces = 0;
@@ -219,7 +218,7 @@ final class ProducerState {
         return taken;
     }
 
-    /** Sends again what was not confirmed on the former link. */
+    /** Resends the sends that were unconfirmed on the previous link. */
     void repeat(Uplink uplink) {
         blocked = null;
         allowance = Integer.MAX_VALUE;
@@ -257,7 +256,7 @@ final class ProducerState {
         completeInOrder();
     }
 
-    /** Fails the send, or the pieces that were to become it. */
+    /** Fails the rejected send or its chunks. */
     void onRejected(SendRejected frame, Failure failure) {
         for (Outgoing send : unconfirmed) {
             if (send.sequence() > frame.sequence()) {
@@ -266,7 +265,7 @@ final class ProducerState {
             if (send.sequence() == frame.sequence()) {
                 if (frame.code() == ErrorCode.DESTINATION_UNKNOWN && send instanceof PendingSend message) {
                     send.onFailed(failure.naming(message.destination.name));
-                    message.destination.onGone(); // to be looked for again by the next one
+                    message.destination.onGone(); // the next send resolves it again
                 } else {
                     send.onFailed(failure);
                 }
@@ -275,7 +274,7 @@ final class ProducerState {
         completeInOrder();
     }
 
-    /** Fails what waits for a destination that cannot be opened. */
+    /** Fails the queued sends to a destination that cannot be opened. */
     void onDestinationFailed(DestinationState destination, Failure failure) {
         for (Outgoing send : waiting) {
             if (send instanceof PendingSend message && message.destination == destination) {
@@ -300,7 +299,7 @@ final class ProducerState {
         told.forEach(completion -> completion.onFailed(failure));
     }
 
-    /** Destinations that are needed to go on. */
+    /** Destinations of the queued and unconfirmed sends. */
     List<DestinationState> destinationsInUse() {
         List<DestinationState> used = new ArrayList<>();
         unconfirmed.forEach(send -> addDestination(send, used));

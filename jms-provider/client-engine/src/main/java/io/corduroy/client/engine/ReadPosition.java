@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadPosition {
     private static final int FIRST_READ_BYTES = 16 << 10;
 
-    /** One response is consumed while the next is on its way. */
+    /** One response is consumed while the next is in flight. */
     private static final int MAX_RESPONSES = 2;
 
     final int share;
@@ -33,7 +33,7 @@ final class ReadPosition {
     /** The number of the read whose response counts; 0 if none is pending. */
     long pendingRead;
 
-    /** Whether a drain waits to hear that this partition has no more messages. */
+    /** Whether a drain waits for the end of this stream partition. */
     boolean probing;
 
     private final ArrayDeque<StreamCursor> responses = new ArrayDeque<>();

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How much may wait on this side for one consumer, from all partitions that it consumes from.
+ * One consumer's prefetch window, for all its shares together.
  *
- * <p>It begins small and grows to the prefetch, as long as the average message leaves room for it in the prefetch bytes, while
- * the application empties it faster than it is filled. What room there is is granted to the shares of the consumer in equal parts,
- * at least one to each: so a share that has nothing keeps only its part of it. After a recall, for others were idle, it rests until the
- * application wants messages again, and begins anew with a small window.
+ * <p>It starts small and grows while the application empties it faster than it fills, up to the prefetch count and, by
+ * average message size, the prefetch bytes. Free space is granted to the shares in equal parts, at least one each, so
+ * an empty share ties up only its part. After a recall the window grants nothing until the application wants messages
+ * again, and then restarts small.
  */
 final class ReceiveWindow {
     /** Whether shares were added after the application got the consumer. */
@@ -25,7 +25,7 @@ final class ReceiveWindow {
     private int size;
     private long buffered;
     private long averageBytes = 1;
-    /** All that was granted to a share has come since the window was last found too small. */
+    /** Whether a share has used all its credit since the window last grew. */
     private boolean usedUp;
 
     private long unconfirmedCount;
@@ -41,7 +41,7 @@ final class ReceiveWindow {
         this.size = Math.min(prefetch, FIRST_WINDOW);
     }
 
-    /** Whether so many shares are all: while a consumer is being opened some of it may be missing. */
+    /** Whether this is the total number of shares; some may be missing while the consumer opens. */
     boolean isOf(int count) {
         return shares == count;
     }
@@ -54,7 +54,7 @@ final class ReceiveWindow {
         shares = count;
     }
 
-    /** The consumer is over, though it may not be open everywhere yet. */
+    /** Marks the consumer as closed, even if some shares are still opening. */
     void end() {
         ended = true;
     }
@@ -63,16 +63,16 @@ final class ReceiveWindow {
         return ended;
     }
 
-    /** Whether it is for several partitions. */
+    /** Whether it serves several shares. */
     boolean isOfSeveral() {
         return shares > 1;
     }
 
     /**
-     * What to grant to a share now, 0 if it is not worth a frame yet.
+     * The credit to grant to a share now, 0 if it is not worth a frame yet.
      *
-     * @param granted what is still to come from it
-     * @param atOnce whether even one is worth a frame
+     * @param granted the share's outstanding credit
+     * @param atOnce whether to grant even a single credit
      */
     long dueTo(long granted, boolean atOnce) {
         if (resting || isThrottled()) {
@@ -88,9 +88,9 @@ final class ReceiveWindow {
     }
 
     /**
-     * A message has come.
+     * Counts a delivery.
      *
-     * @param last whether the share that it is from has nothing left of what was granted
+     * @param last whether it used the last credit of its share
      */
     void onDelivered(int sizeBytes, boolean last) {
         usedUp |= last;
@@ -105,7 +105,6 @@ final class ReceiveWindow {
         size = (int) Math.min(Math.min(prefetch, wanted), fitting);
     }
 
-    /** The application has taken messages. */
     void onTaken(long count) {
         buffered = Math.max(0, buffered - count);
         if (buffered == 0 && usedUp) {
@@ -114,10 +113,10 @@ final class ReceiveWindow {
         }
     }
 
-    /** What waited from one share goes back: all there is, if it is the only one. */
+    /** Accounts for the release of one share's buffered messages. */
     void onReturned(long count) {
         buffered = isOfSeveral() ? Math.max(0, buffered - count) : 0;
-        pulling |= prefetch == 0 && count > 0; // the receiver that asked for it still waits
+        pulling |= prefetch == 0 && count > 0; // the receiver is still waiting
     }
 
     void onRecalled() {
@@ -125,15 +124,15 @@ final class ReceiveWindow {
         resting = true;
     }
 
-    /** The application takes messages. */
+    /** Resumes granting credit after a recall. */
     void onWanted() {
         resting = false;
     }
 
-    /** The application will not see some of what waited for it. */
+    /** Accounts for messages dropped from the prefetch buffer. */
     void onDropped(long count) {
         buffered = Math.max(0, buffered - count);
-        pulling |= prefetch == 0 && count > 0; // whoever asked for it still waits
+        pulling |= prefetch == 0 && count > 0; // the receiver is still waiting
     }
 
     void onPull() {
@@ -148,13 +147,13 @@ final class ReceiveWindow {
         return pulling;
     }
 
-    /** The share that a pull asks first: each in its turn. */
+    /** The share that a pull asks first, round robin. */
     int nextToAsk() {
         asked = (asked + 1) % shares;
         return asked;
     }
 
-    /** Whether somebody waits for what arrives: without prefetch, only while pulled. */
+    /** Whether a delivery is wanted: without prefetch, only during a pull. */
     boolean wants() {
         return prefetch > 0 || pulling;
     }
@@ -167,7 +166,7 @@ final class ReceiveWindow {
         unconfirmedCount -= count;
     }
 
-    /** Whether credit will wait soon for acknowledgments to be confirmed. */
+    /** Whether unconfirmed acknowledgments are close to holding credit back. */
     boolean needsConfirmations() {
         return unconfirmedCount > (long) UNCONFIRMED_WINDOWS / 2 * Math.max(size, 1);
     }
@@ -186,7 +185,7 @@ final class ReceiveWindow {
         }
     }
 
-    /** The credit that was due after a confirmation has been sent. */
+    /** Runs the deferred actions, after the credit due for a confirmation has been sent. */
     void onCreditGranted() {
         if (!whenUnthrottled.isEmpty() && !isThrottled()) {
             List<Runnable> due = List.copyOf(whenUnthrottled);

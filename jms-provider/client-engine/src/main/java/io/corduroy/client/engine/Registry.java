@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a connection has open, in orders that do not depend on hashes. */
+/** A connection's open sessions, producers, consumers and destinations. Iteration order is deterministic. */
 final class Registry {
 
     /** Destinations remembered beyond those in use. */
@@ -31,7 +31,7 @@ final class Registry {
     private final NavigableMap<Integer, SessionState> sessions = new TreeMap<>();
     /** By number and share; see {@link #key}. */
     private final NavigableMap<Long, ConsumerState> consumers = new TreeMap<>();
-    /** Consumers that have given something back and not heard that it is the broker's. */
+    /** Consumers with unconfirmed releases. */
     private final Set<ConsumerState> releasing = new LinkedHashSet<>();
 
     private final Map<ProducerKey, ProducerState> producersByNumber = new LinkedHashMap<>();
@@ -41,7 +41,7 @@ final class Registry {
     /** Consumers that the broker ended while their sessions held messages that still exist; by {@link #key}. */
     private final NavigableMap<Long, ConsumerState> dispossessed = new TreeMap<>();
 
-    /** Consumers whose number in frames is not their own. */
+    /** Consumers whose number in frames differs from their ID. */
     private final Map<Integer, ConsumerState> byWireId = new LinkedHashMap<>();
 
     /** By partition; an image names none while a partition has no first leader. */
@@ -93,8 +93,8 @@ final class Registry {
     }
 
     /**
-     * A partition has begun a new epoch: what it kept in memory only is gone, be it sent, held or acknowledged. Nothing of it
-     * is repeated, since it may have reached its consumers, and no commit counts on it (Jakarta Messaging 3.1, 3.4.10).
+     * Drops the transient sends, deliveries and acknowledgments of a partition's previous epoch. They are not resent,
+     * since they may have reached consumers, and no commit counts them (Jakarta Messaging 3.1, 3.4.10).
      */
     void onEpochChanged(int partition) {
         for (SessionState session : sessions.values()) {
@@ -122,7 +122,7 @@ final class Registry {
         return found;
     }
 
-    /** Whether a session takes anything new. */
+    /** Whether a session accepts new requests. */
     boolean isOpen(int sessionId) {
         SessionState session = sessions.get(sessionId);
         return session != null && !session.isClosing();
@@ -181,12 +181,12 @@ final class Registry {
         consumers.put(key(consumer.id(), consumer.share()), consumer);
     }
 
-    /** A consumer on one partition of those that it consumes from. */
+    /** A consumer's state on one share. */
     Optional<ConsumerState> share(int consumerId, int share) {
         return Optional.ofNullable(consumers.get(key(consumerId, share)));
     }
 
-    /** Whom a partition means by a number. */
+    /** Resolves the consumer number in a partition's frame. */
     Optional<ConsumerState> consumer(int consumerId, int partition) {
         if (consumerId >= FIRST_WIRE_ID) {
             return Optional.ofNullable(byWireId.get(consumerId));
@@ -200,19 +200,19 @@ final class Registry {
                 .findFirst();
     }
 
-    /** A consumer on all partitions that it consumes from; none if it is not known any more. */
+    /** A consumer's state on all its shares; empty if it is unknown. */
     List<ConsumerState> shares(int consumerId) {
         return List.copyOf(
                 consumers.subMap(key(consumerId, 0), key(consumerId + 1, 0)).values());
     }
 
-    /** One of {@link #shares}, for what they have in common. */
+    /** Any of {@link #shares}, for the state they have in common. */
     Optional<ConsumerState> anyShare(int consumerId) {
         Map.Entry<Long, ConsumerState> next = consumers.ceilingEntry(key(consumerId, 0));
         return next == null || next.getValue().id() != consumerId ? Optional.empty() : Optional.of(next.getValue());
     }
 
-    /** Does something for each of {@link #shares}, which do not become more or fewer by that. */
+    /** Runs an action for each of {@link #shares}. The action must not add or remove shares. */
     void forEachShare(int consumerId, Consumer<ConsumerState> action) {
         ConsumerState first = consumers.get(key(consumerId, 0));
         if (first != null && !first.window.isOfSeveral()) {
@@ -263,14 +263,14 @@ final class Registry {
         releasing.remove(consumer);
     }
 
-    /** Forgets a consumer that is closed, once its session holds nothing of it any more. */
+    /** Removes a closed consumer once its session holds none of its messages. */
     void removeIfDone(ConsumerState consumer) {
         if (consumer.state == ConsumerState.State.CLOSED && (consumer.isSettled() || consumer.isBrowser())) {
             remove(consumer);
         }
     }
 
-    /** A consumer has given something back, or heard that it is the broker's. */
+    /** Updates the set of consumers with unconfirmed releases. */
     void onReleasing(ConsumerState consumer) {
         if (consumer.isReleasing()) {
             releasing.add(consumer);
@@ -279,7 +279,7 @@ final class Registry {
         }
     }
 
-    /** What a consumer is given was given back by nobody any more: otherwise two would claim it after a reconnection. */
+    /** Removes a delivered message from all unconfirmed releases, or two consumers would claim it after a reconnect. */
     void onDelivered(ConsumerState consumer, Delivery delivery) {
         if (!releasing.isEmpty()) {
             long sequence = ShareSequence.inLane(delivery.sequence());
@@ -329,7 +329,7 @@ final class Registry {
         }
     }
 
-    /** Who waits for a destination that was to be opened with its partition is told that this will not be. */
+    /** Fails all requests that wait for a destination to open. */
     void failWaitingForDestinations(Failure failure) {
         for (DestinationState destination : List.copyOf(destinations.values())) {
             if (!destination.waiting.isEmpty()) {
@@ -349,8 +349,8 @@ final class Registry {
     }
 
     /**
-     * Who uses it keeps the object; only the way to it by name is lost. Our own temporary destinations stay known, and queues
-     * that are spread, of which there are few.
+     * Evicts the oldest cache entry; its users keep the object. This connection's temporary destinations and
+     * partitioned destinations, which are few, are never evicted.
      */
     private void forgetOldest(Iterable<DestinationState> candidates) {
         for (DestinationState destination : candidates) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Gives deliveries back to the broker: rolled back, expired, recalled, or come too late. */
+/** Releases deliveries that were rolled back, expired, recalled or arrived too late. */
 final class Releases {
 
     enum Reason {
@@ -71,14 +71,14 @@ final class Releases {
         }
     }
 
-    /** The broker wants back what waits unseen from a partition. */
+    /** Releases the buffered messages that a partition has recalled. */
     void onRecall(ConsumerState consumer) {
         List<LaneRange> unseen = ShareSequence.inLanes(outbox.recall(consumer.id(), consumer::isFromHere));
         consumer.onRecalled(unseen.stream().mapToLong(LaneRange::count).sum());
-        submit(consumer, Reason.RECALLED, unseen, Completion.ignored()); // an empty one, too: it is waited for
+        submit(consumer, Reason.RECALLED, unseen, Completion.ignored()); // even if empty: the broker waits for it
     }
 
-    /** A delivery has crossed with the end of a consumer, or of a pull. */
+    /** Releases a delivery that arrived after its consumer closed or its pull ended. */
     void onCameLate(ConsumerState consumer, Delivery delivery) {
         consumer.onTaken(1);
         submit(consumer, Reason.UNWANTED, ShareSequence.inLanes(List.of(delivery.range())), Completion.ignored());

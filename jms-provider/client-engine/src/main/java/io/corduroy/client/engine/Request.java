@@ -9,26 +9,26 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
- * A command that is answered, with the way to build its frame anew for each link and what to do with the answer.
+ * A command that expects a response, with a function that builds its frame for each link, and its callbacks.
  *
- * <p>Commands that only matter while the broker knows us are <em>moot</em> after it has forgotten us: what they ask for has
- * happened by that, so that a refusal counts as done.
+ * <p>A command is <em>moot</em> if the broker's expiry of this client has had the same effect. Its rejection then
+ * counts as success.
  */
 final class Request {
 
-    /** What becomes of a request when the link breaks before it is answered. */
+    /** The retry policy if the link is lost before the response. */
     enum Repetition {
         /** Repeated on the next link. */
         REPEATED,
-        /** Repeated; moot when the broker has forgotten us. */
+        /** Repeated; moot if the broker has expired this client. */
         REPEATED_UNLESS_FORGOTTEN,
-        /** Work of a transaction, up to its preparation: repeated; fails when the broker has forgotten us, and it with us. */
+        /** Transactional work up to the prepare. Repeated; fails if the broker has expired this client. */
         OF_TRANSACTION,
-        /** Decides about a transaction: repeated; fails when the broker has forgotten us, uncertain if it was sent before. */
+        /** A commit decision. Repeated; after expiry it fails, with an unknown outcome if it was sent. */
         DECISION,
-        /** Belongs to one link: the resumption on the next one asks again if need be. */
+        /** Dropped with its link; resumption sends a new one if necessary. */
         PER_LINK,
-        /** Fails: doing it twice might do harm. */
+        /** Fails, because it is not idempotent. */
         NEVER
     }
 
@@ -67,7 +67,7 @@ final class Request {
         return sentBefore;
     }
 
-    /** The broker has forgotten us. */
+    /** Handles the broker's expiry of this client. */
     void onForgotten() {
         moot = repetition == Repetition.REPEATED_UNLESS_FORGOTTEN;
     }

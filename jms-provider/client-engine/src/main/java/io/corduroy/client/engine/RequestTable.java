@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Requests in flight to one partition, by their numbers: dense, none is used twice, answered in about their order. */
+/** Requests in flight to one partition, by request ID. IDs are dense, never reused, and complete roughly in order. */
 final class RequestTable {
 
     private @Nullable Request[] slots = new @Nullable Request[16];
@@ -36,7 +36,7 @@ final class RequestTable {
         return found;
     }
 
-    /** Takes all out, in the order in which they were sent. */
+    /** Removes and returns all requests in send order. */
     List<Request> drain() {
         List<Request> all = new ArrayList<>();
         for (long id = firstId; id < nextId; id++) {

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a partition know again what this connection has open, whenever it was lost: attach; destinations if it has forgotten us,
- * producers; then, without waiting, consumers with what they hold, unconfirmed sends, waiting requests, and "resumed".
+ * Restores this connection's state at a partition after each attach. Reopens destinations, if the broker has expired
+ * the client, and producers. Then pipelines consumers with their claims, unconfirmed sends, queued requests and
+ * Resumed.
  */
 final class Resumption {
 
@@ -105,9 +106,9 @@ final class Resumption {
     }
 
     /**
-     * Nobody can claim what was in the broker's memory only, so its groups may have gone on with other consumers. What is left of them here
-     * would come too late: NON_PERSISTENT messages may be lost when a broker fails (Jakarta Messaging 3.1, 3.4.10), but
-     * are not overtaken in their group.
+     * Drops buffered transient messages that have a group. They cannot be claimed, so their groups may have moved to
+     * other consumers. NON_PERSISTENT messages may be lost when a broker fails (Jakarta Messaging 3.1, 3.4.10), but
+     * must not be overtaken in their group.
      */
     private void dropOvertaken(int partition) {
         for (ConsumerState consumer : registry.consumersOn(partition)) {
@@ -129,7 +130,7 @@ final class Resumption {
         }
     }
 
-    /** While what was open is opened again, something else is to be opened: that is waited for as well. */
+    /** Opens a producer as a part of a running restoration, which then waits for it. */
     void openToo(Attachment attachment, ProducerState producer) {
         if (attachment.isRestoring()) {
             attachment.onRestoreAsked();
@@ -137,7 +138,7 @@ final class Resumption {
         }
     }
 
-    /** As above. */
+    /** The same for a destination. */
     void openToo(Attachment attachment, DestinationState destination) {
         if (attachment.isRestoring()) {
             attachment.onRestoreAsked();
@@ -145,7 +146,7 @@ final class Resumption {
         }
     }
 
-    /** What was held in the broker's memory is gone: transactions, deliveries, temporary destinations. */
+    /** Discards the state that expired with this client: transactions, deliveries, temporary destinations. */
     private void forgetWithIt(Attachment attachment) {
         int partition = attachment.partition;
         attachment.onForgotten();
@@ -207,7 +208,7 @@ final class Resumption {
                 reopen(consumer);
             }
         }
-        // Not live yet: a commit that the last send sets free joins the requests that wait, behind the acknowledgments.
+        // Not live yet, so a commit triggered by the last send is queued behind the acknowledgments.
         for (ProducerState producer : registry.producersOn(partition)) {
             if (producer.isOpen()) {
                 producer.repeat(wire.uplink);
@@ -217,8 +218,7 @@ final class Resumption {
         boolean wasAway = attachment.wasEverLive();
         attachment.onLive();
         attachment.takeWaiting().forEach(wire::submit);
-        registry.producersOn(partition)
-                .forEach(producer -> producer.pump(wire.uplink, true)); // what was sent meanwhile
+        registry.producersOn(partition).forEach(producer -> producer.pump(wire.uplink, true)); // sends queued meanwhile
         if (awaited) {
             wire.sendNow(new Request(
                     partition,
@@ -227,7 +227,7 @@ final class Resumption {
                     answer -> LOG.debug("resumed: partition={}", partition),
                     failure -> LOG.warn("the broker did not accept the resumption: {}", failure)));
         }
-        // Not before all have claimed: what one of them holds must not be given to another.
+        // Only after all claims, or the broker could dispatch one consumer's messages to another.
         registry.consumersOn(partition).forEach(consumer -> credits.grantAll(consumer.id(), true));
         if (wasAway) {
             registry.destinationsOn(partition).stream()

@@ -7,11 +7,11 @@ import io.corduroy.protocol.message.DuplicateDetection;
 import java.nio.ByteBuffer;
 
 /**
- * Where a session's messages to a destination go. Those of a group go where all of the group do; the others stay with one
- * partition, so that they arrive in the order of their sending (Jakarta Messaging 3.1, 6.2.9).
+ * Routes a session's messages to a destination. Grouped messages are routed by group ID. The others all go to one
+ * share, which keeps their send order (Jakarta Messaging 3.1, 6.2.9).
  *
- * @param spread the partitions of the destination
- * @param own the one among them that this session sends to
+ * @param spread the log partitions of the destination
+ * @param own the one that this session sends to
  * @param ownShare the share on {@code own} that this session sends to
  * @param explicit whether shares are addressed by number; see {@link ShareLayout}
  */
@@ -42,7 +42,7 @@ public record Route(Spread spread, int own, int ownShare, boolean explicit) {
                 groupId.isEmpty() || !isSpread() ? ownShare : ShareLayout.shareOfKey(name, groupId, spread.size()));
     }
 
-    /** The target for any message. Ungrouped ones with a duplicate ID meet on the first share. */
+    /** The target for any message. Ungrouped ones with a duplicate ID all go to the first share. */
     public Target targetFor(DestinationName name, String groupId, ByteBuffer message) {
         return isSpread() && groupId.isEmpty() && DuplicateDetection.idOf(message) != null
                 ? targetOf(name, 0)
@@ -55,7 +55,7 @@ public record Route(Spread spread, int own, int ownShare, boolean explicit) {
                 name.withShare(explicit ? share : 0), spread.partitions().get(share));
     }
 
-    /** Whether it matters what is sent. */
+    /** Whether the destination has several shares. */
     public boolean isSpread() {
         return spread.size() > 1;
     }
@@ -69,7 +69,7 @@ public record Route(Spread spread, int own, int ownShare, boolean explicit) {
         return groupId.isEmpty() || !isSpread() ? own : spread.partitionOfGroup(groupId);
     }
 
-    /** The partition for messages that would be dropped as duplicates of others, whichever session has sent those. */
+    /** The partition for messages with a duplicate ID, the same for all sessions. */
     public int partitionForDuplicates() {
         return spread.partitions().get(0);
     }

@@ -1,15 +1,15 @@
 package io.corduroy.client.engine;
 
-/** Who wants to know how a send ended; completions of one session and partition come in the order of its sends. */
+/** Callback for the outcome of a send. The completions of one session and partition run in send order. */
 public interface SendCompletion {
 
     /**
-     * The message is as durable as asked for.
+     * The message is as durable as requested.
      *
-     * @param identity the producer it was sent by in the end; with the send's sequence it makes the JMSMessageID
+     * @param identity the producer that finally sent it; with the send's sequence it forms the JMSMessageID
      */
     void onConfirmed(ProducerIdentity identity);
 
-    /** The message does not exist, or, with OUTCOME_UNKNOWN or CONNECTION_LOST, may exist. */
+    /** The message was not stored; after OUTCOME_UNKNOWN or CONNECTION_LOST it may have been. */
     void onFailed(Failure failure);
 }

@@ -7,22 +7,22 @@ import java.nio.ByteBuffer;
 /**
  * One message to send.
  *
- * @param sessionId a session opened before
- * @param destination where to
- * @param partition the partition for it, as the {@link Route} to the destination told
- * @param sequence from 1, rising per session and partition: the caller numbers, because it names the message before the
- *     engine has seen it
+ * @param sessionId an open session
+ * @param destination the target
+ * @param partition the log partition from the destination's {@link Route}
+ * @param sequence from 1, increasing per session and partition; assigned by the caller, which needs it for the message
+ *     ID
  * @param transacted whether it belongs to the session's transaction
  * @param persistent JMSDeliveryMode
  * @param priority 0 to 9
  * @param timestampMs JMSTimestamp
- * @param timeToLiveMs 0: for ever
+ * @param timeToLiveMs 0: unlimited
  * @param deliveryDelayMs 0: none
  * @param groupId JMSXGroupID, empty if none
- * @param pieces how many pieces were sent before, 0 for a message that is whole
+ * @param pieces number of chunks sent ahead of a large message; otherwise 0
  * @param message its bytes, which must not change any more
- * @param origin {@link Origin#HERE}, unless a server forwards the message from another partition or it is a
- *     {@linkplain Origin#copyOf copy}
+ * @param origin {@link Origin#HERE}, unless a server forwards the message from another partition or it is a {@linkplain
+ *     Origin#copyOf copy}
  */
 public record SendRequest(
         int sessionId,

@@ -7,7 +7,7 @@ import io.corduroy.protocol.Spread;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Gives what is to be sent to the session's producer on its partition, and opens what that needs. */
+/** Queues sends at the session's producer on their partition, and opens the producer and destination if necessary. */
 final class Sends {
 
     private final Uplink uplink;
@@ -16,7 +16,9 @@ final class Sends {
     private final Openings openings;
     private final long firstTurn;
 
-    /** @param firstTurn another one for each connection, so that those with one session do not all send to one partition */
+    /**
+     * @param firstTurn differs per connection, so that single-session connections do not all send to one share
+     */
     Sends(Uplink uplink, Wire wire, Registry registry, Openings openings, long firstTurn) {
         this.uplink = uplink;
         this.wire = wire;
@@ -71,7 +73,8 @@ final class Sends {
         Optional<TransactionState> tx = request.transacted() ? Optional.of(session.transaction()) : Optional.empty();
         tx.ifPresent(open -> open.part(request.partition()).sends++);
         if (request.origin().isElsewhere()) {
-            // The target commits before the source lets go, so the next forwarded batch cannot overtake this one.
+            // The target commits before the source deletes the messages, so the next forwarded batch cannot overtake
+            // this one.
             tx.ifPresent(open -> open.decideAt(request.partition()));
         }
         ProducerState producer = session.producer(request.partition());
@@ -81,7 +84,7 @@ final class Sends {
         producer.pump(uplink, wire.isLive(request.partition()));
     }
 
-    /** The share that a message belongs to; none if its sender has another spread in mind than there is. */
+    /** The share for a message; empty if the sender's route is stale. */
     private Optional<DestinationState> share(DestinationState home, SendRequest request) {
         ShareLayout layout = openings.layoutOf(home);
         int share = layout.isExplicit()

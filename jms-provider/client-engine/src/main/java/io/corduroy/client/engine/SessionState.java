@@ -7,20 +7,20 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A session: its producers by partition, its transaction, and what it waits for before it can be closed. */
+/** A session: its producers by partition, its transaction, and the acknowledgments that its close waits for. */
 final class SessionState {
     private static final int ACKNOWLEDGMENT_BYTES = 20;
 
     final int id;
     final NavigableMap<Integer, ProducerState> producers = new TreeMap<>();
     private Optional<TransactionState> transaction = Optional.empty();
-    /** The one before, whose commit may be under way. */
+    /** The previous transaction, whose commit may be in flight. */
     private Optional<TransactionState> ended = Optional.empty();
 
-    /** Work in branches of global transactions that the session has left, by the number that its user gave. */
+    /** Work in XA branches that the session has left, by the caller's work number. */
     private final NavigableMap<Integer, TransactionState> branchWork = new TreeMap<>();
 
-    /** How long a blocked send waits before the broker takes it beyond the limit; 0: as long as it takes. */
+    /** How long a blocked send waits before the broker stores it beyond the limit; 0: unlimited. */
     int maxBlockMs;
 
     boolean failsBlockedSends;
@@ -56,14 +56,13 @@ final class SessionState {
         return transaction.get();
     }
 
-    /** What is lost with the broker's memory of us: the open transaction, and work in branches. */
+    /** The open transaction and the branch work, which are lost if the broker expires this client. */
     List<TransactionState> openTransactions() {
         List<TransactionState> all = new ArrayList<>(branchWork.values());
         transaction.ifPresent(all::add);
         return all;
     }
 
-    /** What comes next is work in a branch. */
     void enterBranch() {
         if (transaction.isPresent() || inBranch) {
             throw new IllegalStateException("session " + id + " is in a transaction already");
@@ -71,7 +70,7 @@ final class SessionState {
         inBranch = true;
     }
 
-    /** What comes next is not; what was done since waits under a number, if it was anything. */
+    /** Stores the work done since {@link #enterBranch}, if any, under a number. */
     void leaveBranch(int work) {
         inBranch = false;
         transaction.ifPresent(tx -> branchWork.put(work, tx));
@@ -87,14 +86,14 @@ final class SessionState {
         branchWork.remove(work);
     }
 
-    /** Whatever comes next belongs to another transaction. */
+    /** Detaches and returns the open transaction; later work begins a new one. */
     Optional<TransactionState> endTransaction() {
         ended = transaction;
         transaction = Optional.empty();
         return ended;
     }
 
-    /** The open transactions, and the one whose commit may be under way. */
+    /** The open transactions, and the one whose commit may be in flight. */
     List<TransactionState> undecided() {
         List<TransactionState> all = openTransactions();
         ended.ifPresent(all::add);

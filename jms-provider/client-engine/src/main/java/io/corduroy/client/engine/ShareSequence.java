@@ -7,15 +7,15 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Messages of a queue that is spread over several partitions, as the engine's users see them: one consumer has lanes from each
- * of its shares, and every partition numbers the messages of its own. So the share goes with the sequence:
+ * Encodes the share in a message's sequence. Each share numbers its messages separately, but the engine's callers see
+ * one consumer for all shares.
  *
  * <pre>
- *   bits 62…55  number of the share, 0 at home and for all that lives on one partition
+ *   bits 62…55  number of the share, 0 for an unpartitioned destination
  *   bits 54…0   sequence in the lane there
  * </pre>
  *
- * Only what passes the engine's door is named like this.
+ * Only the engine's API uses this encoding; frames carry plain sequences.
  */
 final class ShareSequence {
 
@@ -42,7 +42,7 @@ final class ShareSequence {
         return (int) (named >>> SHIFT);
     }
 
-    /** What a partition calls messages of one share. */
+    /** Strips the share from ranges of one share. */
     static List<LaneRange> inLanes(List<LaneRange> named) {
         if (isFromHome(named)) {
             return named;
@@ -54,7 +54,7 @@ final class ShareSequence {
         return new LaneRange(named.lane(), inLane(named.firstSequence()), inLane(named.lastSequence()));
     }
 
-    /** Whether nothing is from another share than the first: almost always. */
+    /** Whether all ranges are from share 0, the usual case. */
     static boolean isFromHome(List<LaneRange> named) {
         for (int i = 0; i < named.size(); i++) {
             if (shareOf(named.get(i)) != 0) {
@@ -64,7 +64,7 @@ final class ShareSequence {
         return true;
     }
 
-    /** By share, what its partition calls them. */
+    /** Groups ranges by share and strips the share from them. */
     static NavigableMap<Integer, List<LaneRange>> byShare(List<LaneRange> named) {
         NavigableMap<Integer, List<LaneRange>> shares = new TreeMap<>();
         for (LaneRange range : named) {

@@ -82,7 +82,7 @@ final class StartLookup {
                     spec.destination().name(), position.share, offset, offsets.startOffset(), offsets.endOffset())));
         } else if (spec.selector().isEmpty()) {
             completion.onDone(Nothing.NOTHING);
-        } else { // an empty read has the broker check the selector
+        } else { // an empty read makes the broker check the selector
             openings.submit(
                     position.partition,
                     Request.Repetition.REPEATED,

@@ -9,10 +9,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One transaction of a session: what it has sent and acknowledged on which partition, so that the commit can say how much
- * there must be.
+ * One transaction of a session: its sends and acknowledgments by partition, whose counts the commit carries.
  *
- * <p>OPEN → COMMITTING → ENDED, or from either to DOOMED: it can only be rolled back.
+ * <p>OPEN → COMMITTING → ENDED, or from either to DOOMED, which is rollback-only.
  */
 final class TransactionState {
 
@@ -23,15 +22,15 @@ final class TransactionState {
         ENDED
     }
 
-    /** What one partition has of it. */
+    /** The transaction's work on one partition. */
     static final class Part {
         final int partition;
         long sends;
-        /** Of these, confirmed ones that do not outlive the partition's epoch. */
+        /** The confirmed sends that are lost with the partition's epoch. */
         long fleetingSends;
 
         long acknowledgments;
-        /** The session has nothing of it any more: if it is rolled back, the broker gives back what was acknowledged in it. */
+        /** Whether the broker owns this part: on rollback it releases the acknowledged messages itself. */
         boolean givenUp;
 
         Part(int partition) {
@@ -39,7 +38,7 @@ final class TransactionState {
         }
     }
 
-    /** Messages that leave the session's hands with the commit. */
+    /** Messages that the session stops holding at commit. */
     private record Acknowledged(ConsumerState consumer, List<LaneRange> ranges) {}
 
     final long number;
@@ -66,7 +65,7 @@ final class TransactionState {
         decider = partition;
     }
 
-    /** The deciding part comes first. */
+    /** The coordinator comes first. */
     List<Part> parts() {
         return decider == 0
                 ? List.copyOf(parts.values())
@@ -79,7 +78,7 @@ final class TransactionState {
         acknowledged.add(new Acknowledged(consumer, ranges));
     }
 
-    /** What a partition had in memory only is lost: the commit must not ask for it. */
+    /** Removes a partition's transient work, so that the commit does not count it. */
     void onEpochChanged(int partition) {
         Part part = parts.get(partition);
         if (part == null) {
@@ -115,7 +114,7 @@ final class TransactionState {
         state = State.COMMITTING;
     }
 
-    /** Something of it is lost; the first reason is told. */
+    /** Marks it rollback-only; the first reason is kept. */
     void onDoomed(Failure why) {
         if (state != State.ENDED && doom.isEmpty()) {
             doom = Optional.of(why);
@@ -135,8 +134,8 @@ final class TransactionState {
     }
 
     /**
-     * What a partition has of it survives us: what was acknowledged there is not ours any more, whatever becomes of it and of the other
-     * parts. From now on it may come again, and is another delivery then.
+     * Hands a prepared part over to the broker. The session stops holding its acknowledged messages, whatever the
+     * outcome; if they arrive again, they are new deliveries.
      */
     void onGivenUp(int partition) {
         acknowledged.stream()
@@ -144,7 +143,6 @@ final class TransactionState {
                 .forEach(each -> each.consumer().onAcknowledgmentDone(each.ranges()));
     }
 
-    /** All of it is prepared. */
     void onPrepared() {
         state = State.ENDED;
     }

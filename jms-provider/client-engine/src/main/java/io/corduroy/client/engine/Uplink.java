@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way to the broker: a first link, sought again when no link is left.
+ * Opens the first link to a broker, and reconnects when no link is left.
  *
  * <pre>
  *   IDLE → CONNECTING → GREETING → READY
@@ -23,17 +23,16 @@ import org.slf4j.LoggerFactory;
  *              +---- WAITING ←-------+      any → ENDED
  * </pre>
  *
- * The addresses are tried in order, without a pause within a round; a pause follows each round without success. Where there are several, one that does
- * not answer is passed over: its machine may be there and its process not, or stopped. Seeking ends
- * when the time for it is over, or when a broker refuses us for a reason that time does not heal. The first connection fails when all
- * addresses have been tried, unless one of them has said that a leader is being elected, or was passed over: it may have just started, and gets
- * more time twice.
+ * Addresses are tried in order, with a backoff after each failed round. If there are several, an unresponsive one is
+ * skipped: its host may be up and its process stopped. Reconnecting ends at the timeout or on a permanent rejection.
+ * The first connection fails once all addresses have been tried, unless one has reported a running election or was
+ * skipped. A skipped node may have just started, and gets two more rounds.
  */
 final class Uplink {
 
     private static final Logger LOG = LoggerFactory.getLogger(Uplink.class);
 
-    /** How long an address has to answer while there are others, in the first round; twice as long in each later one. */
+    /** Handshake timeout per address if there are several. It doubles with each round. */
     private static final int PATIENCE_MS = 1_000;
 
     /** Extra time for a node to check a new password: sending a wrong one to the next node too could lock the account. */
@@ -41,10 +40,10 @@ final class Uplink {
 
     private static final int MAX_DOUBLINGS = 5;
 
-    /** A first connection that somebody has not answered in time is given up after so many rounds: 7 seconds for each who is silent. */
+    /** Rounds before a first connection gives up on unresponsive addresses: 7 seconds for each in total. */
     private static final int PATIENT_ROUNDS = 3;
 
-    /** How long a first connection waits for a leader that is being elected: two seconds are usual, five after a cut. */
+    /** How long a first connection waits for an election, which takes 2 seconds, or 5 after a network partition. */
     private static final int ELECTION_MS = 10_000;
 
     enum State {
@@ -73,7 +72,7 @@ final class Uplink {
     private int rounds;
     private long electedByMs = Long.MIN_VALUE;
     private long passOverAtMs = Long.MAX_VALUE;
-    private boolean passedOver; // somebody in this round
+    private boolean passedOver; // an address timed out in this round
 
     Uplink(EngineConfig config, Links links, RandomGenerator random) {
         this.config = config;
@@ -100,7 +99,7 @@ final class Uplink {
         return clientId;
     }
 
-    /** Seeks a link from the first address on. */
+    /** Starts connecting, from the first address. */
     void seek(long nowMs) {
         if (seekingSinceMs == Long.MAX_VALUE) {
             seekingSinceMs = nowMs;
@@ -108,13 +107,13 @@ final class Uplink {
         connectNext(nowMs);
     }
 
-    /** Says Hello again under another client identifier. */
+    /** Reconnects with another client identifier. */
     void seekAs(String newClientId, long nowMs) {
         if (state == State.READY || state == State.GREETING || state == State.CONNECTING) {
             links.close(link, "the client identifier is set");
         }
         clientId = newClientId;
-        everReady = false; // as at first: nobody has work under way that would be worth a longer search
+        everReady = false; // as for a first connection: no work is in flight that would justify retrying longer
         roundsLeft = config.connectRounds();
         seekingSinceMs = nowMs;
         connectNext(nowMs);
@@ -155,19 +154,19 @@ final class Uplink {
         electedByMs = Long.MIN_VALUE;
     }
 
-    /** Work can be done: the time that seeking may take begins anew with the next loss. */
+    /** Resets the reconnect timeout and the backoff. */
     void onHealthy() {
         seekingSinceMs = Long.MAX_VALUE;
         backoff.onSuccess();
     }
 
-    /** Everything that was open at a partition is open again. */
+    /** Marks a partition as fully resumed. */
     void onServed(int partition) {
         onHealthy();
         links.onServed(partition);
     }
 
-    /** A partition has answered that it cannot serve us now; it is lost by that. */
+    /** Handles a retriable rejection by a partition, which must then be attached again. */
     void onNotNow(int partition, String why, long nowMs) {
         links.onNotNow(partition, why, nowMs);
     }
@@ -182,9 +181,9 @@ final class Uplink {
     }
 
     /**
-     * The link is lost, or of no use: decides what next.
+     * Handles a lost or unusable link.
      *
-     * @return true if another one is being sought, false if this was the last attempt
+     * @return true if the uplink reconnects, false if this was the last attempt
      */
     boolean onLost(String why, long nowMs) {
         lastLoss = why;
@@ -212,7 +211,7 @@ final class Uplink {
             }
         }
         nextAddress = (nextAddress + 1) % config.addresses().size();
-        // After the loss of a good link the pause is short but not nothing: everybody else has lost theirs as well.
+        // Back off after losing a working link too: all other clients have lost theirs at the same time.
         if (roundIsOver || wasReady) {
             retryAtMs = nowMs + backoff.onFailure();
             change(State.WAITING, why);
@@ -224,9 +223,9 @@ final class Uplink {
     }
 
     /**
-     * A broker does not want us.
+     * Handles a rejected handshake.
      *
-     * @return true if another link is being sought
+     * @return true if the uplink reconnects
      */
     boolean onRefused(Refused refusal, long nowMs) {
         links.close(link, "refused by the broker");
@@ -242,16 +241,16 @@ final class Uplink {
         return onLost(refusal.text(), nowMs);
     }
 
-    /** Closes the link, which is of no use at the moment, and seeks another. */
+    /** Closes the link and tries the next address. */
     private boolean restart(String why, long nowMs) {
         links.close(link, why);
         return onLost(why, nowMs);
     }
 
     /**
-     * The pause, or the time for seeking, may be over: for a link, or for who leads some partition.
+     * Runs due retries and timeouts.
      *
-     * @return false if the time is over and nothing was found
+     * @return false if no link, or no leader of some partition, was found in time
      */
     boolean onTimer(long nowMs) {
         if (state == State.IDLE || state == State.ENDED) {

@@ -8,7 +8,7 @@ import io.corduroy.protocol.frame.ServerFrame.Failed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to a partition: over which link it is spoken to, and what became of asking there.
+ * The link that serves one log partition, and the state of the Attach request on it.
  *
  * <pre>
  *   UNUSED --seek--> SOUGHT --its leader is named and linked--> ASKED --Attached--> OPEN
@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Way {
 
-    /** The first pause before a leader is asked again that has refused; later ones are an eighth of the time that has passed. */
+    /**
+     * First delay before retrying a leader that has rejected the client; later ones are an eighth of the elapsed time.
+     */
     static final int RETRY_MS = 50;
 
     private static final int LONGEST_RETRY_MS = 1_000;
@@ -37,12 +39,12 @@ final class Way {
     private State state = State.UNUSED;
     private @Nullable Attach attach;
     private int link = NO_LINK;
-    /** The reign of whoever was asked. */
+    /** The epoch of the leader that got the Attach. */
     private long epoch;
 
     private long refusedEpoch = -1;
     private long retryAtMs;
-    /** What was said then, for people. */
+    /** The text of the last rejection. */
     private String refusal = "";
 
     private boolean everServed;
@@ -52,21 +54,21 @@ final class Way {
         this.partition = partition;
     }
 
-    // Seeking
+    // Attaching
 
-    /** Something is to be said to the partition. */
+    /** Stores an Attach until the leader is known and connected. */
     void seek(Attach beginning) {
         attach = beginning;
         link = NO_LINK;
         state = State.SOUGHT;
     }
 
-    /** Whether a leader is to be asked: a newer one than has refused at once, the same after a pause. */
+    /** Whether to send the Attach now: at once to a newer leader than the rejecting one, else after a delay. */
     boolean mayAsk(PartitionInfo leader, long nowMs) {
         return state == State.SOUGHT && (leader.epoch() > refusedEpoch || nowMs >= retryAtMs);
     }
 
-    /** Asks a leader over a link; returns what is to be said. */
+    /** Binds the partition to a link; returns the Attach to send. */
     Attach ask(int newLink, long leadersEpoch) {
         Attach question = attach;
         if (question == null) {
@@ -78,18 +80,18 @@ final class Way {
         return question;
     }
 
-    /** Whether nobody serves the partition yet, though that was asked for. */
+    /** Whether an attach is pending. */
     boolean isSought() {
         return state == State.SOUGHT || state == State.ASKED;
     }
 
-    // Speaking
+    // Frames
 
     boolean isOver(int number) {
         return link == number;
     }
 
-    /** The link to speak on. */
+    /** The link to send on. */
     int link() {
         if (link == NO_LINK) {
             throw new IllegalStateException("nothing was attached to partition " + partition);
@@ -97,7 +99,7 @@ final class Way {
         return link;
     }
 
-    /** Whether a frame of the partition is no news about the way itself. */
+    /** Whether a frame of the partition leaves this state unchanged. */
     boolean isOrdinary(int number, ServerFrame frame) {
         return state == State.OPEN && link == number && !endsAttachment(frame);
     }
@@ -106,15 +108,15 @@ final class Way {
         return frame instanceof Failed failed && attach != null && failed.requestId() == attach.requestId();
     }
 
-    /** Whether the partition says that it does not serve us, or not any more. */
+    /** Whether a failure is a retriable rejection of the attachment. */
     boolean isRefusedBy(int number, Failed answer) {
         return link == number && answer.code().passes() && endsAttachment(answer);
     }
 
     /**
-     * Something else has come from the partition.
+     * Handles any other frame of the partition.
      *
-     * @return whether it is for us: before the answer to Attach comes what was meant for an earlier attachment
+     * @return whether to process it; frames before the Attach response belong to an earlier attachment
      */
     boolean hears(int number, ServerFrame frame) {
         if (state == State.ASKED && link == number && attach != null) {
@@ -122,27 +124,27 @@ final class Way {
                 state = State.OPEN;
                 epoch = Math.max(epoch, attached.epoch());
             } else if (endsAttachment(frame)) {
-                lose(); // for a reason that time does not heal
+                lose(); // a permanent failure
                 return true;
             }
         }
         return state == State.OPEN && link == number;
     }
 
-    /** Whether another node has begun to lead since, whatever the one that was asked believes. */
+    /** Whether another node leads in a newer epoch. */
     boolean isOutdated(PartitionInfo leader, int linkToLeader) {
         return link != NO_LINK && leader.leaderNode() >= 0 && leader.epoch() > epoch && linkToLeader != link;
     }
 
-    // Losing
+    // Loss
 
-    /** Nobody can be spoken to over it any more. */
+    /** Unbinds the partition from its link. */
     void lose() {
         link = NO_LINK;
         state = State.UNUSED;
     }
 
-    /** Whoever was asked does not serve us now, and says why. */
+    /** Records a retriable rejection and schedules the retry. */
     void refuse(String why, long nowMs) {
         refusal = why;
         long passedMs = missedSinceMs == UNKNOWN ? 0 : nowMs - missedSinceMs;
@@ -153,35 +155,35 @@ final class Way {
 
     // Time
 
-    /** Everything that was open there is open again. */
+    /** Marks the partition as fully resumed. */
     void onServed() {
         everServed = true;
         refusal = "";
         missedSinceMs = UNKNOWN;
     }
 
-    /** Time has passed: it is counted from the first call on after something was lost. */
+    /** Starts the outage clock at the first call after a loss. */
     void onTick(long nowMs) {
         if (isSought() && missedSinceMs == UNKNOWN) {
             missedSinceMs = nowMs;
         }
     }
 
-    /** For people: what is known of nobody serving it. */
+    /** The error message for an unreachable partition. */
     String plight() {
         return "no node serves partition " + partition + (refusal.isEmpty() ? "" : ": " + refusal);
     }
 
-    /** For how long nobody has served it. */
+    /** The duration of the current outage. */
     long missedMs(long nowMs) {
         return isSought() && missedSinceMs != UNKNOWN ? nowMs - missedSinceMs : 0;
     }
 
     /**
-     * Whether nobody was found in time.
+     * Whether no leader was found in time.
      *
-     * @param lostMs how long one may be sought that was there before
-     * @param firstMs how long at least when there was none yet
+     * @param lostMs the timeout for a partition that was reachable before
+     * @param firstMs the minimum timeout for one that never was
      */
     boolean isOverdue(long nowMs, long lostMs, long firstMs) {
         long limitMs = everServed ? lostMs : Math.max(lostMs, firstMs);

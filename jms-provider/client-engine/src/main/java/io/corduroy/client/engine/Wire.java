@@ -14,12 +14,15 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Requests on their way to partitions: numbered for each, repeated when it was lost, kept while it is sought. */
+/**
+ * Pending requests by partition: assigns request IDs, queues requests until the partition is attached, and retries
+ * them.
+ */
 final class Wire {
 
     final Uplink uplink;
     private final NavigableMap<Integer, Attachment> attachments = new TreeMap<>();
-    /** What is asked of the cluster: partition 0, which nobody attaches to. */
+    /** Requests to the cluster (partition 0), which needs no attachment. */
     private final RequestTable ofCluster = new RequestTable();
 
     private int maxFrameBytes = Integer.MAX_VALUE;
@@ -32,7 +35,7 @@ final class Wire {
         maxFrameBytes = bytes;
     }
 
-    /** The attachment of a partition; asks for it if it is new. */
+    /** The attachment of a partition, created if it is new. */
     Attachment attachment(int partition) {
         Attachment known = attachments.get(partition);
         if (known == null) {
@@ -87,14 +90,14 @@ final class Wire {
         }
     }
 
-    /** No link is left: sorts everything that was under way. */
+    /** Handles the loss of all links. */
     void onLinkLost() {
         List<Integer> all = new ArrayList<>(attachments.keySet());
         all.add(0);
         onLost(all);
     }
 
-    /** Partitions will not answer any more what they were asked: sorts that. 0 is the cluster. */
+    /** Requeues, drops or fails the requests in flight to lost partitions, by their retry policy. 0 is the cluster. */
     void onLost(Collection<Integer> partitions) {
         List<Request> lost = new ArrayList<>();
         for (int partition : partitions) {
@@ -108,14 +111,13 @@ final class Wire {
             }
             findAttachment(partition).ifPresent(attachment -> attachment.onDetached(again));
         }
-        for (Request request : lost) { // now that all are detached: whoever hears of it may ask for something else
+        for (Request request : lost) { // only after all are detached: a callback may submit another request
             request.onFailed(
                     Failure.outcomeUnknown(
                             "the link to the broker was lost before the response arrived; check whether the request took effect before retrying"));
         }
     }
 
-    /** Fails everything. */
     void failAll(Failure failure) {
         List<Request> all = new ArrayList<>(ofCluster.drain());
         for (Attachment attachment : attachments.values()) {
@@ -130,15 +132,15 @@ final class Wire {
         underWay(page.partition()).find(page.requestId()).ifPresent(request -> request.onMoreRows(page.rows()));
     }
 
-    /** Hands an answer to its request. */
+    /** Passes a response to its request. */
     void onAnswer(long requestId, ServerFrame answer) {
         underWay(answer.partition()).remove(requestId).ifPresent(request -> request.onAnswer(answer));
     }
 
     /**
-     * Hands a refusal to its request.
+     * Passes a rejection to its request.
      *
-     * @return false if it is of the kind that passes: the partition is lost by it, and the request waits with all others
+     * @return false if it is retriable: the partition is then lost, and the request is retried with the others
      */
     boolean onRefusal(Failed refusal) {
         int partition = refusal.partition();
@@ -148,7 +150,7 @@ final class Wire {
         }
         Request request = found.get();
         if (refusal.code().passes() && partition != 0) {
-            if (request.repetition() == Repetition.NEVER) { // it is certain that it was not done
+            if (request.repetition() == Repetition.NEVER) { // it certainly had no effect
                 underWay(partition).remove(refusal.requestId());
                 attachment(partition).await(request);
             }

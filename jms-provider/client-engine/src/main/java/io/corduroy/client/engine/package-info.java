@@ -1,5 +1,9 @@
 /**
- * What a connection knows and decides, without threads, locks, clock or sockets: requests, credit, transactions, resumption.
+ * The client's protocol state machine: requests, credit, transactions and resumption. It has no threads, locks, clock
+ * or sockets; one thread at a time uses an engine and its components.
+ *
+ * <p>A <em>partition</em> is a log partition, and a <em>share</em> is a queue or stream partition. The broker
+ * <em>expires</em> a client that does not resume within the grace period.
  *
  * <p>Internal; not a supported API.
  */

@@ -101,7 +101,7 @@ public final class BrokerTwin implements EngineOutbox, ClientFrame.Handler, Clie
     ErrorCode rejectionCode = ErrorCode.RESOURCE_EXHAUSTED;
     String rejectionText = "full";
     boolean refusesAcknowledgments;
-    /** Whether the end of a consumer is answered much later than it happens, as when a log's replicas are slow. */
+    /** Whether the response to closing a consumer is delayed, as with slow replicas. */
     boolean closesInSilence;
     /** Whether branches are prepared too late: an operator has rolled them back. */
     boolean hasDecidedBranches;
@@ -291,14 +291,14 @@ public final class BrokerTwin implements EngineOutbox, ClientFrame.Handler, Clie
         }
     }
 
-    /** Another client than the engine in here says something; the answers go where {@link #answerTo} has said. */
+    /** Handles a frame from another client; the responses go to the link set by {@link #answerTo}. */
     public void handle(ClientFrame frame) {
         received.add(frame);
         frame.dispatch(this);
         dispatch();
     }
 
-    /** Sends all answers to a link instead of the engine in here. */
+    /** Sends all responses to a link instead of the embedded engine. */
     public void answerTo(Consumer<ServerFrame> link) {
         answers = link;
     }

@@ -9,7 +9,7 @@ import io.corduroy.protocol.frame.ClientFrame.OpenConsumer.Mode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A session may be closed by one thread while another one works on it (6.2.15): nobody waits for ever, and nothing is left open. */
+/** One thread closes a session while another uses it (6.2.15): no call hangs, and nothing stays open. */
 class ClosedSessionTest extends EngineFixture {
 
     private static ConsumerSpec browser() {

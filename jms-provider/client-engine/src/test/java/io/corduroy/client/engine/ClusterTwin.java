@@ -96,7 +96,7 @@ final class ClusterTwin implements EngineOutbox {
 
     // What happens to the cluster
 
-    /** Whoever leads a partition does not any more, and says so; nobody else does yet. */
+    /** A partition's leader steps down and reports it; there is no new leader yet. */
     void resign(int partition) {
         Port before = ports.remove(partition);
         leaders[partition] = NOBODY;
@@ -115,7 +115,7 @@ final class ClusterTwin implements EngineOutbox {
         tellEverybody();
     }
 
-    /** A node is gone, with its links; nobody leads what it did. */
+    /** A node fails with its links; its partitions have no leader. */
     void kill(int node) {
         dead.add(node);
         List<Integer> gone = nodeOfLink.entrySet().stream()

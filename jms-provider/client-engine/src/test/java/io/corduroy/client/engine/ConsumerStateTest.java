@@ -126,7 +126,7 @@ class ConsumerStateTest {
         assertThat(colleague.claims()).containsExactly(FIRST);
     }
 
-    /** The leader that gave this client up has told nobody whose they are, and the next one would take the first claim for the right one. */
+    /** The leader that expired this client has not recorded the owner, and the next would accept the first claim. */
     @Test
     void claimsWhatOthersMayHaveGotOnlyFromTheLeaderThatKnows() {
         deliver(0);

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** How many deliveries come to a consumer, and what becomes of them: acknowledged, given back, dropped. */
+/** Consumer credit, and the acknowledgment, release and dropping of deliveries. */
 class ConsumersTest extends EngineFixture {
 
     @Test
@@ -36,7 +36,7 @@ class ConsumersTest extends EngineFixture {
         assertThat(broker.sent(ClientFrame.Acknowledge.class)).isEqualTo(1);
     }
 
-    /** Acknowledges what a closed consumer has left, and loses the answer; then the broker knows nothing of it any more. */
+    /** Acknowledges a closed consumer's messages and loses the response; the broker then removes the consumer. */
     private Outcome<Nothing> acknowledgeOfAClosedConsumer(Runnable meanwhile) {
         connect();
         send("a");

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** The same work with the link cut before or after each frame in turn, once or twice: nobody may notice. */
+/** Cuts the link before or after each frame in turn, once or twice; the result must not change. */
 class CutAnywhereTest {
 
     private static final DestinationName ORDERS = new DestinationName(DestinationName.Kind.QUEUE, "orders");

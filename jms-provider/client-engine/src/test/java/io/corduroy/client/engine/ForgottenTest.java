@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The connection was lost for longer than the broker waits: what was held is anybody's. */
+/** The disconnect exceeded the grace period, so other consumers may get the held messages. */
 class ForgottenTest extends EngineFixture {
 
     @BeforeEach

@@ -92,7 +92,7 @@ class LinksTest {
         links.send(UPLINK, new Attach(partition, partition, 0));
     }
 
-    /** The leader answers; from now on the partition can be spoken to. */
+    /** The leader responds, which attaches the partition. */
     private void attached(int link, int partition) {
         assertThat(links.onFrame(link, new Attached(partition, partition, epoch, false, 1), 0))
                 .hasSize(1);

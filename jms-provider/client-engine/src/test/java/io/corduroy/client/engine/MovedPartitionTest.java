@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** One of two partitions goes to another node, or its leader dies: whoever works with the other one notices nothing, and with this one nothing but a pause. */
+/** One of two partitions moves or loses its leader: its requests pause, and the other is unaffected. */
 class MovedPartitionTest {
     /** On partition 1, which moves. */
     private static final DestinationName MOVING = new DestinationName(DestinationName.Kind.QUEUE, "queue 1");

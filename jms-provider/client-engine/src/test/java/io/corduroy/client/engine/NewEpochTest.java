@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The broker has restarted while messages waited for the application. Nobody can claim NON_PERSISTENT ones, so it may give what follows
- * them to other consumers.
+ * The broker restarts while messages are buffered. NON_PERSISTENT ones cannot be claimed, so later messages may go to
+ * other consumers.
  */
 class NewEpochTest extends EngineFixture {
 

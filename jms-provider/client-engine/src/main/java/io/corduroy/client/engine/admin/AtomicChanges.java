@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Turns a request into the steps of an {@link Attempt}. A change that a single record makes is sent as it is. */
+/** Turns a request into the steps of an {@link Attempt}. A change that needs only one record is sent directly. */
 record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer timer) {
 
     private static final String PARTITIONS = DestinationSetting.PARTITIONS.key();
@@ -26,7 +26,10 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
         return new DestinationChanges(steps, request, true, timer);
     }
 
-    /** The binding of a virtual-topic queue goes first, or it would create the queue again. Then the home: no client finds the rest. */
+    /**
+     * Deletes a virtual-topic queue's binding first, or it would re-create the queue; then the home, so that no client
+     * finds the other shares.
+     */
     void delete(DestinationName name) {
         Steps steps = attempt.steps();
         steps.stat(
@@ -147,7 +150,7 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
         });
     }
 
-    /** Purges or moves on one share after the other. With a limit, each share says how many of the rest it will take. */
+    /** Purges or moves share by share. With a limit, each share reports how many messages it will take. */
     void remove(List<Share> shares, long left) {
         if (shares.isEmpty() || left <= 0) {
             attempt.decideCounted(rows -> List.of(

@@ -37,7 +37,7 @@ final class Attempt {
     private String id = "";
 
     /**
-     * What is to be attempted.
+     * The operation to attempt.
      *
      * @param steps gets the outcome
      * @param exclusive whether it waits for other exclusive operations on the destination
@@ -57,7 +57,7 @@ final class Attempt {
     }
 
     /**
-     * What the shares have found.
+     * The shares' responses to a prepare.
      *
      * @param missing the responses of those that lack the destination or subscription
      */
@@ -179,7 +179,9 @@ final class Attempt {
         giveUp(() -> order.steps().finish(rows));
     }
 
-    /** A call that fails does no harm: the home cancels when the link closes, and the participants ask the home. */
+    /**
+     * Cancels the attempt. Failures are harmless: the home cancels when the link closes, and participants ask the home.
+     */
     private void giveUp(Runnable then) {
         call(home, OperationCall.CANCEL, Map.of(OperationCall.ID, id), Completion.of(rows -> {}, failure -> {}));
         Runnable onResponse = afterAll(participants.size(), then);

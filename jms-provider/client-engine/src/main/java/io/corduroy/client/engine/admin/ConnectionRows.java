@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Merges what the nodes and the partitions know of each connection into one row. */
+/** Merges the nodes' and partitions' rows for each connection into one. */
 final class ConnectionRows {
     private static final List<AdminColumn> SEARCHED =
             List.of(AdminColumn.CONNECTION, AdminColumn.CLIENT_ID, AdminColumn.USER, AdminColumn.PEER);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Spreads a destination's shares over all log partitions, preferring those that hold the fewest destinations. */
+/** Distributes a destination's shares over all log partitions, preferring those that hold the fewest destinations. */
 final class EvenPlacement {
 
     private EvenPlacement() {}

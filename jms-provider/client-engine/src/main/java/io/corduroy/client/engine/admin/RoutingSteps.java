@@ -10,7 +10,7 @@ import io.corduroy.protocol.routing.VirtualQueue;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What wildcard topics and the queues of virtual topics add to administrative operations. */
+/** The extra administrative steps for wildcard topics and the queues of virtual topics. */
 final class RoutingSteps {
     private RoutingSteps() {}
 

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Makes one row of those that the partitions of a queue have about their shares. */
+/** Merges the rows of a destination's shares into one. */
 final class SpreadRows {
 
-    /** What a queue has as much of as its shares have together. */
+    /** Columns that are summed over the shares. */
     private static final Set<AdminColumn> SUMS = Set.of(
             AdminColumn.MESSAGES,
             AdminColumn.IN_FLIGHT,
@@ -29,7 +29,9 @@ final class SpreadRows {
             AdminColumn.BLOCKED_PRODUCERS,
             AdminColumn.AFFECTED);
 
-    /** What is the same for all: a consumer consumes from each, the oldest message is the oldest of all. */
+    /**
+     * Columns that take the maximum: every share has the same consumers, and the oldest message is the oldest of any.
+     */
     private static final Set<AdminColumn> GREATEST =
             Set.of(AdminColumn.CONSUMERS, AdminColumn.SUBSCRIPTIONS, AdminColumn.OLDEST_MS);
 
@@ -44,7 +46,7 @@ final class SpreadRows {
         return rows.stream().mapToLong(row -> number(row, column)).sum();
     }
 
-    /** One row of several about the same queue; partitions are listed, home first. */
+    /** Merges rows about one queue. The partition column lists all, home first. */
     static List<Map<String, String>> merge(List<Map<String, String>> shares) {
         if (shares.size() < 2) {
             return shares;
@@ -77,7 +79,7 @@ final class SpreadRows {
         return List.of(whole);
     }
 
-    /** A row for each subscription; those without a name are listed once already. */
+    /** Merges rows by subscription. Unnamed subscriptions are listed only once already. */
     static List<Map<String, String>> mergeSubscriptions(List<Map<String, String>> rows) {
         Map<Object, List<Map<String, String>>> byName = new LinkedHashMap<>();
         for (Map<String, String> row : rows) {
@@ -93,7 +95,7 @@ final class SpreadRows {
                 .toList();
     }
 
-    /** A row for each queue of a list that several partitions have contributed to. */
+    /** Merges the partitions' rows by destination. */
     static List<Map<String, String>> mergeByName(List<Map<String, String>> rows) {
         Map<List<String>, List<Map<String, String>>> byName = new LinkedHashMap<>();
         for (Map<String, String> row : rows) {

@@ -75,7 +75,7 @@ public final class Transfer {
         engine.route(SESSION, target, true, then(route -> engine.openConsumer(spec, then(open -> nextBatch(route)))));
     }
 
-    /** The engine delivers a message. */
+    /** Receives a delivery from the engine. */
     public void onDelivery(Delivery delivery) {
         received.add(delivery);
     }

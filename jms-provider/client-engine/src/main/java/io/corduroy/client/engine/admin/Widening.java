@@ -84,7 +84,7 @@ final class Widening {
                 .skip(stream.layout().writable())
                 .iterator();
         complete = true;
-        // The empty alteration proves that the leader which answers for share 0 is current.
+        // The empty alteration proves that the leader of share 0 is current.
         steps.ask(
                 first,
                 AdminVerb.TOPIC_ALTER,
