@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client as the broker knows it, with its links: of one connection, or of several that {@linkplain SharedClients share} it, each of
- * which has its own sessions and state. It ends with the last of them.
+ * One client of the broker, with its links. It serves one connection, or several that {@linkplain SharedClients share}
+ * it and keep separate sessions and state. It ends with the last of them. Thread-safe.
  */
 final class BrokerClient implements ConnectionCore.Observer {
 
@@ -39,13 +39,13 @@ final class BrokerClient implements ConnectionCore.Observer {
     private Runnable whenLeft = () -> {};
     private @Nullable Failure failure;
 
-    @SuppressWarnings("this-escape") // told something only when it is connected
+    @SuppressWarnings("this-escape") // no callback comes before it connects
     private BrokerClient(LinkConnector dialer, EngineConfig config) {
         instance = config.instance();
         core = new ConnectionCore(dialer, ClientLoops.acquire(), config, this);
     }
 
-    /** Connects for somebody, who has to {@linkplain #leave leave} it. */
+    /** Connects. The caller must {@linkplain #leave leave} the client. */
     static BrokerClient connect(LinkConnector dialer, EngineConfig config) throws JMSException {
         BrokerClient made = new BrokerClient(dialer, config);
         try {
@@ -58,7 +58,7 @@ final class BrokerClient implements ConnectionCore.Observer {
         }
     }
 
-    /** One more wants to use it, and has to leave it; false if it has ended or failed. */
+    /** Adds a user, which must leave later; returns false if the client has ended or failed. */
     synchronized boolean join() {
         if (userCount == 0 || failure != null) {
             return false;
@@ -67,12 +67,12 @@ final class BrokerClient implements ConnectionCore.Observer {
         return true;
     }
 
-    /** Told once nobody uses it any more, before the links end. */
+    /** Sets an action that runs after the last user has left, before the links close. */
     synchronized void whenLeft(Runnable told) {
         whenLeft = told;
     }
 
-    /** Who uses it hears from it until he leaves. */
+    /** Registers a connection for events until it leaves. */
     void add(CorduroyConnection connection) {
         Failure past;
         synchronized (this) {
@@ -86,7 +86,7 @@ final class BrokerClient implements ConnectionCore.Observer {
         }
     }
 
-    /** Fails all calls and says good-bye, unless another connection uses it too; returns whether it did. */
+    /** Fails all calls and sends Bye, unless another connection uses this client; returns whether it did. */
     boolean shutDownIfUnshared() {
         synchronized (this) {
             if (userCount != 1) {
@@ -98,7 +98,7 @@ final class BrokerClient implements ConnectionCore.Observer {
         return true;
     }
 
-    /** The last one to leave ends it, and with it what is not prepared. */
+    /** Removes a connection. The last one ends the client, which rolls back unprepared work. */
     void leave(CorduroyConnection connection, long timeoutMs) {
         Runnable told;
         synchronized (this) {
@@ -130,7 +130,7 @@ final class BrokerClient implements ConnectionCore.Observer {
         return instance.toString();
     }
 
-    /** What the names of temporary destinations of one more connection begin with. */
+    /** The name prefix for a new connection's temporary destinations. */
     String nextTemporaryPrefix() {
         return ClientEngine.temporaryPrefix(instance) + DestinationNames.TEMPORARY_MARK
                 + lastConnection.incrementAndGet() + "-";

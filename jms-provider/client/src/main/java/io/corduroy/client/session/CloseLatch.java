@@ -2,7 +2,7 @@ package io.corduroy.client.session;
 
 import java.util.concurrent.CountDownLatch;
 
-/** The end of something that several threads may close at a time: one does it, and all return when it is done. */
+/** Lets concurrent callers of close wait for the one that does the work. */
 final class CloseLatch {
 
     private final CountDownLatch done = new CountDownLatch(1);
@@ -11,7 +11,7 @@ final class CloseLatch {
         done.countDown();
     }
 
-    /** Waits without caring for interrupts. */
+    /** Waits uninterruptibly. */
     void awaitQuietly() {
         boolean interrupted = false;
         while (true) {

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
-/** The connection consumers of a connection: also those that are closed, and of which something is still in work. */
+/** A connection's connection consumers, including closed ones whose messages are still being processed. */
 final class ConnectionConsumers {
 
     private final CorduroyConnection connection;

@@ -24,12 +24,12 @@ public record ConnectionSetup(
         MessagingDomain domain,
         TemporaryFactory temporaryFactory) {
 
-    /** A pause grows from this, over each round of addresses without success, to the other. */
+    /** The backoff starts here and grows with each failed round of addresses. */
     private static final int FIRST_BACKOFF_MS = 20;
 
     private static final int MAX_BACKOFF_MS = 1_000;
 
-    /** Connects; fails when no broker answers or it does not want us. */
+    /** Connects; fails if no broker responds or the broker rejects the client. */
     public static <C extends CorduroyConnection> C open(Function<ConnectionSetup, C> kind, ConnectionRequest request)
             throws JMSException {
         BrokerUrl url = request.url();

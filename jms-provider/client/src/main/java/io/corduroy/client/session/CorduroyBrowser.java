@@ -29,8 +29,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at a queue without taking. Each enumeration is a look of its own, at what is there when it begins. It also looks at
- * everything that a queue or topic keeps, for {@code AdminConnection}.
+ * A queue browser. Each enumeration is a separate pass over the messages present when it begins. For
+ * {@code AdminConnection} it also browses the retained messages of a queue or topic.
  */
 final class CorduroyBrowser implements QueueBrowser {
 
@@ -64,7 +64,7 @@ final class CorduroyBrowser implements QueueBrowser {
         this.selector = selector;
     }
 
-    /** A selector is refused when the browser is created, so one look is opened and dropped. */
+    /** Opens and closes an enumeration, so that an invalid selector fails when the browser is created. */
     void checkSelector() throws JMSException {
         if (!selector.isEmpty()) {
             look().end();
@@ -161,7 +161,7 @@ final class CorduroyBrowser implements QueueBrowser {
             return next.isPresent();
         }
 
-        /** Empty if it is in pieces, and somebody has consumed it before all of them were here. */
+        /** Empty if a large message was consumed before all its chunks were fetched. */
         private Optional<Message> messageOf(Delivery delivery) throws JMSException {
             try {
                 return Optional.of(session.browsedMessageOf(delivery, destination));

@@ -49,7 +49,9 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** A connection (Jakarta Messaging 3.1, 6.1): a client of the broker, unless it shares one with others. */
+/**
+ * A connection (Jakarta Messaging 3.1, 6.1). It is one client of the broker, unless it shares a client. Thread-safe.
+ */
 public class CorduroyConnection implements AdminConnection, QueueConnection, TopicConnection {
 
     private final BrokerClient client;
@@ -72,7 +74,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
     private volatile boolean failed;
     private volatile @Nullable ExceptionListener exceptionListener;
 
-    @SuppressWarnings("this-escape") // used only when it is made
+    @SuppressWarnings("this-escape") // used only after construction
     public CorduroyConnection(ConnectionSetup setup) {
         this.client = setup.client();
         this.core = client.core();
@@ -81,7 +83,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         this.domain = setup.domain();
         this.temporaryFactory = setup.temporaryFactory();
         this.clientId = setup.clientId().isEmpty() ? null : setup.clientId();
-        this.used = setup.options().sharedLink(); // its client identifier is others' too
+        this.used = setup.options().sharedLink(); // the client identifier is shared, so it cannot be set
         this.connectionConsumers = new ConnectionConsumers(this, core, setup.options());
         this.names = new NameResolver(core, options, client::nextSessionId, client::nextConsumerId);
         this.temporaries = new TemporaryDestinations(core, client.nextTemporaryPrefix());
@@ -93,7 +95,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         return client.name().substring(0, 8);
     }
 
-    /** Unique among all clients; with a session's number it names that. */
+    /** Unique among all clients; together with a session ID it identifies a session. */
     public String clientName() {
         return client.name();
     }
@@ -122,7 +124,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         connectionConsumers.onEnded(consumer);
     }
 
-    /** A destination of ours that this connection may consume from. */
+    /** Checks that this connection may consume from a destination. */
     CorduroyDestination consumable(@Nullable Destination destination) throws JMSException {
         CorduroyDestination ours = CorduroyDestination.ofOurs(destination);
         DestinationName name = ours.destinationName();
@@ -149,7 +151,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         return id == null ? "" : id;
     }
 
-    /** False once it has failed for good: nobody is left to say good-bye to. */
+    /** False once the connection has failed permanently. */
     boolean isReachable() {
         return !failed;
     }
@@ -164,7 +166,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
     }
 
     private void requireOpen() throws IllegalStateException {
-        if (closed.get() && !isInMessageListener()) { // who is at work while it closes keeps its services (6.1.8)
+        if (closed.get() && !isInMessageListener()) { // a running listener keeps full access (6.1.8)
             throw new IllegalStateException("the connection is closed");
         }
     }
@@ -234,7 +236,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         return createContextSession(() -> createSession(MessagingDomain.ANY, mode));
     }
 
-    /** What makes a session. */
+    /** Creates a session. */
     public interface SessionMaker<S extends CorduroySession> {
         S make() throws JMSException;
     }
@@ -387,16 +389,16 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
     }
 
     /**
-     * Nobody needs the connection any more.
+     * Called when the application has closed the connection.
      *
-     * @param reachable whether the broker is still there
-     * @param timeoutMs how long to wait for the link to end, at most
+     * @param reachable whether the broker is still reachable
+     * @param timeoutMs how long to wait for the links to close, at most
      */
     public void leave(boolean reachable, long timeoutMs) {
         end(timeoutMs);
     }
 
-    /** Leaves the broker; what is not prepared ends with its session, or the last connection. */
+    /** Leaves the broker client. Unprepared work is rolled back with its session or with the last connection. */
     public void end(long timeoutMs) {
         client.leave(this, timeoutMs);
     }
@@ -422,13 +424,13 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
         }
     }
 
-    /** On a thread of its own: a listener may well close the connection, which waits for the loop. */
+    /** Reports the failure on a new thread: the listener may close the connection, which waits for the loop. */
     void onConnectionFailed(Failure failure) {
         failed = true;
         tell(JmsExceptions.of(failure));
     }
 
-    /** Tells the exception listener, one thing after the other (6.1.7). */
+    /** Calls the ExceptionListener; calls are serialized (6.1.7). */
     void tell(JMSException what) {
         ExceptionListener listener = exceptionListener;
         if (listener == null || closed.get()) {
@@ -465,7 +467,7 @@ public class CorduroyConnection implements AdminConnection, QueueConnection, Top
                 temporaries.create(DestinationName.Kind.TEMPORARY_TOPIC), this::deleteTemporary);
     }
 
-    /** Whether it has a temporary destination that it has not deleted. */
+    /** Whether this connection has created a temporary destination and not deleted it. */
     boolean has(DestinationName name) {
         return temporaries.has(name);
     }

@@ -29,17 +29,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the messages of a queue or subscription to sessions of an application server (Jakarta Messaging 3.1, 11.2.4). A thread
- * of its own gets a ServerSession for what waits, loads it, and starts it; the pool may let it wait.
+ * Feeds the messages of a queue or subscription to an application server's sessions (Jakarta Messaging 3.1, 11.2.4). A
+ * dedicated thread gets a ServerSession from the pool, which may block, loads it and starts it.
  *
- * <p>A session of the engine that no application has consumes; the sessions that were loaded acknowledge. A ServerSession that
- * was got is started, be there nothing left to load: that is the only way back to its pool.
+ * <p>An internal engine session consumes; the loaded sessions acknowledge. Every ServerSession is started, even with
+ * nothing to load, because only that returns it to its pool.
  */
 final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTarget {
 
     private static final Logger LOG = LoggerFactory.getLogger(CorduroyConnectionConsumer.class);
 
-    /** After a pool or its session has failed, the next attempt waits for this long, and for twice as long each time. */
+    /** First delay after a failure of the pool or a session; it doubles with each failure. */
     private static final long FIRST_PAUSE_MS = 100;
 
     private static final long LONGEST_PAUSE_MS = 10_000;
@@ -58,19 +58,19 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
 
     // Guarded by the lock
     private final ConsumerQueue queue = new ConsumerQueue(lock);
-    /** Loaded, and neither acknowledged nor given back. */
+    /** Loaded, and neither acknowledged nor released. */
     private final LaneRangeSet loaded = new LaneRangeSet();
 
     private final ActiveGroups groups = new ActiveGroups();
     private boolean started;
     private boolean closed;
-    /** Also for the broker: nothing is unseen any more. */
+    /** Whether the broker has closed it too, and taken the unseen messages back. */
     private boolean closedAtBroker;
 
     private boolean sessionEnded;
     private boolean pulled;
     private int pauses;
-    /** Of what waits, how many the engine takes for loaded already. */
+    /** The number of buffered messages that the engine already counts as taken. */
     private int putBackCount;
 
     CorduroyConnectionConsumer(
@@ -113,15 +113,14 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
 
     // Start, pause, close
 
-    /** Begins to serve. */
+    /** Starts the thread. */
     void open(boolean start) {
         synchronized (lock) {
             started = start;
         }
         Thread thread = new Thread(this::serve, "corduroy-connection-consumer-" + connection.name() + "-" + id);
         thread.setDaemon(true);
-        // Not that of the application which happens to open it: a server's threads keep it from whoever gives them
-        // work.
+        // Not the opening application's loader: server threads inherit it from the thread that submits their work.
         thread.setContextClassLoader(CorduroyConnectionConsumer.class.getClassLoader());
         thread.start();
     }
@@ -139,7 +138,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         }
     }
 
-    /** Loads nothing until {@link #goOn} was called as often. */
+    /** Suspends loading until a matching call of {@link #goOn}. */
     void pause() {
         synchronized (lock) {
             pauses++;
@@ -163,7 +162,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         return pool;
     }
 
-    /** What was loaded stays with its sessions, which may acknowledge it; what was not goes back. */
+    /** Loaded messages stay with their sessions, which may acknowledge them; the others are released. */
     @Override
     public void close() throws JMSException {
         closeNow(true, new CloseDeadline(closeTimeoutMs, core.status()));
@@ -195,7 +194,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         endIfSettled();
     }
 
-    /** Its session ends when nothing of it can be acknowledged or given back any more. */
+    /** Closes the engine session once no message is left to acknowledge or release. */
     private void endIfSettled() {
         synchronized (lock) {
             if (!closedAtBroker || sessionEnded || !loaded.isEmpty()) {
@@ -222,7 +221,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         }
     }
 
-    /** Also what was loaded and no listener has seen. */
+    /** Includes loaded messages that no listener has seen. */
     @Override
     public List<LaneRange> revoke(Predicate<Delivery> which) {
         LaneRangeSet unseen = new LaneRangeSet();
@@ -259,17 +258,17 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         synchronized (lock) {
             closed = true;
             queue.onClosed(failure);
-            loaded.clear(); // nothing of it can be acknowledged
+            loaded.clear(); // they can no longer be acknowledged
         }
         onClosedAtBroker();
-        if (failure.kind() == Failure.Kind.REFUSED) { // else the connection has ended, and says so itself
+        if (failure.kind() == Failure.Kind.REFUSED) { // otherwise the connection has ended and reports that itself
             connection.tell(JmsExceptions.of(failure));
         }
     }
 
-    // What has been loaded
+    // Loaded messages
 
-    /** Takes back what no listener has seen. */
+    /** Takes back loaded messages that no listener has seen. */
     void putBack(List<Delivery> unseen) {
         if (unseen.isEmpty()) {
             return;
@@ -289,7 +288,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         endIfSettled();
     }
 
-    /** A listener has returned: what follows in the group may be shown. */
+    /** Unblocks a message's group after its listener has returned. */
     void onShown(LaneRange one) {
         synchronized (lock) {
             groups.remove(one);
@@ -297,7 +296,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         }
     }
 
-    /** Messages were acknowledged, or given back. */
+    /** Removes acknowledged or released messages. */
     void onSettled(List<LaneRange> ranges) {
         synchronized (lock) {
             loaded.removeAll(ranges);
@@ -343,7 +342,7 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
         }
     }
 
-    /** Waits until there is something to load; false when there never will be. */
+    /** Waits for messages to load; returns false once the consumer is closed. */
     private boolean awaitMessages() {
         synchronized (lock) {
             while (!closed) {

@@ -43,7 +43,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
     private final int prefetch;
     final ConsumerQueue queue;
 
-    // What a receive that ran out of time leaves for the next one
+    // Left by a receive that timed out, for the next one
     volatile @Nullable PendingResponse<Nothing> overduePoll;
     private volatile @Nullable BodyDownload suspended;
 
@@ -74,7 +74,9 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         this.queue = new ConsumerQueue(deliveries.lock, this::onChange);
     }
 
-    /** With the session's lock held. A listener has no call that could throw, so the ExceptionListener is told instead. */
+    /**
+     * With the session's lock held. A listener has no call that could throw, so the ExceptionListener gets the failure.
+     */
     private void onChange() {
         deliveries.onChange(this);
         Optional<Failure> failure = queue.failure();
@@ -112,7 +114,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
 
     // Counting, with the session's lock held or not: the lock is taken again where it matters
 
-    /** The application has taken a message: tells the engine now and then. */
+    /** Counts a message that the application has taken; reported to the engine in batches. */
     void onTaken() {
         synchronized (deliveries.lock) {
             taken++;
@@ -162,7 +164,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         }
     }
 
-    /** Sends what was put off; with the session's lock held. */
+    /** Sends the deferred credit and acknowledgments; with the session's lock held. */
     void flush() {
         if (taken > 0) {
             postTaken();
@@ -231,16 +233,16 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         return receiveWithin(timeoutMs, message -> true);
     }
 
-    /** What a message has to be like for who receives it. */
+    /** A test of a received message. */
     public interface Condition {
         boolean holdsFor(Message message) throws JMSException;
     }
 
     /**
-     * Receives a message that is of use only under a condition. Where messages are acknowledged by themselves, one that is not
-     * is left as if nobody had asked (8.6); elsewhere it is returned.
+     * Receives a message and tests it. With automatic acknowledgment, a message that fails the test stays unconsumed
+     * (8.6); in other modes it is returned.
      *
-     * @param timeoutMs 0: waits for ever; −1: does not wait
+     * @param timeoutMs 0: unlimited; −1: no wait
      */
     public @Nullable Message receiveWithin(long timeoutMs, Condition condition) throws JMSException {
         requireOpen();
@@ -272,7 +274,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
             } catch (JMSException e) {
                 if (LargeBodyFetcher.isLost(e)) {
                     onTaken();
-                    continue; // the broker has taken it back while its body was fetched: it comes again
+                    continue; // revoked during the download; the broker redelivers it
                 }
                 deliveries.giveBack(this, next.get());
                 throw e;
@@ -289,7 +291,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         }
     }
 
-    /** Continues the suspended download if it is this delivery's; null for a message that came whole. */
+    /** Continues the suspended download if it is this delivery's; null for an unchunked message. */
     private @Nullable BodyDownload downloadOf(Delivery delivery) throws JMSException {
         BodyDownload earlier = suspended;
         if (earlier != null) {
@@ -369,7 +371,7 @@ public final class CorduroyConsumer implements QueueReceiver, TopicSubscriber {
         }
     }
 
-    // What only one of the domains has
+    // Domain-specific methods
 
     @Override
     public Queue getQueue() throws JMSException {

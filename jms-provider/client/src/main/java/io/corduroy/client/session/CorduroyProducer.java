@@ -16,8 +16,8 @@ import jakarta.jms.TopicPublisher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A producer, with a destination of its own or without. The hints to leave out message identifiers and timestamps are not
- * taken: both cost nothing here.
+ * A producer, with or without a fixed destination. It ignores the hints to omit message IDs and timestamps, since both
+ * cost nothing.
  */
 public final class CorduroyProducer implements QueueSender, TopicPublisher {
 
@@ -85,7 +85,7 @@ public final class CorduroyProducer implements QueueSender, TopicPublisher {
         sends.send(message, target, terms, listener);
     }
 
-    /** For the simplified interface, which has the terms of each message at hand. */
+    /** Sends for the simplified API, which passes the settings with each message. */
     public void sendWith(
             Destination target, Message message, SessionSends.Terms terms, @Nullable CompletionListener listener)
             throws JMSException {
@@ -302,7 +302,7 @@ public final class CorduroyProducer implements QueueSender, TopicPublisher {
         return destination instanceof Topic topic ? topic : null;
     }
 
-    /** Returns when the completion listeners of what was sent have been called (7.3). */
+    /** Returns after the completion listeners of earlier sends have been called (7.3). */
     @Override
     public void close() throws JMSException {
         if (!ended) {

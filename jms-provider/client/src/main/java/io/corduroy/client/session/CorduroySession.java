@@ -56,7 +56,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** A session: one context of sending and receiving, in one order (Jakarta Messaging 3.1, 6.2). */
+/** A session: a single-threaded context for sending and receiving (Jakarta Messaging 3.1, 6.2). */
 public class CorduroySession extends SessionOverloads {
 
     private final CorduroyConnection connection;
@@ -114,7 +114,7 @@ public class CorduroySession extends SessionOverloads {
         return id;
     }
 
-    /** One of ours, also as it is wrapped. */
+    /** Casts a Corduroy session; empty for any other. */
     static Optional<CorduroySession> ofOurs(@Nullable Session session) {
         return session instanceof CorduroySession ours ? Optional.of(ours) : Optional.empty();
     }
@@ -149,7 +149,7 @@ public class CorduroySession extends SessionOverloads {
         return new CloseDeadline(options.closeTimeoutMs(), core.status());
     }
 
-    /** Whether opening a destination may create it: not a temporary one, unless this connection has it. */
+    /** Whether opening a destination may create it; a temporary one only if this connection owns it. */
     boolean creates(DestinationName name) {
         return !name.kind().isTemporary() || connection.has(name);
     }
@@ -160,7 +160,7 @@ public class CorduroySession extends SessionOverloads {
         core.<Integer>askInterruptibly((engine, completion) -> engine.openDestination(name, creates(name), completion));
     }
 
-    /** Tells the ExceptionListener. */
+    /** Reports a failure to the ExceptionListener. */
     void report(JMSException failure) {
         connection.tell(failure);
     }
@@ -193,7 +193,7 @@ public class CorduroySession extends SessionOverloads {
         return messages.download(delivery);
     }
 
-    /** What the application gets for a delivery; see {@link DeliveryDecoder#messageOf}. */
+    /** Decodes a delivery for the application; see {@link DeliveryDecoder#messageOf}. */
     CorduroyMessage messageOf(Delivery delivery, CorduroyDestination destination, @Nullable BodyDownload body)
             throws JMSException {
         CorduroyMessage message = messages.messageOf(delivery, destination, body);
@@ -207,12 +207,12 @@ public class CorduroySession extends SessionOverloads {
         return message;
     }
 
-    /** The same, for a browser: nothing is consumed by looking at it. */
+    /** The same for a browser, which consumes nothing. */
     CorduroyMessage browsedMessageOf(Delivery delivery, CorduroyDestination destination) throws JMSException {
         return messages.messageOf(delivery, destination, null);
     }
 
-    /** What a message says of who sends it by this session now. */
+    /** The sender properties for the next message. */
     Map<String, String> senderValues() {
         return options.jmsxProperties()
                 .ofSender(core.sender(), connection.clientIdOrEmpty(), transactionName.current());
@@ -223,7 +223,7 @@ public class CorduroySession extends SessionOverloads {
                 .anyMatch(consumer -> consumer.destination().destinationName().equals(name));
     }
 
-    /** A listener that is at work while its session closes keeps all services until it returns (6.1.8). */
+    /** A listener that is running while its session closes keeps full access until it returns (6.1.8). */
     public void requireOpen() throws IllegalStateException {
         if (closed.get() && !deliveries.listening.isInListener()) {
             throw new IllegalStateException("the session is closed");
@@ -253,7 +253,7 @@ public class CorduroySession extends SessionOverloads {
         return deliveries.seen.acknowledgesOnReturn();
     }
 
-    // Life
+    // Life cycle
 
     public boolean isClosed() {
         return closed.get();
@@ -277,7 +277,7 @@ public class CorduroySession extends SessionOverloads {
         closeNow(newCloseDeadline());
     }
 
-    /** Returns when it is closed, by whomever. */
+    /** Returns when the session is closed, by this or another thread. */
     void closeNow(CloseDeadline deadline) throws JMSException {
         if (!closed.compareAndSet(false, true)) {
             deliveries.stop(deadline); // this deadline may have to unblock the listener that the other thread awaits
@@ -316,10 +316,10 @@ public class CorduroySession extends SessionOverloads {
         }
     }
 
-    /** What was received in a branch of a global transaction is its, and not given back. */
+    /** Ends the association with an XA branch, which keeps the messages received in it. */
     public void leaveBranchIfAny() {}
 
-    /** The broker forgets the session. */
+    /** Closes the session at the broker. */
     public void leave(List<CorduroyConsumer> closing, CloseDeadline deadline) throws JMSException {
         try {
             core.askToClose(deadline, (engine, completion) -> engine.closeSession(id, completion));
@@ -338,7 +338,7 @@ public class CorduroySession extends SessionOverloads {
         return deliveries.fence;
     }
 
-    /** Gives back what was received in a branch that is rolled back before it was prepared. */
+    /** Releases the messages received in a branch that is rolled back before it was prepared. */
     public void redeliver(Map<Integer, List<LaneRange>> seen) throws JMSException {
         deliveries.seen.giveBack(seen);
     }
@@ -596,7 +596,7 @@ public class CorduroySession extends SessionOverloads {
         return browse(CorduroyDestination.ofOurs(queue), selector, Mode.BROWSE);
     }
 
-    /** Looks at what is there for consumers, or at everything. */
+    /** Creates a browser of the waiting or of all retained messages. */
     CorduroyBrowser browse(CorduroyDestination of, @Nullable String selector, Mode mode) throws JMSException {
         requireOpen();
         return consumers.browse(of, selector, mode);

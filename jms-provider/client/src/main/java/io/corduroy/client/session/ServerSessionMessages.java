@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What connection consumers have loaded into a session, and its way through the session's listener on a thread of the
- * application server (Jakarta Messaging 3.1, 11.2). What was shown to the listener is among what the session has seen, as if
- * a consumer of its own had received it.
+ * Messages that connection consumers have loaded into a session, and their delivery to its listener on an application
+ * server thread (Jakarta Messaging 3.1, 11.2). Once passed to the listener, a message counts as received by the
+ * session.
  */
 public final class ServerSessionMessages {
 
@@ -67,7 +67,7 @@ public final class ServerSessionMessages {
     /**
      * Takes messages for {@link #run}.
      *
-     * @throws IllegalStateException if nobody would run, or listen
+     * @throws IllegalStateException if the session is closed or has no listener
      */
     void load(CorduroyConnectionConsumer from, List<Delivery> batch) throws IllegalStateException {
         synchronized (deliveries.lock) {
@@ -81,12 +81,12 @@ public final class ServerSessionMessages {
         }
     }
 
-    /** Takes out what the listener has not seen of a consumer's. */
+    /** Removes and returns a consumer's messages that the listener has not seen. */
     List<Delivery> unload(CorduroyConnectionConsumer from) {
         return unload(from, any -> true);
     }
 
-    /** As above, of what a condition holds for. */
+    /** The same for matching messages. */
     List<Delivery> unload(CorduroyConnectionConsumer from, Predicate<Delivery> which) {
         List<Delivery> unseen = new ArrayList<>();
         synchronized (deliveries.lock) {
@@ -95,7 +95,7 @@ public final class ServerSessionMessages {
         return unseen;
     }
 
-    /** The session is closed: nobody will see the rest here, and what was seen and not acknowledged comes again. */
+    /** Handles the session's close: puts unseen messages back and releases unacknowledged ones. */
     void close() {
         for (CorduroyConnectionConsumer source : session.connectionConsumers()) {
             source.putBack(unload(source));
@@ -114,8 +114,8 @@ public final class ServerSessionMessages {
     // Recovering and settling
 
     /**
-     * What some consumers have delivered is given back: what follows waits until it has come again, and what the listener has
-     * not seen here waits with it, at its place.
+     * Pauses the connection consumers whose messages are being released, and puts their unseen messages back, so that
+     * the redeliveries come first.
      */
     List<CorduroyConnectionConsumer> beginRecovery(Set<Integer> consumerIds) {
         List<CorduroyConnectionConsumer> concerned = new ArrayList<>();
@@ -129,7 +129,7 @@ public final class ServerSessionMessages {
         return concerned;
     }
 
-    /** The session has acknowledged some messages, or given them back. */
+    /** Notifies the connection consumers of acknowledged or released messages. */
     public void onSettled(Map<Integer, List<LaneRange>> settled) {
         settled.forEach((consumerId, ranges) ->
                 session.connectionConsumer(consumerId).ifPresent(consumer -> consumer.onSettled(ranges)));
@@ -137,7 +137,7 @@ public final class ServerSessionMessages {
 
     // Running
 
-    /** Hands over one message after the other, on the caller's thread; returns behind the last one. */
+    /** Passes all loaded messages to the listener in order, on the calling thread. */
     void run() {
         for (Optional<Loaded> next = deliveries.listening.beginTurn(waiting);
                 next.isPresent();

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The receiving half of a session: its consumers, and how their messages come to receive and to listeners. What the application
- * has seen is with {@link UnacknowledgedMessages}, who is in a listener with {@link ListenerExecutor}.
+ * The receiving side of a session: its consumers, and delivery to receive calls and listeners.
+ * {@link UnacknowledgedMessages} tracks the seen messages, and {@link ListenerExecutor} serializes the listeners.
  */
 final class SessionDeliveries implements ListenerExecutor.Source {
 
@@ -47,9 +47,9 @@ final class SessionDeliveries implements ListenerExecutor.Source {
 
     // Guarded by the lock
     private final List<CorduroyConsumer> consumers = new ArrayList<>();
-    /** Of perhaps thousands, those that may have something for their listener, in the order of their turns. */
+    /** Consumers that may have a message for their listener, round robin. Avoids scanning thousands. */
     private final Set<CorduroyConsumer> ready = new LinkedHashSet<>();
-    /** Those that have something to tell the broker when there is nothing else to do. */
+    /** Consumers with deferred credit or acknowledgments, to flush when the session is idle. */
     private final Set<CorduroyConsumer> putOff = new LinkedHashSet<>();
     /** Calls of receive that have not returned. */
     private int receiving;
@@ -76,7 +76,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    /** With the lock held: messages wait at a consumer, or were recalled, or it has another listener. */
+    /** With the lock held: a consumer's buffer or listener has changed. */
     void onChange(CorduroyConsumer consumer) {
         ready.add(consumer);
         if (consumer.queue.isRecalled()) {
@@ -84,7 +84,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    /** With the lock held: a consumer will tell the broker something later. */
+    /** With the lock held: registers a consumer for the next flush. */
     void onPutOff(CorduroyConsumer consumer) {
         putOff.add(consumer);
     }
@@ -95,7 +95,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    /** Sends what consumers have put off. */
+    /** Sends the consumers' deferred credit and acknowledgments. */
     void flush() {
         synchronized (lock) {
             consumers.forEach(CorduroyConsumer::flush);
@@ -114,7 +114,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         listening.awaitQuiet(deadline);
     }
 
-    /** Wakes receivers and the listeners' thread, and waits until that has run what was to be called back. */
+    /** Wakes receivers and the listener thread, and waits until the queued callbacks have run. */
     void close(CloseDeadline deadline) {
         gate.close();
         listening.awaitEnd(deadline);
@@ -138,7 +138,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    /** Waits until calls of receive have returned and what they return is acknowledged, when their consumers are closed. */
+    /** After the consumers are closed, waits until receive calls have returned and acknowledged their messages. */
     void awaitReceives(long timeoutMs) {
         synchronized (lock) {
             gate.awaitWhile(() -> receiving > 0, timeoutMs);
@@ -188,8 +188,8 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     }
 
     /**
-     * Waits until the broker has delivered what it can; a consumer that is closed meanwhile gets nothing more. A consumer
-     * has one such poll under way at most.
+     * Waits until the broker has delivered what it can; a consumer that is closed meanwhile gets nothing more. A
+     * consumer has at most one such poll in flight.
      *
      * @return false if the broker did not respond in time
      */
@@ -270,7 +270,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    /** With the lock held. What is past its expiration is passed over. */
+    /** With the lock held. Releases and skips expired messages. */
     private Optional<Delivery> pollIfAllowed(CorduroyConsumer consumer) {
         if (!gate.isOpen()) {
             return Optional.empty();
@@ -288,10 +288,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         return Optional.empty();
     }
 
-    /**
-     * A message was looked at and is not wanted now: it is the next one again, not counted as delivered; it goes back to the
-     * broker if the consumer was closed meanwhile.
-     */
+    /** Puts a message back at the head without counting it as delivered, or releases it if the consumer is closed. */
     void putBack(CorduroyConsumer consumer, Delivery delivery) {
         synchronized (lock) {
             if (consumer.queue.isClosed()) {
@@ -303,7 +300,7 @@ final class SessionDeliveries implements ListenerExecutor.Source {
         }
     }
 
-    /** A message could not be handed over: it counts as delivered, so that it does not come for ever. */
+    /** Releases an unreadable message. It counts as delivered, so that it is not redelivered forever. */
     void giveBack(CorduroyConsumer consumer, Delivery delivery) {
         consumer.onTaken();
         core.post(engine -> engine.release(consumer.id(), true, List.of(delivery.range()), Completion.ignored()));
@@ -311,11 +308,11 @@ final class SessionDeliveries implements ListenerExecutor.Source {
 
     // Listening
 
-    /** Each consumer in its turn. */
+    /** Serves the consumers round robin. */
     @Override
     public Optional<Runnable> next() {
         if (!gate.isOpen() || fence.pausesListeners()) {
-            return Optional.empty(); // who is ready stays so
+            return Optional.empty(); // consumers stay in the ready set
         }
         for (Iterator<CorduroyConsumer> turns = ready.iterator(); turns.hasNext(); ) {
             CorduroyConsumer consumer = turns.next();
@@ -371,8 +368,8 @@ final class SessionDeliveries implements ListenerExecutor.Source {
     }
 
     /**
-     * What a listener gets for a delivery. Empty if it cannot be read, say because the disk is full that a large body goes to: it has
-     * to go back, since a listener that never saw it may yet acknowledge or commit what the session has seen.
+     * Decodes a delivery for a listener. Empty if it cannot be read, for example because the disk for a large body is
+     * full. The caller must then release it, or a later acknowledgment or commit would include it unseen.
      */
     Optional<Message> read(Delivery delivery, CorduroyDestination destination) {
         try {

@@ -14,7 +14,7 @@ import jakarta.jms.TopicSubscriber;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** The methods of a session that are others with something filled in. */
+/** Session overloads that delegate with default arguments. */
 public abstract class SessionOverloads implements QueueSession, TopicSession {
 
     @Override

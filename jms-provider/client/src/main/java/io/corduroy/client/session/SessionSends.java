@@ -51,21 +51,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sending half of a session. Messages are numbered here, so that each has its JMSMessageID when send returns, also where
- * nobody waits for the broker: sends that are NON_PERSISTENT, transacted or have a completion listener only wait for room in
+ * The sending side of a session. It numbers the messages, so that each has its JMSMessageID when send returns, even
+ * without a confirmation: sends that are NON_PERSISTENT, transacted or have a completion listener wait only for room in
  * the window.
  */
 public final class SessionSends {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionSends.class);
 
-    /** What a frame, and the record that it becomes, add to a message, generously. */
+    /** Generous bound of the bytes that a frame and its log record add to a message. */
     private static final int FRAME_OVERHEAD_BYTES = 128 * 1024;
 
     /** A larger message gains more from an early start than from a shared write. */
     private static final int MAX_DEFERRED_BYTES = 8 * 1024;
 
-    /** What a send is told beside the message. */
+    /** The settings of one send. */
     public record Terms(boolean persistent, int priority, long timeToLiveMs, long deliveryDelayMs) {
         /** Keeps expiration and delivery time within the range of {@code long}; older servers do not. */
         Terms limited(long nowMs) {
@@ -81,7 +81,7 @@ public final class SessionSends {
         }
     }
 
-    /** A partition as this session sends to it. */
+    /** This session's producer identity and last sequence on one log partition. */
     private static final class Lane {
         volatile ProducerIdentity identity;
         long lastSequence; // guarded by the send lock
@@ -122,7 +122,7 @@ public final class SessionSends {
         this.completions = new SendCompletions(window, core::afterTurn, session::callBack);
     }
 
-    /** Whether what is sent from now on is part of a transaction. */
+    /** Sets whether later sends are transacted. */
     void setTransacted(boolean inTransaction) {
         sendLock.lock();
         try {
@@ -132,7 +132,7 @@ public final class SessionSends {
         }
     }
 
-    /** The broker knows this session under another number from now on. */
+    /** Stores a new producer number from the broker. */
     void onProducerOpened(int partition, ProducerIdentity identity) {
         Lane lane = lanes.get(partition);
         if (lane != null) {
@@ -311,8 +311,8 @@ public final class SessionSends {
     }
 
     /**
-     * Sends the body ahead of its message, with the send lock held: the pieces belong to the sequence that comes next. If this
-     * fails half way, what is stored of them dies with the next send.
+     * Sends a body's chunks ahead of the message, under its sequence and with the send lock held. If this fails
+     * partway, the broker discards the stored chunks at the next send.
      */
     private int sendPieces(ChunkSource source, int partition, long sequence, boolean persistent) throws JMSException {
         AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
@@ -480,7 +480,7 @@ public final class SessionSends {
         public void onFailed(Failure failure) {
             try {
                 if (failure.code() == ErrorCode.DESTINATION_UNKNOWN) {
-                    routes.remove(name); // it was deleted; made again, it may be elsewhere
+                    routes.remove(name); // deleted; if re-created, it may have another layout
                 }
                 if (sender != null) {
                     sender.onFailed(failure);
@@ -495,7 +495,7 @@ public final class SessionSends {
         }
     }
 
-    /** Waits until the call of each completion listener is queued: whatever was sent with one is done. */
+    /** Waits until all sends with a completion listener are complete and their callbacks are queued. */
     void awaitAttended() {
         completions.awaitQueued();
     }
@@ -507,8 +507,8 @@ public final class SessionSends {
     }
 
     /**
-     * Sends nothing more; waits for what another thread is about to send, so that its end is waited for, too (7.3.4).
-     * A sender that is still blocked at the deadline fails.
+     * Rejects further sends and waits for those in progress, also on other threads (7.3.4). A sender that is still
+     * blocked at the deadline fails.
      */
     void close(CloseDeadline deadline) {
         closing = true;

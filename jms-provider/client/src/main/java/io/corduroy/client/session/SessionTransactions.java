@@ -88,7 +88,10 @@ public final class SessionTransactions {
         }
     }
 
-    /** Returns what was received in the transaction, by consumer. Any thread may call this, also during a send or receive. */
+    /**
+     * Returns the messages received in the transaction, by consumer. Any thread may call this, also during a send or
+     * receive.
+     */
     public Map<Integer, List<LaneRange>> leave(Exit exit) {
         Map<Integer, List<LaneRange>> seen;
         synchronized (deliveries.lock) {
@@ -111,7 +114,7 @@ public final class SessionTransactions {
         }
     }
 
-    /** What was sent with a completion listener is done, and the listeners have returned, before the transaction ends (7.3.4). */
+    /** Waits for asynchronous sends and their completion listeners, before the transaction ends (7.3.4). */
     void finishCompletions() {
         sends.awaitAttended();
         deliveries.listening.finishCallbacks();

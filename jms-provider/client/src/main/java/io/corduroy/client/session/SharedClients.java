@@ -10,14 +10,14 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets connections that are made alike use the same links, for pools: the option {@code sharedLink}. Who comes while the first one
- * connects waits for it, and hears of its failure.
+ * Lets identically configured connections share one client, for pools (option {@code sharedLink}). Callers that arrive
+ * while the first one connects wait for it and share its failure. Thread-safe.
  */
 final class SharedClients {
 
     private static final Map<Key, CompletableFuture<BrokerClient>> PRESENT = new HashMap<>(); // guarded by itself
 
-    /** What connections have in common that share. */
+    /** The settings that must be equal for connections to share a client. */
     record Key(BrokerUrl url, ClientOptions options, String clientId, String user, String password) {}
 
     /** How to connect. */
@@ -27,7 +27,7 @@ final class SharedClients {
 
     private SharedClients() {}
 
-    /** One that the caller has to leave. */
+    /** Returns a shared client, which the caller must leave. */
     static BrokerClient join(Key key, Connecting connecting) throws JMSException {
         while (true) {
             CompletableFuture<BrokerClient> made = new CompletableFuture<>();

@@ -11,7 +11,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Topic;
 import org.jspecify.annotations.Nullable;
 
-/** Which subscription the request for a consumer means (Jakarta Messaging 3.1, 8.3). */
+/** Builds and validates the subscription for a new consumer (Jakarta Messaging 3.1, 8.3). */
 final class SubscriptionSpecs {
 
     private SubscriptionSpecs() {}
@@ -28,7 +28,7 @@ final class SubscriptionSpecs {
         return new SubscriptionSpec(Kind.UNSHARED, connection.clientIdOrEmpty(), "", noLocal);
     }
 
-    /** What the connection itself has sent, the broker tells by the client, or by its identifier. */
+    /** The broker recognizes a connection's messages by its client or client identifier, so noLocal needs either. */
     private static void requireLocalKnown(CorduroyConnection connection, boolean noLocal) throws JMSException {
         if (noLocal && connection.sharesLink() && connection.clientIdOrEmpty().isEmpty()) {
             throw new JMSException(

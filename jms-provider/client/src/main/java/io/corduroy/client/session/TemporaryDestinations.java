@@ -23,7 +23,9 @@ final class TemporaryDestinations {
     private final AtomicInteger last = new AtomicInteger();
     private final Set<DestinationName> present = ConcurrentHashMap.newKeySet();
 
-    /** @param prefix what the names of this connection's begin with, and nobody else's */
+    /**
+     * @param prefix the name prefix, unique to this connection
+     */
     TemporaryDestinations(ConnectionCore core, String prefix) {
         this.core = core;
         this.prefix = prefix;
@@ -36,7 +38,7 @@ final class TemporaryDestinations {
         return name;
     }
 
-    /** Whether there is such a one of ours that was not deleted. */
+    /** Whether this connection has created the destination and not deleted it. */
     boolean has(DestinationName name) {
         return present.contains(name);
     }
@@ -51,7 +53,7 @@ final class TemporaryDestinations {
         }
     }
 
-    /** Asks again when the answer is lost with the link: nobody else uses the name, and it is never used again. */
+    /** Retries if the response is lost. That is safe because the name is never reused. */
     void delete(DestinationName name) throws JMSException {
         boolean maybeDone = false;
         while (true) {
@@ -82,8 +84,7 @@ final class TemporaryDestinations {
     }
 
     /**
-     * The broker deletes them when the link ends; whoever has seen close() return shall find them gone (6.2.2), unless the
-     * broker is away for longer than closing waits.
+     * Deletes them before close() returns (6.2.2). If the deadline passes, the broker deletes them when the link ends.
      */
     void deleteAll(CloseDeadline deadline) {
         for (DestinationName each : present) {

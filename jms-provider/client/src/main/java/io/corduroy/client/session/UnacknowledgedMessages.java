@@ -21,12 +21,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What an application has seen in a session and not acknowledged, and how it is acknowledged, in the session's mode, or given back. */
+/**
+ * The messages that a session's application has seen and not acknowledged. Acknowledges them according to the session
+ * mode, or releases them.
+ */
 final class UnacknowledgedMessages {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnacknowledgedMessages.class);
 
-    /** With DUPS_OK, this many acknowledgments are sent together at the latest. */
+    /** With DUPS_OK, the largest batch of acknowledgments. */
     private static final int LAZY_ACKNOWLEDGMENTS = 64;
 
     private final ConnectionCore core;
@@ -60,7 +63,7 @@ final class UnacknowledgedMessages {
         this.ackSync = ackSync;
     }
 
-    /** Whether what is received from now on is part of a transaction that is not the session's own (X/Open XA). */
+    /** Sets whether later receives belong to a managed transaction, such as an XA branch. */
     void setInBranch(boolean newInBranch) {
         inBranch = newInBranch;
     }
@@ -99,7 +102,7 @@ final class UnacknowledgedMessages {
         return acknowledging == Thread.currentThread();
     }
 
-    /** Returns false if the listener has given its message back. */
+    /** Returns false if the listener has released its message. */
     private boolean forgetListened() {
         synchronized (gate.lock) {
             boolean remembered = listened != null;
@@ -123,7 +126,7 @@ final class UnacknowledgedMessages {
         }
     }
 
-    /** Forgets all, and returns it by consumer. */
+    /** Removes and returns all messages, by consumer. */
     Map<Integer, List<LaneRange>> takeAll() {
         synchronized (gate.lock) {
             if (listened != null) {
@@ -180,7 +183,7 @@ final class UnacknowledgedMessages {
             forgetListened();
             consumer.onRead();
         } else if (returned && !forgetListened()) {
-            consumer.onTaken(); // the listener has called recover: the message has gone back
+            consumer.onTaken(); // the listener called recover, which released the message
         } else if (returned) {
             acknowledge(consumer, delivery);
         } else {
@@ -221,7 +224,7 @@ final class UnacknowledgedMessages {
         }
     }
 
-    /** A message cannot be shown to the application: it alone goes back, counted as delivered, so that it does not come for ever. */
+    /** Releases one unreadable message. It counts as delivered, so that it is not redelivered forever. */
     void giveBackUnread(Delivery delivery) {
         giveBackAfterFailure(Map.of(delivery.consumerId(), List.of(delivery.range())));
     }
@@ -247,10 +250,10 @@ final class UnacknowledgedMessages {
     }
 
     /**
-     * Pipelined: the session goes on while the acknowledgment becomes durable; the engine repeats it after a reconnection.
-     * Waiting for it cannot take the message back from the application, so a failure is only logged.
+     * Acknowledges automatically. Pipelined: the session continues while the acknowledgment becomes durable, and the
+     * engine retries it after a reconnect. The application already has the message, so a failure is only logged.
      *
-     * @param taken how many messages the application has taken with it from what waits
+     * @param taken how many messages to report as taken from the prefetch buffer
      * @param durable whether the message would be redelivered if this process exited now. In AUTO_ACKNOWLEDGE only the
      *     last one may be (Jakarta Messaging 3.1, 6.2.11), so the next one waits for the socket write
      */
@@ -310,7 +313,7 @@ final class UnacknowledgedMessages {
         acknowledgeDurably(takeAll());
     }
 
-    /** Individual mode, durable on return. Returns false if the message is acknowledged or given back already. */
+    /** Individual mode, durable on return. Returns false if the message is already acknowledged or released. */
     boolean acknowledgeOne(Delivery delivery) throws JMSException {
         boolean held = forget(delivery.consumerId(), delivery);
         if (held) {
@@ -330,18 +333,18 @@ final class UnacknowledgedMessages {
         }
     }
 
-    // Giving back
+    // Releasing
 
     /**
-     * Gives back all that was seen, counted as delivered, and waits until it has come again as far as it comes to this session:
-     * only then does anything else follow, so that the order is kept (6.2.10).
+     * Releases all seen messages, counted as delivered. Delivery pauses until this session's redeliveries have arrived,
+     * which keeps the order (6.2.10).
      */
     void giveBackAll() throws JMSException {
         gate.beginRecovery();
         finishRecovery(takeAll());
     }
 
-    /** Gives back what was seen in a transaction that is undone; what the session has gone on with follows behind it. */
+    /** The same for the messages of a rolled-back transaction. */
     void giveBack(Map<Integer, List<LaneRange>> returning) throws JMSException {
         gate.beginRecovery();
         finishRecovery(returning);
