@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a branch in which sessions of this process have worked is prepared, committed and rolled back. The lowest partition with
- * work of it keeps the branch; one record there decides about all.
+ * Prepares, commits and rolls back a branch in which sessions of this process have worked. The lowest participating
+ * partition is the coordinator; one record there decides the outcome.
  *
- * <p>The branch's lock is held by all callers.
+ * <p>Callers hold the branch's lock.
  */
 final class BranchCompletion {
 
@@ -26,7 +26,7 @@ final class BranchCompletion {
     private final BranchId id;
 
     /**
-     * @param broker as the resource reaches it by which the transaction manager asks
+     * @param broker the connection of the resource that the transaction manager has called
      */
     BranchCompletion(BranchRequests broker, XABranch branch) {
         this.broker = broker;
@@ -34,7 +34,7 @@ final class BranchCompletion {
         this.id = branch.key.id();
     }
 
-    /** Answers as {@link XAResource#prepare} does. */
+    /** Implements {@link XAResource#prepare}. */
     int prepare() throws XAException {
         requireEndable();
         List<Part> parts = parts();
@@ -72,18 +72,18 @@ final class BranchCompletion {
         } else if (branch.state() == XABranch.State.PREPARED) {
             BranchState outcome = broker.decide(branch.keeper(), id, false);
             finish(outcome);
-            if (outcome != BranchState.UNKNOWN) { // nobody knows of it: then nothing of it will ever be committed
+            if (outcome != BranchState.UNKNOWN) { // an unknown branch can never commit
                 XAErrors.requireRolledBack(id, outcome);
             }
         }
     }
 
-    /** Its work is undone and its name kept, so that the transaction manager hears why. */
+    /** Rolls the work back but keeps the branch, so that the transaction manager gets the reason. */
     void undoWork() {
         List.copyOf(branch.works()).forEach(BranchWork::undo);
     }
 
-    /** Nobody works in it, and nothing speaks against its being prepared or committed. */
+    /** Checks that no session is associated with the branch and that it may be prepared or committed. */
     private void requireEndable() throws XAException {
         if (branch.state() != XABranch.State.OPEN) {
             throw XAErrors.of(XAException.XAER_PROTO, id + " is " + branch.state());
@@ -101,10 +101,10 @@ final class BranchCompletion {
         branch.works().forEach(work -> work.session().transactions().onCommitting(id.toString()));
     }
 
-    /** Where a session has done something in it. */
+    /** One session's work and its partitions. */
     private record Part(BranchWork work, List<Integer> partitions) {}
 
-    /** What sessions have done; those that have done nothing are left out. */
+    /** The sessions' work, without the empty units. */
     private List<Part> parts() throws XAException {
         List<Part> parts = new ArrayList<>();
         for (BranchWork work : branch.works()) {
@@ -129,7 +129,7 @@ final class BranchCompletion {
 
     private void prepare(List<Part> parts) throws XAException {
         int keeper = keeperOf(parts);
-        branch.onPrepared(keeper); // from here on some of it may be
+        branch.onPrepared(keeper); // from here on, parts may be prepared
         for (Part part : parts) {
             try {
                 part.work().prepare(id, keeper, false);
@@ -148,7 +148,7 @@ final class BranchCompletion {
             if (XAErrors.isRefusal(e)) {
                 throw undoPrepared(List.of(only), e);
             }
-            branch.end(); // whether it is committed, only the broker knows
+            branch.end(); // only the broker knows whether it committed
             throw XAErrors.of(XAException.XAER_RMFAIL, "the broker is unreachable; the outcome is unknown", e);
         }
         finish(BranchState.COMMITTED);
@@ -165,7 +165,7 @@ final class BranchCompletion {
         branch.end();
     }
 
-    // When something goes wrong
+    // Failures
 
     private XAException undoOpen(JMSException why) {
         undoWork();
@@ -174,8 +174,8 @@ final class BranchCompletion {
     }
 
     /**
-     * The vote is no, so nothing of it may stay prepared: any connection that has worked in it can say so. If none reaches the
-     * broker, the transaction manager's recovery finds what is prepared.
+     * Rolls back after a failed prepare, over any participating connection. If none reaches the broker, the transaction
+     * manager's recovery finds the prepared parts.
      */
     private XAException undoPrepared(List<Part> parts, JMSException why) {
         boolean decided = isRolledBackBy(broker)

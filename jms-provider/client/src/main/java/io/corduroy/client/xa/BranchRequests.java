@@ -15,10 +15,10 @@ import java.util.function.BiConsumer;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.Xid;
 
-/** What a transaction manager asks a broker about branches, of whomever, over one connection; each call waits for the answer. */
+/** A transaction manager's blocking requests about any branch of a broker, over one connection. */
 final class BranchRequests {
 
-    /** Nobody waits so long: a connection that is lost fails what waits for it before. */
+    /** Effectively unlimited: a lost connection fails its requests earlier. */
     private static final long FOR_EVER_MS = TimeUnit.DAYS.toMillis(1);
 
     private final ConnectionCore core;
@@ -28,7 +28,7 @@ final class BranchRequests {
         this.core = core;
     }
 
-    /** Which broker this is: connections to the same one say the same. */
+    /** The broker's identity, the same on all its connections. */
     long identity() throws XAException {
         if (identity == 0) {
             try {
@@ -52,7 +52,7 @@ final class BranchRequests {
         return BranchRequests.<Long>call(core, (engine, completion) -> completion.onDone(engine.brokerIdentity()));
     }
 
-    /** What is prepared, and what an operator has decided. */
+    /** The prepared and heuristically completed branches. */
     List<Xid> list() throws XAException {
         List<Xid> found = new ArrayList<>();
         try {
@@ -69,7 +69,7 @@ final class BranchRequests {
         return found;
     }
 
-    /** Forgets what an operator has decided; false if nothing is known of that. */
+    /** Forgets a heuristic outcome; returns false if there is none. */
     boolean forget(BranchId id) throws XAException {
         boolean known = false;
         try {
@@ -84,7 +84,7 @@ final class BranchRequests {
         return known;
     }
 
-    /** Decides about a branch, whichever partition keeps it. */
+    /** Commits or rolls back a branch whose coordinator is unknown. */
     BranchState decideAnywhere(BranchId id, boolean commit) throws XAException {
         BranchState outcome = BranchState.UNKNOWN;
         try {
@@ -98,7 +98,7 @@ final class BranchRequests {
         return outcome;
     }
 
-    /** Decides about a branch that a partition keeps. */
+    /** Commits or rolls back a branch at its coordinator. */
     BranchState decide(int partition, BranchId id, boolean commit) throws XAException {
         try {
             return call(core, (engine, completion) -> engine.decideBranch(partition, id, commit, completion));
@@ -114,7 +114,7 @@ final class BranchRequests {
                 (engine, completion) -> completion.onDone(engine.partitions().contains(partition)));
     }
 
-    /** A transaction manager's thread may be interrupted for reasons of its own: that decides nothing. */
+    /** Waits uninterruptibly: an interrupt of the transaction manager's thread must not affect the outcome. */
     static <T> T call(ConnectionCore core, BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
         Optional<T> answer = core.askQuietly(FOR_EVER_MS, question);
         return answer.orElseThrow(() -> new JMSException("no response from the broker", "CONNECTION_LOST"));

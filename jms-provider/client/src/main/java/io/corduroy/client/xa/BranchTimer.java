@@ -5,7 +5,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** One thread for all time-outs of branches in this process, which goes when there are none. */
+/** One thread for all branch timeouts of this process. It ends when idle. */
 final class BranchTimer {
 
     private static final int IDLE_SECONDS = 1;

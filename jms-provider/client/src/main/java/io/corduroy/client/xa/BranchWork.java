@@ -10,16 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a session has done between entering a branch and leaving it; the calls go over the session's own connection.
+ * A session's work between entering and leaving a branch. Its requests use the session's connection.
  *
- * @param number the session's name for it
- * @param seen what was received in it, by consumer
+ * @param number identifies the work within the session
+ * @param seen the messages received in it, by consumer
  */
 record BranchWork(CorduroyXASession session, int number, Map<Integer, List<LaneRange>> seen) {
 
     private static final Logger LOG = LoggerFactory.getLogger(BranchWork.class);
 
-    /** Where something was done; empty if nothing was. */
+    /** The partitions that take part; empty if there was no work. */
     List<Integer> partitions() throws JMSException {
         return BranchRequests.call(
                 session.core(), (engine, completion) -> engine.branchPartitions(session.id(), number, completion));
@@ -33,7 +33,7 @@ record BranchWork(CorduroyXASession session, int number, Map<Integer, List<LaneR
                         engine.prepareBranch(session.id(), number, branch, keeper, onePhase, completion));
     }
 
-    /** The broker as the connection of this work reaches it. */
+    /** Requests over this work's connection. */
     BranchRequests broker() {
         return new BranchRequests(session.core());
     }
@@ -48,13 +48,13 @@ record BranchWork(CorduroyXASession session, int number, Map<Integer, List<LaneR
         }
     }
 
-    /** Undoes what is not decided elsewhere: what the session holds of what it has received comes again. */
+    /** Rolls the work back, and releases the received messages that the session still holds. */
     void undo() {
         try {
             Map<Integer, List<LaneRange>> held = BranchRequests.call(
                     session.core(),
                     (engine, completion) -> engine.finishRolledBack(session.id(), number, seen, completion));
-            held.keySet().forEach(seen::remove); // once is enough
+            held.keySet().forEach(seen::remove); // release them only once
             if (!held.isEmpty()) {
                 session.redeliver(held);
             }

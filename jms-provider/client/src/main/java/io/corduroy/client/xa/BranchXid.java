@@ -4,7 +4,7 @@ import io.corduroy.protocol.BranchId;
 import javax.transaction.xa.Xid;
 import org.jspecify.annotations.Nullable;
 
-/** A branch as the broker lists it, for transaction managers. */
+/** The XID of a branch that the broker has listed for recovery. */
 final class BranchXid implements Xid {
 
     private final BranchId id;

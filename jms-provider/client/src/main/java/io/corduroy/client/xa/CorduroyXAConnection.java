@@ -18,18 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection for global transactions. The application may close it while branches have work of its sessions: the link to the
- * broker stays until they are decided, since the result is the transaction manager's affair (Jakarta Messaging 3.1, 6.1.8).
+ * An XA connection. The application may close it while branches have work of its sessions. The links then stay open
+ * until the transaction manager completes those branches (Jakarta Messaging 3.1, 6.1.8).
  */
 public final class CorduroyXAConnection extends CorduroyConnection implements XAQueueConnection, XATopicConnection {
 
     private static final Logger LOG = LoggerFactory.getLogger(CorduroyXAConnection.class);
 
-    /** So long a closed connection is kept for branches with work of it, at most. */
+    /** How long a closed connection stays open for its incomplete branches, at most. */
     private static final int KEPT_SECONDS = 300;
 
     private final Object workLock = new Object();
-    private final List<CorduroyXASession> undecided = new ArrayList<>(); // for each piece of work; guarded by the lock
+    private final List<CorduroyXASession> undecided = new ArrayList<>(); // per unit of work; guarded by the lock
     private boolean left; // guarded by the lock
     private boolean ended; // guarded by the lock
     private @Nullable Future<?> limit; // guarded by the lock
@@ -71,7 +71,7 @@ public final class CorduroyXAConnection extends CorduroyConnection implements XA
         }
     }
 
-    /** The branch is decided, as far as that work goes. */
+    /** A unit of work has been committed or rolled back. */
     void onWorkDecided(CorduroyXASession session) {
         synchronized (workLock) {
             undecided.remove(session);
@@ -104,7 +104,7 @@ public final class CorduroyXAConnection extends CorduroyConnection implements XA
         synchronized (workLock) {
             abandoned = Set.copyOf(undecided);
         }
-        abandoned.forEach(CorduroyXASession::abandon); // others may go on over the same links
+        abandoned.forEach(CorduroyXASession::abandon); // other connections may still use the same links
         endOnce(Long.MAX_VALUE);
     }
 

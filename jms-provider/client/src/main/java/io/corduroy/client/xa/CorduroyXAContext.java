@@ -7,7 +7,7 @@ import jakarta.jms.XAJMSContext;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.transaction.xa.XAResource;
 
-/** The simplified interface over a session for global transactions. */
+/** The simplified API over an XA session. */
 public final class CorduroyXAContext extends CorduroyContext implements XAJMSContext {
 
     private final CorduroyXASession session;

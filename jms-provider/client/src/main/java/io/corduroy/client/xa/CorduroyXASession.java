@@ -28,8 +28,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.transaction.xa.XAResource;
 
 /**
- * A session whose transactions a transaction manager begins and ends through its {@link XAResource}. Outside of them, what it sends
- * is sent at once, and what it receives is acknowledged as in AUTO_ACKNOWLEDGE.
+ * A session whose transactions a transaction manager begins and ends through its {@link XAResource}. Outside a
+ * transaction it behaves like an AUTO_ACKNOWLEDGE session.
  */
 public final class CorduroyXASession extends CorduroySession
         implements ContainerSession, XAQueueSession, XATopicSession {
@@ -167,7 +167,7 @@ public final class CorduroyXASession extends CorduroySession
 
     // Work in branches
 
-    /** Enters a branch; what follows is work under this number. */
+    /** Enters a branch; returns the number of the new unit of work. */
     int beginWork(BranchId branch) {
         int number;
         synchronized (workLock) {
@@ -188,7 +188,7 @@ public final class CorduroyXASession extends CorduroySession
         return new BranchWork(this, number, seen);
     }
 
-    /** A piece of work is decided. */
+    /** A unit of work has been committed or rolled back. */
     void onWorkDecided(Map<Integer, List<LaneRange>> seen) {
         loaded().onSettled(seen);
         List<CorduroyConsumer> toUnregister = List.of();
@@ -207,7 +207,7 @@ public final class CorduroyXASession extends CorduroySession
         connection.onWorkDecided(this);
     }
 
-    /** Lets the broker forget the session; work in branches that are not prepared is undone. */
+    /** Closes the session at the broker, which rolls back its unprepared work. */
     void abandon() {
         core().post(engine -> engine.closeSession(id(), Completion.ignored()));
     }
@@ -217,7 +217,7 @@ public final class CorduroyXASession extends CorduroySession
         resource.onSessionClosed();
     }
 
-    /** The application is done with the session; its work in branches may wait for the transaction manager. */
+    /** Defers the close at the broker until the transaction manager has completed the session's branches. */
     @Override
     public void leave(List<CorduroyConsumer> consumers, CloseDeadline deadline) throws JMSException {
         synchronized (workLock) {

@@ -11,12 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a transaction manager speaks with the broker about one session, and about branches of others (X/Open XA; Jakarta
- * Transactions). Resources of one broker are the same resource manager, over whatever connections: they join each other's
- * branches, so that what a transaction consumes over one and sends over the other is committed in one phase.
+ * A session's XAResource, which can also complete and recover other branches (X/Open XA; Jakarta Transactions). All
+ * resources of one broker are the same resource manager and join each other's branches, so a transaction that consumes
+ * on one connection and sends on another commits in one phase.
  *
- * <p>Threads: the session's for {@code start}; any for the rest, also after the session is closed. See {@code TransactionFence}
- * for {@code end} on another thread.
+ * <p>Threads: the session's for {@code start}; any for the rest, also after the session is closed. See
+ * {@code TransactionFence} for {@code end} on another thread.
  */
 final class SessionXAResource implements BrokerResource {
 
@@ -25,11 +25,13 @@ final class SessionXAResource implements BrokerResource {
     private final CorduroyXASession session;
     private final BranchRequests broker;
     private volatile int timeoutSeconds;
-    /** What the session is in now. Guarded by this. */
+    /** The branch that the session is associated with. Guarded by this. */
     private @Nullable XABranch current;
 
     private int currentWork;
-    /** What it has left without being told, since it was closed or the branch rolled back; it will be told yet. Guarded by this. */
+    /**
+     * A branch that the session left through close or rollback, and for which end is still expected. Guarded by this.
+     */
     private @Nullable XABranch leftBefore;
 
     SessionXAResource(CorduroyXASession session) {
@@ -139,7 +141,7 @@ final class SessionXAResource implements BrokerResource {
         }
     }
 
-    /** The application has closed the session: that ends no branch, and what it did counts (6.2.15). */
+    /** Leaves the branch when the application closes the session; the branch keeps the work (6.2.15). */
     synchronized void onSessionClosed() {
         XABranch branch = current;
         if (branch != null) {
@@ -160,7 +162,7 @@ final class SessionXAResource implements BrokerResource {
         }
     }
 
-    // Ending
+    // Completion
 
     @Override
     public int prepare(Xid xid) throws XAException {
@@ -223,14 +225,14 @@ final class SessionXAResource implements BrokerResource {
         }
     }
 
-    // Branches of whomever
+    // Recovery
 
     @Override
     public Xid[] recover(int flags) throws XAException {
         if ((flags & ~(TMSTARTRSCAN | TMENDRSCAN)) != 0) {
             throw XAErrors.of(XAException.XAER_INVAL, "recover with flags 0x" + Integer.toHexString(flags));
         }
-        boolean begins = (flags & TMSTARTRSCAN) != 0; // and lists all at once: nothing is left for what follows
+        boolean begins = (flags & TMSTARTRSCAN) != 0; // the first call returns all branches
         return begins ? broker.list().toArray(new Xid[0]) : new Xid[0];
     }
 
@@ -242,7 +244,7 @@ final class SessionXAResource implements BrokerResource {
         }
     }
 
-    // Time
+    // Timeouts
 
     @Override
     public boolean setTransactionTimeout(int seconds) throws XAException {

@@ -10,24 +10,23 @@ import javax.transaction.xa.XAException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A branch of a global transaction as far as sessions of this process work in it.
+ * This process's state of an XA transaction branch.
  *
  * <pre>
  *   OPEN → PREPARED → ENDED, or OPEN → ENDED
  * </pre>
  *
- * Sessions come and go while it is OPEN. Guarded by itself; the lock is held while the broker is asked about the branch.
+ * Sessions enter and leave while it is OPEN. Guarded by itself; the lock is held during requests to the broker.
  */
 final class XABranch {
 
-    /** How far it has come. */
     enum State {
         OPEN,
         PREPARED,
         ENDED
     }
 
-    /** What tells branches apart in this process: two brokers may well have the same. */
+    /** Identifies a branch in this process; two brokers can have the same branch ID. */
     record Key(long broker, BranchId id) {}
 
     private static final ConcurrentMap<Key, XABranch> ALL = new ConcurrentHashMap<>();
@@ -50,13 +49,13 @@ final class XABranch {
         return ALL.get(key);
     }
 
-    /** A new one, null if there is one of the name. */
+    /** Registers a new branch; returns null if the key is in use. */
     static @Nullable XABranch begin(Key key) {
         XABranch begun = new XABranch(key);
         return ALL.putIfAbsent(key, begun) == null ? begun : null;
     }
 
-    /** Nobody in this process has anything to do with it any more. */
+    /** Unregisters the branch and notifies its sessions. */
     void end() {
         state = State.ENDED;
         ALL.remove(key, this);
@@ -82,7 +81,7 @@ final class XABranch {
         inside.add(session);
     }
 
-    /** A session leaves it, with what it has done. */
+    /** Ends a session's association and keeps its work. */
     void leave(SessionXAResource session, BranchWork work) {
         inside.remove(session);
         works.add(work);
@@ -92,7 +91,7 @@ final class XABranch {
         suspended.add(session);
     }
 
-    /** Whether the session had suspended its work in it; not any more. */
+    /** Clears a session's suspension; returns whether it was suspended. */
     boolean resume(CorduroyXASession session) {
         return suspended.remove(session);
     }
@@ -101,12 +100,12 @@ final class XABranch {
         return !suspended.isEmpty();
     }
 
-    /** Whether no session is in it at the moment. */
+    /** Whether no session is associated with it. */
     boolean isLeft() {
         return inside.isEmpty();
     }
 
-    /** Whose sessions are in it at the moment. */
+    /** The resources whose sessions are associated with it. */
     synchronized List<SessionXAResource> inside() {
         return List.copyOf(inside);
     }
@@ -121,14 +120,14 @@ final class XABranch {
         return works;
     }
 
-    // Its end
+    // Completion
 
     void onPrepared(int keptBy) {
         state = State.PREPARED;
         keeper = keptBy;
     }
 
-    /** The partition that keeps it, once it is prepared. */
+    /** The coordinating partition, once it is prepared. */
     int keeper() {
         return keeper;
     }
@@ -149,7 +148,7 @@ final class XABranch {
         return timedOut;
     }
 
-    /** Why it can only be rolled back. */
+    /** The exception that explains why it is rollback-only. */
     XAException rollbackOnly() {
         return timedOut
                 ? XAErrors.of(XAException.XA_RBTIMEOUT, key.id() + " has timed out")

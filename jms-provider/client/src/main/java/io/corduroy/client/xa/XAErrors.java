@@ -7,7 +7,7 @@ import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.TransactionRolledBackException;
 import javax.transaction.xa.XAException;
 
-/** The one place where outcomes of branches become the codes of XA. */
+/** Converts branch outcomes to XA error codes. */
 final class XAErrors {
 
     private XAErrors() {}
@@ -24,7 +24,7 @@ final class XAErrors {
         return e;
     }
 
-    /** Whether the broker has said no, so that what was asked for has not happened. */
+    /** Whether the broker rejected the request, so that it certainly had no effect. */
     static boolean isRefusal(JMSException e) {
         String code = e.getErrorCode();
         boolean unknown = "CONNECTION_LOST".equals(code)
