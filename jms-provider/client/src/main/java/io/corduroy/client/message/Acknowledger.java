@@ -2,12 +2,12 @@ package io.corduroy.client.message;
 
 import jakarta.jms.JMSException;
 
-/** What a received message does when the application acknowledges it. */
+/** Implements {@code acknowledge()} for received messages. */
 @FunctionalInterface
 public interface Acknowledger {
     /**
-     * Acknowledges all messages that the session has consumed (Jakarta Messaging 3.1, 6.2.10), or in individual mode only this
-     * one. Does nothing in a session that is transacted or acknowledges by itself.
+     * Acknowledges all messages that the session has consumed (Jakarta Messaging 3.1, 6.2.10), or in individual mode
+     * only this one. Does nothing in a session that is transacted or acknowledges automatically.
      *
      * @throws jakarta.jms.IllegalStateException if the session is closed
      * @throws JMSException if the acknowledgment failed

@@ -4,7 +4,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
-/** Reads a buffer from its position to its limit, and back to a mark; the buffer itself is left alone. */
+/** Reads a buffer from its position to its limit without changing it. Supports marks. */
 final class ByteBufferInputStream extends InputStream {
     private final ByteBuffer buffer;
 

@@ -70,7 +70,7 @@ final class BytesReader implements Closeable {
         }
     }
 
-    /** Fills the first bytes of an array, as far as there are any; -1 at the end. */
+    /** Reads up to {@code length} bytes; returns -1 at the end. */
     int readBytes(byte[] target, int length) throws JMSException {
         if (position == lengthBytes) {
             return -1;

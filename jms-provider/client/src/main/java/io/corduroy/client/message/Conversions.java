@@ -111,9 +111,8 @@ final class Conversions {
         return isPropertyValue(value) || value instanceof Character || value instanceof byte[];
     }
 
-    /** What a conversion to a primitive has left to parse: a String or null; all else cannot be read as the primitive. */
-    @SuppressWarnings(
-            "NullAway") // null goes on to the primitive's parse method, whose answer to it is the one asked for
+    /** Returns the String or null to parse as a primitive; other types cannot be converted. */
+    @SuppressWarnings("NullAway") // the specification requires passing null to the parse method
     private static String stringOrNull(@Nullable Object value, String target) throws MessageFormatException {
         if (value == null || value instanceof String) {
             return (String) value;

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message with uninterpreted bytes: write-only when new or cleared, read-only when received or reset.
  *
- * <p>A body that does not fit into the memory is sent from a stream, {@code setObjectProperty(INPUT_STREAM, in)}, and
- * received into one, {@code setObjectProperty(SAVE_STREAM, out)}; these are no properties that travel.
+ * <p>A body that does not fit into memory is sent from a stream, {@code setObjectProperty(INPUT_STREAM, in)}, and
+ * received into one, {@code setObjectProperty(SAVE_STREAM, out)}; these pseudo-properties are not sent.
  */
 public final class CorduroyBytesMessage extends CorduroyMessage implements BytesMessage {
-    /** Name of the object property that gives the body of a message to be sent as an {@link InputStream}. */
+    /** Name of the object property that supplies the body to send as an {@link InputStream}. */
     public static final String INPUT_STREAM = PropertyNames.VENDOR_PREFIX + "InputStream";
 
-    /** Name of the object property that has a received body written to an {@link OutputStream} before it returns. */
+    /** Name of the object property whose setter writes a received body to an {@link OutputStream} and then returns. */
     public static final String SAVE_STREAM = PropertyNames.VENDOR_PREFIX + "SaveStream";
 
     /** The same as {@link #SAVE_STREAM}. */
@@ -46,29 +46,29 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
 
     private @Nullable WrittenBytes written = new WrittenBytes();
     private @Nullable ByteBuffer content; // after reset
-    private @Nullable LargeBody stored; // received apart from the message, as it was sent
-    private @Nullable LargeBody large; // what is read if it is not the content
+    private @Nullable LargeBody stored; // downloaded separately, possibly compressed
+    private @Nullable LargeBody large; // read instead of the content, if set
     private @Nullable InputStream input;
     private @Nullable BytesReader reader;
 
-    /** Makes a message without bytes, to be written. */
+    /** Creates an empty, writable message. */
     public CorduroyBytesMessage() {}
 
-    /** Makes a message that is about to be received: nothing of it was written here. */
+    /** Creates a message for a delivery, without a write buffer. */
     static CorduroyBytesMessage received() {
         CorduroyBytesMessage message = new CorduroyBytesMessage();
         message.written = null;
         return message;
     }
 
-    /** Gives a received message its body, which did not come with its bytes. */
+    /** Sets the separately downloaded body of a received message. */
     void receiveLarge(LargeBody body) {
         stored = body;
     }
 
     /**
-     * Returns whether the body has to be sent in pieces from {@link #openStreamedBody()}, and {@link #encode()} is
-     * without it.
+     * Returns whether the body must be sent in chunks from {@link #openStreamedBody()}; {@link #encode()} then omits
+     * it.
      *
      * @return false for a body in memory
      */
@@ -86,9 +86,9 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
     }
 
     /**
-     * Opens the body of a message that has a streamed one. An {@link #INPUT_STREAM} can be read only once.
+     * Opens a streamed body. An {@link #INPUT_STREAM} can be read only once.
      *
-     * @return the body from its beginning, compressed as the encoding says
+     * @return the body from its beginning, compressed as the encoding declares
      * @throws JMSException if there is no stream, or it cannot be opened
      */
     public InputStream openStreamedBody() throws JMSException {
@@ -101,7 +101,7 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
         return open(stored);
     }
 
-    /** Returns the length of the body as far as it is known: not that of an {@link #INPUT_STREAM}. */
+    /** Returns the length of the body; empty for an {@link #INPUT_STREAM}. */
     private Optional<Long> knownLength() throws JMSException {
         if (input != null) {
             return Optional.empty();
@@ -121,7 +121,7 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
         return content;
     }
 
-    /** What is read from a stream: a body that came apart, and one that would need much memory when it is inflated. */
+    /** The body to read as a stream, if it was downloaded separately or is large when inflated. */
     private @Nullable LargeBody large() throws JMSException {
         EncodedMessage message = undecoded();
         if (large != null || content != null || message == null) {
@@ -172,7 +172,7 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
             try {
                 reader.close();
             } catch (IOException e) {
-                // Nothing was written through it: what could be lost is only what nobody reads any more.
+                // The stream was only read, so no data is lost.
             }
             reader = null;
         }
@@ -185,7 +185,7 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
             throw new MessageFormatException("a body that is sent from a stream cannot be read here");
         }
         if (written != null && !isBodyReadOnly()) {
-            content = written.view(); // nobody writes to it any more
+            content = written.view(); // safe: the buffer is no longer written
             written = null;
         }
         setBodyReadOnly();
@@ -233,7 +233,7 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
         return bytes;
     }
 
-    /** Array or Object only, as the interface says. */
+    /** Only byte[] and Object, as the specification requires. */
     @Override
     boolean isBodyOfType(Class<?> requested) {
         return requested == byte[].class || requested == Object.class;
@@ -366,7 +366,7 @@ public final class CorduroyBytesMessage extends CorduroyMessage implements Bytes
 
     // Writing
 
-    /** What has been written, without a copy of it for whoever reads it next. */
+    /** A write buffer that can be read without copying. */
     private static final class WrittenBytes extends ByteArrayOutputStream {
         private final DataOutputStream out = new DataOutputStream(this);
 

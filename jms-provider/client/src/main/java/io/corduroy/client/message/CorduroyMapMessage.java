@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class CorduroyMapMessage extends CorduroyMessage implements MapMessage {
     private Map<String, @Nullable Object> values = new LinkedHashMap<>();
 
-    /** Makes a message without values. */
+    /** Creates an empty message. */
     public CorduroyMapMessage() {}
 
     private Map<String, @Nullable Object> values() throws JMSException {
@@ -205,7 +205,7 @@ public final class CorduroyMapMessage extends CorduroyMessage implements MapMess
         return copy;
     }
 
-    /** Map or Object only: which class of map is behind it is nobody's business. */
+    /** Only Map and Object, so that the implementing class stays hidden. */
     @Override
     boolean isBodyOfType(Class<?> requested) {
         return requested == Map.class || requested == Object.class;

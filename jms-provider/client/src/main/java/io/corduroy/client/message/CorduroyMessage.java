@@ -27,10 +27,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message without a body, and what all messages have in common: headers, properties, being read-only when received.
+ * A message without a body, and the base class of all messages: headers, properties and read-only state.
  *
- * <p>A received message keeps the bytes in which it came, and decodes a header, a property or the body when it is asked
- * for it. Sent on unchanged, it goes out with the same bytes. Use from one thread at a time, as all of a session.
+ * <p>A received message keeps its encoded bytes and decodes headers, properties and the body on demand. If it is
+ * forwarded unchanged, the same bytes are sent. Not thread-safe, like its session.
  */
 public class CorduroyMessage implements Message {
     /** When the message was handed to the application: a long, in milliseconds. */
@@ -48,7 +48,7 @@ public class CorduroyMessage implements Message {
     private @Nullable String type;
 
     // Set by the provider, and carried beside the encoding
-    private @Nullable Object messageId; // a String, or a MessageIdentity that has not been written out yet
+    private @Nullable Object messageId; // a String, or a MessageIdentity that is formatted on demand
     private @Nullable Destination destination;
     private int deliveryMode = DEFAULT_DELIVERY_MODE;
     private int priority = DEFAULT_PRIORITY;
@@ -61,17 +61,17 @@ public class CorduroyMessage implements Message {
     private @Nullable EncodedMessage undecodedBody;
     private boolean bodyReadOnly;
     private @Nullable ByteBuffer encoded; // valid until something changes
-    private @Nullable BodyCompression encodedWith; // null: by somebody else
-    private int savedBytes; // by compression, of what was made here
+    private @Nullable BodyCompression encodedWith; // null if the encoding was received
+    private int savedBytes; // saved by compressing in this client
     private long longestBodyBytes = Long.MAX_VALUE;
     private @Nullable Acknowledger acknowledger;
 
-    /** Makes an empty message to be sent. */
+    /** Creates an empty message. */
     public CorduroyMessage() {}
 
     // For the session
 
-    /** Takes over what was received; called once, on a new message. */
+    /** Initializes a new message from a delivery. */
     final void receive(
             ByteBuffer message,
             EncodedMessage view,
@@ -94,7 +94,7 @@ public class CorduroyMessage implements Message {
     }
 
     /**
-     * Sets all header fields that are the provider's.
+     * Sets all header fields that the provider assigns.
      *
      * @param headers as they are after a send or before a delivery
      */
@@ -114,7 +114,7 @@ public class CorduroyMessage implements Message {
     /**
      * Returns the message in the encoding of {@code io.corduroy.protocol.message}, without the provider's headers.
      *
-     * @return bytes that nobody changes any more, whatever becomes of this message
+     * @return bytes that later changes to this message do not affect
      * @throws JMSException if the body cannot be encoded
      */
     public final ByteBuffer encode() throws JMSException {
@@ -122,23 +122,22 @@ public class CorduroyMessage implements Message {
     }
 
     /**
-     * Returns how long the encoding would be if the body were not compressed, as far as this is known: what was received
-     * compressed counts as it came.
+     * Returns the length of the encoding before compression. A body that was received compressed counts as received.
      *
-     * @return 1 or more, after it was encoded
+     * @return 1 or more, once the message is encoded
      */
     public final long plainBytes() {
         return (encoded == null ? 0 : encoded.remaining()) + (long) savedBytes;
     }
 
-    /** Returns how the body of this message is compressed as it was encoded last. */
+    /** Returns the compression used for the last encoding. */
     final BodyCompression encodedWith() {
         return encodedWith == null ? BodyCompression.NONE : encodedWith;
     }
 
     private ByteBuffer encode(BodyCompression compression) throws JMSException {
         if (encodedWith != null && !encodedWith.equals(compression)) {
-            changed(); // what was received stays as it is: its sender has decided
+            changed(); // a received encoding keeps its sender's compression
         }
         ByteBuffer bytes = encoded;
         if (bytes == null) {
@@ -150,12 +149,11 @@ public class CorduroyMessage implements Message {
     }
 
     /**
-     * Returns the same as {@link #encode()} with what the provider says of the sender (Jakarta Messaging 3.1, 3.5.9); the
-     * message says so afterwards, and no more what it said of an earlier sender.
+     * Like {@link #encode()}, but first replaces the sender properties (Jakarta Messaging 3.1, 3.5.9).
      *
      * @param sender values of {@link SenderProperties}
-     * @param compression for a body that was made here; one that was received goes on as it came
-     * @return bytes that nobody changes any more
+     * @param compression for a body set by this client; a received body is forwarded unchanged
+     * @return bytes that later changes to this message do not affect
      * @throws JMSException if the body cannot be encoded
      */
     public final ByteBuffer encode(Map<String, String> sender, BodyCompression compression) throws JMSException {
@@ -166,9 +164,9 @@ public class CorduroyMessage implements Message {
     }
 
     /**
-     * Sets what the client says about the delivery to the application.
+     * Sets the properties that describe the delivery to the application.
      *
-     * @param values of {@link #RECEIVE_TIMESTAMP} and {@link #CONSUMER_TXID}, as far as they are asked for
+     * @param values of {@link #RECEIVE_TIMESTAMP} and {@link #CONSUMER_TXID}, if they are enabled
      */
     public final void setDeliveryValues(Map<String, Object> values) {
         properties.setDeliveryValues(values);
@@ -193,7 +191,7 @@ public class CorduroyMessage implements Message {
         properties.setStrictNames(strict);
     }
 
-    /** Whether the application has set properties; not those that it has received. */
+    /** Whether the application has set properties; received ones do not count. */
     public final boolean hasPropertiesSetHere() {
         return properties.areSetHere();
     }
@@ -238,30 +236,30 @@ public class CorduroyMessage implements Message {
         undecodedHeaders = null;
     }
 
-    /** To be called before or after anything changes that is part of the encoding. */
+    /** Discards the cached encoding. Call it whenever an encoded field changes. */
     final void changed() {
         encoded = null;
         encodedWith = null;
         savedBytes = 0;
     }
 
-    // For the kinds of body
+    // For subclasses
 
     /** Adds the body to what will be encoded. */
     void writeBody(MessageFields fields) throws JMSException {
         fields.body(BodyType.NONE);
     }
 
-    /** Makes the body what it is in a new message. */
+    /** Resets the body to that of a new message. */
     void emptyBody() {}
 
-    /** Returns the body, which is there, for {@link #getBody}; null if it cannot be had as this type. */
+    /** Returns the existing body for {@link #getBody}; null if it is not assignable to the type. */
     @Nullable
     Object bodyAs(Class<?> requested) throws JMSException {
         return null;
     }
 
-    /** Returns whether the body, which is there, may be had as this type. */
+    /** Returns whether the existing body is assignable to the type. */
     boolean isBodyOfType(Class<?> requested) throws JMSException {
         return true;
     }
@@ -271,12 +269,12 @@ public class CorduroyMessage implements Message {
         return false;
     }
 
-    /** Returns what was received as long as nobody has decoded or cleared its body. */
+    /** Returns the received message; null once its body is decoded or cleared. */
     final @Nullable EncodedMessage undecoded() {
         return undecodedBody;
     }
 
-    /** Returns the bytes of the received body, inflated, as long as nobody has decoded or cleared it. */
+    /** Returns the received body, inflated; null once it is decoded or cleared. */
     final @Nullable ByteBuffer undecodedBody() throws JMSException {
         EncodedMessage message = undecodedBody;
         if (message == null) {
@@ -298,7 +296,7 @@ public class CorduroyMessage implements Message {
         }
     }
 
-    /** Takes the memory for a body that somebody else says is so long. */
+    /** Allocates an array for a body whose length the sender has declared. */
     final byte[] arrayForBody(long lengthBytes) throws JMSException {
         if (lengthBytes > longestBodyBytes) {
             throw new JMSException(
@@ -308,7 +306,7 @@ public class CorduroyMessage implements Message {
         }
         try {
             return new byte[Math.toIntExact(lengthBytes)];
-        } catch (ArithmeticException | OutOfMemoryError e) { // of one large array: there is no less memory than before
+        } catch (ArithmeticException | OutOfMemoryError e) { // one failed large allocation leaves the heap usable
             throw new JMSException("a body of " + lengthBytes + " bytes does not fit into memory", "MESSAGE_TOO_LARGE");
         }
     }
@@ -348,7 +346,7 @@ public class CorduroyMessage implements Message {
         changed();
     }
 
-    // Body, as all messages have it
+    // Body
 
     @Override
     public final void clearBody() {
@@ -386,7 +384,7 @@ public class CorduroyMessage implements Message {
 
     // Header fields of the application
 
-    /** The identifier as text; if it was set as bytes, what they are in UTF-8. */
+    /** Returns the correlation ID; bytes are decoded as UTF-8. */
     @Override
     public final @Nullable String getJMSCorrelationID() {
         decodeHeaders();
@@ -401,7 +399,7 @@ public class CorduroyMessage implements Message {
         correlationIdBytes = null;
     }
 
-    /** A copy of the identifier's bytes; if it was set as text, its UTF-8. */
+    /** Returns a copy of the correlation ID's bytes; text is encoded as UTF-8. */
     @Override
     public final byte @Nullable [] getJMSCorrelationIDAsBytes() {
         decodeHeaders();
@@ -425,7 +423,7 @@ public class CorduroyMessage implements Message {
         return replyTo;
     }
 
-    /** Takes this provider's destinations only: nobody could reply to another's through this one. */
+    /** Accepts only Corduroy destinations, because a reply could not reach another provider's. */
     @Override
     public final void setJMSReplyTo(@Nullable Destination newReplyTo) throws JMSException {
         CorduroyDestination ours = newReplyTo == null ? null : CorduroyDestination.ofOurs(newReplyTo);

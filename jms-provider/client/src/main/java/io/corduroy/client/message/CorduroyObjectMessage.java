@@ -23,7 +23,7 @@ public final class CorduroyObjectMessage extends CorduroyMessage implements Obje
     private ByteBuffer serialized = NULL;
 
     /**
-     * Makes a message without an object.
+     * Creates a message without an object.
      *
      * @param allowList what {@link #getObject} may deserialise
      */

@@ -17,9 +17,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message with values one after the other: write-only when new or cleared, read-only when received or reset.
+ * A message with a sequence of values: write-only when new or cleared, read-only when received or reset.
  *
- * <p>A read that fails leaves the position where it was, so that the value can be read again as something else.
+ * <p>A failed read does not advance the position, so the value can be read again as another type.
  */
 public final class CorduroyStreamMessage extends CorduroyMessage implements StreamMessage {
     private static final int NO_BYTES_BEGUN = -1;
@@ -27,10 +27,10 @@ public final class CorduroyStreamMessage extends CorduroyMessage implements Stre
     private List<@Nullable Object> values = new ArrayList<>();
     private int next;
 
-    /** How much of the byte array at {@link #next} has been read, while it is read piece by piece. */
+    /** The bytes already read of a partly read array at {@link #next}. */
     private int bytesRead = NO_BYTES_BEGUN;
 
-    /** Makes a message without values, to be written. */
+    /** Creates an empty, writable message. */
     public CorduroyStreamMessage() {}
 
     @FunctionalInterface
@@ -44,7 +44,7 @@ public final class CorduroyStreamMessage extends CorduroyMessage implements Stre
         return converted;
     }
 
-    /** The value to be read, which is not a byte array of which a part has been read already. */
+    /** The next value; fails if it is a partly read byte array. */
     private @Nullable Object current() throws JMSException {
         Object value = peek();
         if (bytesRead != NO_BYTES_BEGUN) {
@@ -141,7 +141,7 @@ public final class CorduroyStreamMessage extends CorduroyMessage implements Stre
             return -1;
         }
         if (!(value instanceof byte[] bytes)) {
-            Conversions.toBytes(value); // says what it is
+            Conversions.toBytes(value); // throws, naming the actual type
             throw new IllegalStateException("the current value is not a byte array");
         }
         boolean isFirst = bytesRead == NO_BYTES_BEGUN;

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 public final class CorduroyTextMessage extends CorduroyMessage implements TextMessage {
     private @Nullable String text;
 
-    /** Makes a message without a text. */
+    /** Creates a message without a text. */
     public CorduroyTextMessage() {}
 
     /**
-     * Makes a message with a text.
+     * Creates a message with a text.
      *
      * @param text may be null
      */

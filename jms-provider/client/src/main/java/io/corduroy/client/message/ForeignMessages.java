@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that another provider made, sent through this one (Jakarta Messaging 3.1, 3.12): copied through their public
- * interface before the send, and given the header fields of the send afterwards.
+ * Sends messages of other providers (Jakarta Messaging 3.1, 3.12): copies them through the JMS interfaces before the
+ * send, and sets their header fields afterwards.
  */
 public final class ForeignMessages {
     private static final int PIECE_BYTES = 1 << 13;
@@ -24,15 +24,15 @@ public final class ForeignMessages {
     private ForeignMessages() {}
 
     /**
-     * Returns a message to be sent as one of ours.
+     * Converts a message to a Corduroy message.
      *
-     * <p>Properties that providers set by themselves (those that begin with JMSX, except for the group's) are left out,
-     * and a JMSReplyTo of another provider is not preserved, as 3.12 allows. A bytes or stream message is reset on the way.
+     * <p>JMSX properties other than the group's are omitted, and so is another provider's JMSReplyTo, as 3.12 allows. A
+     * bytes or stream message is reset.
      *
      * @param message any provider's
      * @param allowList for object messages
-     * @return the message itself if it is ours, otherwise a copy
-     * @throws JMSException if the message cannot be read, or says something that cannot be sent
+     * @return the message itself if it is Corduroy's, otherwise a copy
+     * @throws JMSException if the message cannot be read, or has content that cannot be sent
      */
     public static CorduroyMessage toOurs(Message message, ObjectAllowList allowList) throws JMSException {
         return toOurs(message, allowList, true);
@@ -52,11 +52,11 @@ public final class ForeignMessages {
     }
 
     /**
-     * Gives a message the header fields that its copy got by the send.
+     * Sets a foreign message's header fields from its sent copy.
      *
-     * @param sent what was sent for it
-     * @param original what the application gave to send
-     * @throws JMSException if the other provider's message refuses
+     * @param sent the copy
+     * @param original the message that the application passed
+     * @throws JMSException if the foreign message rejects a field
      */
     public static void copyProviderHeaders(CorduroyMessage sent, Message original) throws JMSException {
         if (sent == original) {

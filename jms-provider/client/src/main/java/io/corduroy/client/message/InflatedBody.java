@@ -5,7 +5,7 @@ import io.corduroy.client.compression.CompressedBody;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A compressed body that is inflated while it is read, with the memory for a small part of it. */
+/** A compressed body that is inflated chunk by chunk while it is read. */
 record InflatedBody(LargeBody compressed, Algorithm algorithm, long lengthBytes) implements LargeBody {
 
     static InflatedBody of(LargeBody compressed, Algorithm algorithm) throws IOException {

@@ -3,7 +3,7 @@ package io.corduroy.client.message;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** The received body of a message that is too large for the memory: where the session keeps it, and how to read it. */
+/** A received body that is too large for memory and is read as a stream. */
 public interface LargeBody {
     /**
      * Returns how long the body is.
@@ -16,7 +16,7 @@ public interface LargeBody {
      * Opens the body at its beginning, as often as the application wants to read it.
      *
      * @return exactly {@link #lengthBytes()} bytes; the reader closes it
-     * @throws IOException if the bytes cannot be had any more
+     * @throws IOException if the bytes are no longer available
      */
     InputStream open() throws IOException;
 }

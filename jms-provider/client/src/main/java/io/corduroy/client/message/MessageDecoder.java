@@ -7,14 +7,14 @@ import jakarta.jms.MessageFormatException;
 import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
 
-/** Makes what an application receives out of what was delivered: for one session, by its thread. */
+/** Decodes deliveries into messages. Used by one session's thread. */
 public final class MessageDecoder {
     private final ObjectAllowList allowList;
     private final Acknowledger acknowledger;
     private final LongSupplier longestBodyBytes;
 
     /**
-     * Makes the decoder of a session.
+     * Creates the decoder of a session.
      *
      * @param allowList what object messages may deserialise
      * @param acknowledger what their {@code acknowledge()} does
@@ -24,11 +24,11 @@ public final class MessageDecoder {
     }
 
     /**
-     * Makes the decoder of a session.
+     * Creates the decoder of a session.
      *
      * @param allowList what object messages may deserialise
      * @param acknowledger what their {@code acknowledge()} does
-     * @param longestBodyBytes how long a compressed body may become in memory
+     * @param longestBodyBytes limit of a body's inflated size in memory
      */
     public MessageDecoder(ObjectAllowList allowList, Acknowledger acknowledger, LongSupplier longestBodyBytes) {
         this.allowList = allowList;
@@ -37,12 +37,12 @@ public final class MessageDecoder {
     }
 
     /**
-     * Makes a message whose body came with it. Nothing but its kind is decoded before it is asked for.
+     * Creates a message whose body is in the encoding. Only the body type is decoded eagerly.
      *
-     * @param message in the encoding of {@code io.corduroy.protocol.message}; must not change any more
-     * @param headers as the delivery said
-     * @return a message of the class that fits the body, with read-only body and properties
-     * @throws JMSException if the bytes are no message
+     * @param message in the encoding of {@code io.corduroy.protocol.message}; must not change afterwards
+     * @param headers from the delivery
+     * @return a message of the class for the body type, with read-only body and properties
+     * @throws JMSException if the encoding is malformed
      */
     public CorduroyMessage decode(ByteBuffer message, ProviderHeaders headers) throws JMSException {
         EncodedMessage view = EncodedMessage.of(message);
@@ -52,13 +52,13 @@ public final class MessageDecoder {
     }
 
     /**
-     * Makes a bytes message whose body stays outside of the memory.
+     * Creates a bytes message whose body is not in memory.
      *
      * @param message its encoding without the body
-     * @param headers as the delivery said
-     * @param body where the body is, as it was sent
+     * @param headers from the delivery
+     * @param body the body as it was sent, possibly compressed
      * @return a message with read-only body and properties
-     * @throws JMSException if the bytes are no bytes message
+     * @throws JMSException if the encoding is not that of a bytes message
      */
     public CorduroyBytesMessage decodeLarge(ByteBuffer message, ProviderHeaders headers, LargeBody body)
             throws JMSException {

@@ -25,8 +25,8 @@ final class MessageProperties {
     private int streamPartition;
     private long streamOffset = -1; // negative unless it was received from a stream
     private Origin origin = Origin.HERE;
-    private Map<String, Object> delivery = Map.of(); // what the provider sets on receive, but for the count
-    private @Nullable Map<String, String> sender; // what it set on send here; null: what was received counts
+    private Map<String, Object> delivery = Map.of(); // set by the provider on receive, except the count
+    private @Nullable Map<String, String> sender; // set by the provider on send; null: use the received values
     private boolean strictNames = true;
 
     void setStrictNames(boolean strict) {
@@ -38,7 +38,7 @@ final class MessageProperties {
     }
 
     /**
-     * Sets what the broker says about the delivery.
+     * Sets the delivery properties that the broker reports.
      *
      * @param count JMSXDeliveryCount; 0 for a message that has not been delivered
      */
@@ -53,15 +53,15 @@ final class MessageProperties {
         streamOffset = offset;
     }
 
-    /** Sets what this side says about the delivery: values of {@link PropertyNames#OF_DELIVERY}. */
+    /** Sets the values of {@link PropertyNames#OF_DELIVERY}. */
     void setDeliveryValues(Map<String, Object> values) {
         delivery = values;
     }
 
     /**
-     * Sets what the provider says of the sender; what was received about an earlier one is not true of this send.
+     * Sets the sender properties, replacing received ones.
      *
-     * @return whether the encoding is another one now
+     * @return whether the encoding changes
      */
     boolean setSender(Map<String, String> values) {
         Map<String, String> before = sender == null ? Map.of() : sender;
@@ -144,7 +144,7 @@ final class MessageProperties {
         return get(name) != null || (received != null && isSenders(name) && received.hasProperty(name));
     }
 
-    /** Whether a property of this name is what was received says. */
+    /** Whether the received value of this property applies. */
     private boolean isSenders(String name) {
         return !PropertyNames.OF_DELIVERY.contains(name)
                 && !name.equals(VendorProperties.SCHEDULED_DELAY)

@@ -16,13 +16,13 @@ final class PropertyNames {
     static final String GROUP_SEQ = "JMSXGroupSeq";
     static final String DELIVERY_COUNT = "JMSXDeliveryCount";
 
-    /** What the client sets when it hands a message to the application. */
+    /** Properties that the client sets when it passes a message to the application. */
     static final List<String> OF_DELIVERY = List.of(CorduroyMessage.RECEIVE_TIMESTAMP, CorduroyMessage.CONSUMER_TXID);
 
     /** Names of this provider's own properties begin with this. */
     static final String VENDOR_PREFIX = "JMS_CORDUROY_";
 
-    /** What the broker says about a message that was moved. Programs that copy all properties may set them, too. */
+    /** Properties that the broker sets on a moved message. Programs that copy all properties may set them too. */
     static final List<String> ORIGIN = List.of(Origin.DESTINATION_PROPERTY, Origin.REASON_PROPERTY);
 
     /** Where a received message is in its stream. */

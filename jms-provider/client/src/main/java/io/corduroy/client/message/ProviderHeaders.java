@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param expirationMs JMSExpiration; 0: never
  * @param deliveryTimeMs JMSDeliveryTime
  * @param deliveryCount JMSXDeliveryCount: 1 for the first delivery, 0 on the side of the sender
- * @param origin where it was sent to, if it was moved to the queue that it comes from
+ * @param origin its original destination, if it was moved
  */
 public record ProviderHeaders(
         @Nullable MessageIdentity identity,
