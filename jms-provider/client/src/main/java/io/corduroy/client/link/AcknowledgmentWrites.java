@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells sessions when their acknowledgments would survive the process: when the link has transmitted them, or, if it is closed
- * first, when the broker has confirmed them. Guarded by the engine's lock.
+ * Notifies sessions when their acknowledgments would survive the process: when the link has transmitted them, or, if it
+ * is closed first, when the broker has confirmed them. Guarded by the engine's lock.
  */
 final class AcknowledgmentWrites {
     /** A connection leaves its shared socket when its sessions have waited this long behind other data in one period. */
@@ -40,7 +40,7 @@ final class AcknowledgmentWrites {
     private @Nullable Link<?> leaving;
 
     /**
-     * Creates it for one connection.
+     * Creates the instance for one connection.
      *
      * @param withEngine runs a task later, with the engine's lock
      * @param leave closes a link on which acknowledgments keep waiting behind other connections' data
@@ -64,7 +64,7 @@ final class AcknowledgmentWrites {
         links.put(partition, link);
     }
 
-    /** The engine has sent what it could. */
+    /** Checks the waiters after the engine has sent its frames. */
     void onTurnEnd() {
         for (int left = waiters.size(); left > 0; left--) {
             Waiter waiter = waiters.remove();

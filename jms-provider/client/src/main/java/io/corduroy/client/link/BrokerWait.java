@@ -5,7 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Marks a thread as blocked on the broker, by being its {@linkplain LockSupport#getBlocker blocker}. A closing thread
- * uses it to tell a listener that works from one that waits.
+ * uses it to tell a busy listener from a blocked one.
  */
 public final class BrokerWait {
     private final long startNs = System.nanoTime();

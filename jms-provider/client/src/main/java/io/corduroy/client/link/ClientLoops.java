@@ -16,7 +16,7 @@ public final class ClientLoops {
 
     private ClientLoops() {}
 
-    /** A loop to be given back by {@link #release()}. */
+    /** Returns a loop. Pair each call with {@link #release()}. */
     public static ClientLoop acquire() {
         synchronized (LOCK) {
             if (loops == null) {

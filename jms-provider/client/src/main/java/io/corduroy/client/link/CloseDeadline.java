@@ -3,14 +3,14 @@ package io.corduroy.client.link;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time that one call of close or stop has for the broker, shared by everything that the call closes. Requests made
- * after it has passed are still sent, but not waited for. For the calling thread only.
+ * The time limit for broker requests in one call of close or stop, shared by everything that the call closes. Later
+ * requests are still sent, but not waited for. Used only by the calling thread.
  */
 public final class CloseDeadline {
-    /** For what needs no response: writing the last frames, and failing what is pending. */
+    /** Time for the steps that need no response: writing the last frames and failing pending requests. */
     private static final long GRACE_MS = 500;
 
-    /** A shorter stall never ends a connection under its listener, however short the timeout is. */
+    /** A shorter stall never fails a running listener's calls, however short the timeout is. */
     private static final long MIN_OUTAGE_MS = 1_000;
 
     private final ConnectionStatus status;
@@ -45,7 +45,7 @@ public final class CloseDeadline {
         }
     }
 
-    /** A listener has worked for so long. That time is not the broker's, unless the broker is unreachable. */
+    /** Extends the deadline by the time that a listener has run, unless the broker is unreachable. */
     public void onListenerWorked(long elapsedNs) {
         if (status.reconnectingMs() == 0) {
             deadlineNs += elapsedNs;

@@ -51,10 +51,10 @@ public final class ConnectionCore implements EngineOutbox {
 
     private static final long GOODBYE_TIMEOUT_MS = 3_000;
     private static final String LEAVING_SHARED_SOCKET = "moving from a congested shared socket to its own";
-    /** What a server of any release tells its clients when it is stopped on purpose. */
+    /** The reason that servers of every release give for a planned shutdown. */
     private static final String PLANNED_STOP = "the server is shutting down";
 
-    /** What the connection is told, on the loop. */
+    /** Callbacks to the connection, on the event loop. */
     public interface Observer {
         void onProducerOpened(int sessionId, int partition, ProducerIdentity identity);
 
@@ -63,7 +63,7 @@ public final class ConnectionCore implements EngineOutbox {
         void onConnectionFailed(Failure failure);
     }
 
-    /** What the broker allows. */
+    /** The broker's size limits. */
     public record Limits(int maxFrameBytes, long maxMessageBytes, int wholeBytes, int pieceBytes) {}
 
     private final LinkConnector dialer;
@@ -139,7 +139,7 @@ public final class ConnectionCore implements EngineOutbox {
         return executor.hasDeferred();
     }
 
-    /** No command follows the deferred ones. */
+    /** Runs the deferred commands now, because no other command follows. */
     public void flushDeferred() {
         executor.flush();
     }
@@ -166,7 +166,7 @@ public final class ConnectionCore implements EngineOutbox {
         executor.afterTurn(task);
     }
 
-    /** Makes a request and waits for its outcome; an interrupt does not separate the two. */
+    /** Makes a request and waits uninterruptibly for its outcome. */
     public <T> T ask(BiConsumer<ClientEngine, Completion<T>> question) throws JMSException {
         return request(question).await();
     }
@@ -195,13 +195,13 @@ public final class ConnectionCore implements EngineOutbox {
         return reply;
     }
 
-    /** Asks and waits for a bounded time, whatever interrupts come; empty if the answer did not come in time. */
+    /** Makes a request and waits uninterruptibly; empty on timeout. */
     public <T> Optional<T> askQuietly(long timeoutMs, BiConsumer<ClientEngine, Completion<T>> question)
             throws JMSException {
         return request(question).awaitQuietly(timeoutMs);
     }
 
-    /** An operation that leaves nothing behind when it fails. */
+    /** An operation that has no effect if it fails. */
     public interface Attempt<T> {
         T run() throws JMSException;
     }
@@ -226,9 +226,9 @@ public final class ConnectionCore implements EngineOutbox {
     }
 
     /**
-     * Asks for a close and waits for a bounded time. What another thread has closed meanwhile, or with its connection, is
-     * closed: that is no failure of this one (Jakarta Messaging 3.1, 6.1.8). The same holds for a failed connection,
-     * which the ExceptionListener is told about.
+     * Requests a close and waits until the deadline. It is no error if another thread has already closed the object or
+     * its connection (Jakarta Messaging 3.1, 6.1.8), or if the connection has failed, which the ExceptionListener
+     * reports.
      */
     public void askToClose(CloseDeadline deadline, BiConsumer<ClientEngine, Completion<Nothing>> question)
             throws JMSException {
@@ -256,12 +256,12 @@ public final class ConnectionCore implements EngineOutbox {
         return limits;
     }
 
-    /** How many sends of a session the broker lets be unconfirmed. */
+    /** The broker's limit of unconfirmed sends per session. */
     public int maxUnconfirmed() {
         return maxUnconfirmed;
     }
 
-    /** Who this connection is to the broker. */
+    /** This connection's identity as reported by the broker. */
     public JmsxProperties.Sender sender() {
         return sender;
     }
@@ -274,7 +274,7 @@ public final class ConnectionCore implements EngineOutbox {
         targets.remove(consumerId);
     }
 
-    /** Says good-bye without waiting. Every pending and later request fails. */
+    /** Sends Bye without waiting. Every pending and later request fails. */
     public void shutDown() {
         post(ending -> {
             closing = true;
@@ -288,7 +288,7 @@ public final class ConnectionCore implements EngineOutbox {
         });
     }
 
-    /** Says good-bye and returns when the link has ended, or after a while. Nothing may be posted afterwards. */
+    /** Sends Bye and waits a limited time for the links to close. Nothing may be posted afterwards. */
     public void close(long timeoutMs) {
         shutDown();
         boolean interrupted = false;
@@ -321,7 +321,7 @@ public final class ConnectionCore implements EngineOutbox {
         acknowledgmentWrites.awaitWrite(partition, action);
     }
 
-    /** Behind bulk data, each acknowledgment costs a slow round trip. The engine resumes. */
+    /** Reconnects on a dedicated socket: behind bulk data, each acknowledgment costs a slow round trip. */
     private void leaveSharedSocket(Link<?> crowded) {
         dialer.stopSharing();
         loop.execute(() -> {
@@ -352,7 +352,7 @@ public final class ConnectionCore implements EngineOutbox {
         }
     }
 
-    /** The clock of the engine: it only compares times. */
+    /** The engine's monotonic clock. */
     private static long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
-/** A consumer or browser as the loop sees it: the methods are called there and return at once. */
+/** The event loop's view of a consumer or browser. The methods must not block. */
 public interface DeliveryTarget {
 
-    /** Takes a message for the application; false if it takes no more. */
+    /** Buffers a message for the application; returns false if the consumer is closed. */
     boolean offer(Delivery delivery);
 
-    /** The same, but it may leave waking the application's threads to an executor. */
+    /** The same, but may use an executor to wake the application's threads. */
     default boolean offer(Delivery delivery, Executor wakeUps) {
         return offer(delivery);
     }
@@ -23,18 +23,15 @@ public interface DeliveryTarget {
         deliveries.forEach(this::offer);
     }
 
-    /** Drops what a condition holds for of what the application has not seen, and tells what that is. */
+    /** Drops and returns the matching messages that the application has not seen. */
     List<LaneRange> revoke(Predicate<Delivery> which);
 
-    /**
-     * Gives up what a condition holds for of what the application has not seen, and tells what that is; nothing comes until more
-     * is wanted.
-     */
+    /** Like {@link #revoke}; no further messages arrive until the application asks for more. */
     List<LaneRange> recall(Predicate<Delivery> which);
 
-    /** Everything has been offered. */
+    /** A browser has been offered all messages. */
     void onBrowsed();
 
-    /** The broker has closed it. */
+    /** The consumer or its connection was closed. */
     void onClosed(Failure failure);
 }

@@ -21,9 +21,9 @@ final class Heartbeats {
     }
 
     /**
-     * Takes an older server's refusal of a silent link, so that later links send heartbeats often enough.
+     * Detects an older server's idle timeout, so that later links send heartbeats often enough.
      *
-     * @return whether it was one, which is to be treated as an ordinary loss of the link
+     * @return whether it is one; the caller then treats it as an ordinary link loss
      */
     boolean takeTimeout(ServerFrame.Refused refusal) {
         Matcher timeout = TIMEOUT.matcher(refusal.text());

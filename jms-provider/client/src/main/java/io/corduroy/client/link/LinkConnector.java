@@ -23,10 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/** Opens links as a URL says; an embedded node runs at least as long as this is open. */
+/** Opens the links for a URL. An embedded node runs at least as long as this is open. */
 public interface LinkConnector extends AutoCloseable {
 
-    /** The longest frame that a broker may send: a message that does not go in pieces, and its headers. */
+    /** The largest frame that a broker may send: an unchunked message with its headers. */
     int MAX_FRAME_BYTES = 64 << 20;
 
     /** A connection may have to leave a shared socket, so it shares only if it has this long to reconnect. */
@@ -121,7 +121,7 @@ public interface LinkConnector extends AutoCloseable {
         };
     }
 
-    /** Starts the embedded node that a URL names, or takes part in it. */
+    /** Starts or joins the embedded node that a URL names. */
     static EmbeddedNodes.Share share(BrokerUrl url) throws JMSException {
         try {
             return VmBrokers.open(nodes(), url.addresses().get(0), url.nodeOptions());
@@ -132,8 +132,8 @@ public interface LinkConnector extends AutoCloseable {
     }
 
     /**
-     * Those beside this class first: on an application server each application may have others, which are strangers to this class, and
-     * everybody who comes through a resource adapter shares its broker.
+     * Prefers this class's loader. On an application server, an application's loader may have an incompatible copy of
+     * the classes, and all users of a resource adapter must share its broker.
      */
     private static EmbeddedNodes nodes() throws JMSException {
         return ServiceLoader.load(EmbeddedNodes.class, LinkConnector.class.getClassLoader())

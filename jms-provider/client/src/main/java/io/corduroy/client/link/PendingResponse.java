@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a request, for the one thread that made it and waits.
+ * The outcome of a request, awaited by the thread that made it.
  *
  * @param <T> what the request yields
  */
@@ -85,9 +85,9 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion {
     }
 
     /**
-     * Waits without caring for interrupts.
+     * Waits uninterruptibly.
      *
-     * @return empty if the time was over first
+     * @return empty on timeout
      */
     public Optional<T> awaitQuietly(long timeoutMs) throws JMSException {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
@@ -105,7 +105,7 @@ public final class PendingResponse<T> implements Completion<T>, SendCompletion {
         return end == null ? Optional.empty() : Optional.of(valueOf(end));
     }
 
-    @SuppressWarnings("unchecked") // nothing else is ever put in
+    @SuppressWarnings("unchecked") // the result is a T or a Failure
     private T valueOf(Object end) throws JMSException {
         if (end instanceof Failure failure) {
             throw JmsExceptions.of(failure);
