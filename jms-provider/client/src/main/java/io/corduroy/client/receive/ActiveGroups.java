@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The message groups (JMSXGroupID) of which sessions of an application server have something in work: what follows in such a
- * group waits, so that it is worked on by one at a time and in order.
+ * The message groups (JMSXGroupID) that application server sessions are processing. Later messages of such a group
+ * wait, so that one session at a time processes it in order. Guarded by the connection consumer's lock.
  */
 public final class ActiveGroups {
 
@@ -30,7 +30,7 @@ public final class ActiveGroups {
         }
     }
 
-    /** Does nothing for what is in no group, or was removed before. */
+    /** Ignores messages that have no group or were already removed. */
     public void remove(LaneRange range) {
         for (long s = range.firstSequence(); s <= range.lastSequence() && !groups.isEmpty(); s++) {
             String group = groups.remove(new Place(range.lane(), s));

@@ -13,8 +13,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
 /**
- * What waits for one consumer, between the loop that puts it in and the session's threads that take it out. Guarded by the
- * session's lock, which nobody holds while waiting for anything else.
+ * A consumer's prefetch buffer, filled by the event loop and drained by the session's threads. Guarded by the session's
+ * lock, which no thread holds while it waits for anything else.
  */
 public final class ConsumerQueue implements DeliveryTarget {
 
@@ -27,7 +27,7 @@ public final class ConsumerQueue implements DeliveryTarget {
     private boolean wakeUpDue;
     private boolean recalled;
     private int recallCount;
-    /** What was revoked since something was taken last. */
+    /** Matches the messages revoked since the last poll. */
     private Predicate<Delivery> revoked = ConsumerQueue::isNothing;
 
     private Optional<Failure> failure = Optional.empty();
@@ -36,7 +36,10 @@ public final class ConsumerQueue implements DeliveryTarget {
         this(lock, () -> {});
     }
 
-    /** @param onChange told with the lock held when something has come, or come back, or was recalled, or the broker closed the consumer */
+    /**
+     * @param onChange runs with the lock held when a message is added, put back or recalled, or the broker closes the
+     *     consumer
+     */
     public ConsumerQueue(Object lock, Runnable onChange) {
         this.lock = lock;
         this.onChange = onChange;
@@ -95,7 +98,7 @@ public final class ConsumerQueue implements DeliveryTarget {
         synchronized (lock) {
             recalled = true;
             recallCount++;
-            signal(); // who waits here says again that it wants something
+            signal(); // a waiting receiver renews its demand
             return rangesOf(pollAll(Integer.MAX_VALUE, which));
         }
     }
@@ -111,7 +114,7 @@ public final class ConsumerQueue implements DeliveryTarget {
     @Override
     public void onClosed(Failure why) {
         synchronized (lock) {
-            if (!closed) { // else by this side: whoever waits here has not failed
+            if (!closed) { // a close by the application is no failure
                 failure = Optional.of(why);
             }
             closed = true;
@@ -132,10 +135,7 @@ public final class ConsumerQueue implements DeliveryTarget {
         return Optional.ofNullable(waiting.poll());
     }
 
-    /**
-     * What was taken last and not shown to the application comes before what waits; not if it was revoked since, for the broker
-     * sends again then what it still has.
-     */
+    /** Puts the last polled, unseen message back at the head, unless it was revoked since: the broker resends those. */
     public void putBack(Delivery unshown) {
         if (!revoked.test(unshown)) {
             waiting.addFirst(unshown);
@@ -143,19 +143,19 @@ public final class ConsumerQueue implements DeliveryTarget {
         }
     }
 
-    /** Takes what a condition holds for, in order, and leaves the rest. */
+    /** Removes and returns matching messages, in order. */
     public List<Delivery> pollAll(int atMost, Predicate<Delivery> condition) {
         List<Delivery> taken = new ArrayList<>();
         waiting.removeIf(each -> taken.size() < atMost && condition.test(each) && taken.add(each));
         return taken;
     }
 
-    /** Whether a condition holds for something that waits. */
+    /** Whether a buffered message matches. */
     public boolean hasAny(Predicate<Delivery> condition) {
         return waiting.stream().anyMatch(condition);
     }
 
-    /** What was taken and not shown to the application comes before what waits. */
+    /** Puts polled, unseen messages back at the head. */
     public void putBack(List<Delivery> unshown) {
         for (int i = unshown.size() - 1; i >= 0; i--) {
             waiting.addFirst(unshown.get(i));
@@ -163,14 +163,14 @@ public final class ConsumerQueue implements DeliveryTarget {
         signal();
     }
 
-    /** Whether the broker has to be told that messages are wanted, since it has recalled what was here; once. */
+    /** Ends a recall once the buffer is empty; returns true if the caller must now ask the broker for messages. */
     public boolean endRecall() {
         boolean was = recalled && waiting.isEmpty();
         recalled &= !was;
         return was;
     }
 
-    /** Whether the broker has still to be told that messages are wanted again. */
+    /** Whether the consumer has not asked for messages since a recall. */
     public boolean isRecalled() {
         return recalled;
     }
@@ -197,8 +197,8 @@ public final class ConsumerQueue implements DeliveryTarget {
     }
 
     /**
-     * Decides whether a message that is past its expiration by our clock is given back for the broker to expire it. One that
-     * comes again has not expired by the broker's clock, which counts (3.4.9).
+     * Whether to release a message that has expired by the client's clock, so that the broker expires it. If it is
+     * redelivered, it has not expired by the broker's clock, which is authoritative (3.4.9).
      */
     public boolean givesBackExpired(Delivery delivery, long nowMs) {
         if (delivery.expirationMs() == 0 || delivery.expirationMs() > nowMs || delivery.readByOffset()) {
@@ -211,7 +211,7 @@ public final class ConsumerQueue implements DeliveryTarget {
         return true;
     }
 
-    /** Takes nothing more; what waits was never seen by the application. */
+    /** Closes the buffer and returns its unseen messages. */
     public List<LaneRange> close() {
         closed = true;
         lock.notifyAll();

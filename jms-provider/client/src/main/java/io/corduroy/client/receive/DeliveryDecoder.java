@@ -19,7 +19,7 @@ import jakarta.jms.JMSException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Makes messages of deliveries: decoded, with the provider's headers, and the whole of a large body at hand. */
+/** Turns deliveries into messages: decodes them, sets the provider's headers and downloads large bodies. */
 public final class DeliveryDecoder {
 
     private final MessageDecoder decoder;
@@ -35,7 +35,7 @@ public final class DeliveryDecoder {
         this.strictPropertyNames = strictPropertyNames;
     }
 
-    /** Begins the download for a delivery whose body is in pieces. */
+    /** Starts the download of a chunked body. */
     public BodyDownload download(Delivery delivery) throws JMSException {
         boolean toFile = delivery.bodyBytes() > largeMessageBytes && isBytes(delivery);
         return toFile ? largeBodies.inFile(delivery) : largeBodies.inMemory(delivery);

@@ -6,10 +6,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * The lock of a session's receiving half, and whether it hands over messages now: when it is started, and nothing that was
- * given back is still on its way, and its last automatic acknowledgment has been written.
+ * The lock of a session's receiving side, and whether it may pass a message to the application: it must be started,
+ * with no recovery running and its last automatic acknowledgment written.
  *
- * <p>The lock is never held while a listener runs or the broker is asked.
+ * <p>The lock is never held while a listener runs or during a request to the broker.
  */
 public final class DeliveryGate {
 
@@ -39,7 +39,7 @@ public final class DeliveryGate {
         }
     }
 
-    /** Wakes everybody who waits. */
+    /** Closes the gate and wakes all waiting threads. */
     public void close() {
         synchronized (lock) {
             closed = true;
@@ -47,7 +47,7 @@ public final class DeliveryGate {
         }
     }
 
-    /** What was given back comes again first. */
+    /** Holds delivery back until the released messages have been redelivered. */
     public void beginRecovery() {
         synchronized (lock) {
             recovering++;
@@ -105,7 +105,7 @@ public final class DeliveryGate {
 
     // Waiting, with the lock held
 
-    /** Waits a moment, or until something has changed; true if interrupted. */
+    /** Waits for a signal or the timeout; returns true if interrupted. */
     @SuppressWarnings("WaitNotInLoop") // the loops are the callers'
     public boolean waitOnce(long timeoutMs) {
         waiters++;
@@ -126,7 +126,7 @@ public final class DeliveryGate {
         }
     }
 
-    /** Waits while something is so; an interrupt is kept for later. */
+    /** Waits while a condition holds; preserves the interrupt status. */
     void awaitWhile(BooleanSupplier busy) {
         awaitWhile(busy, Long.MAX_VALUE);
     }

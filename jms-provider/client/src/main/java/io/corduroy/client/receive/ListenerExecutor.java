@@ -11,14 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who is in a listener of a session: one at a time (Jakarta Messaging 3.1, 6.2.7), on the session's own thread, which is started
- * when it is first needed, or on one of an application server within {@link jakarta.jms.Session#run}.
+ * Serializes a session's listener calls (Jakarta Messaging 3.1, 6.2.7). They run on the session's thread, which starts
+ * on demand, or on an application server's thread within {@link jakarta.jms.Session#run}.
  */
 public final class ListenerExecutor {
 
     private static final Logger LOG = LoggerFactory.getLogger(ListenerExecutor.class);
 
-    /** How often a closing thread looks at a listener; a wait for the broker that is shorter counts as work. */
+    /** How often a closing thread checks a listener; a shorter wait for the broker counts as work. */
     private static final long CHECK_MS = 50;
 
     private final DeliveryGate gate;
@@ -41,7 +41,7 @@ public final class ListenerExecutor {
         /** The next call of a message listener. */
         Optional<Runnable> next();
 
-        /** There is none: the thread is about to wait. */
+        /** Called before the thread waits for work. */
         void onIdle();
     }
 
@@ -71,7 +71,7 @@ public final class ListenerExecutor {
         return listening != null && listening != Thread.currentThread();
     }
 
-    /** Not for who is in a listener of this session: what is to be called back comes after that. */
+    /** False inside a message listener of this session, because the callbacks run after it. */
     private boolean hasCallbacksElsewhere() {
         return thread != null
                 && thread != Thread.currentThread()
@@ -79,19 +79,19 @@ public final class ListenerExecutor {
                 && (inCallback || !callbacks.isEmpty());
     }
 
-    /** Waits until no message listener of this session runs, unless on its own thread. */
+    /** Waits until no other thread is in a message listener of this session. */
     public void awaitQuiet(CloseDeadline deadline) {
         awaitWhile(this::isListenedElsewhere, deadline);
     }
 
-    /** Waits until everything to be called back has been, unless on the session's own thread. */
+    /** Waits until all queued callbacks have run; returns at once on the session's thread. */
     public void awaitCallbacks() {
         synchronized (gate.lock) {
             gate.awaitWhile(this::hasCallbacksElsewhere);
         }
     }
 
-    /** Waits until no listener of any kind runs or is to be called back. */
+    /** Waits until no listener is running and no callback is queued. */
     public void awaitEnd(CloseDeadline deadline) {
         awaitWhile(() -> isListenedElsewhere() || hasCallbacksElsewhere(), deadline);
     }
@@ -131,7 +131,7 @@ public final class ListenerExecutor {
         inOnMessage = false;
     }
 
-    /** Waits until everything to be called back has been; a message listener, on whose thread that would be, does it itself. */
+    /** Waits until all queued callbacks have run. Inside a message listener, runs them on the calling thread. */
     public void finishCallbacks() {
         for (Runnable next = nextForListener(); next != null; next = nextForListener()) {
             try {
@@ -158,10 +158,10 @@ public final class ListenerExecutor {
     // An application server's thread
 
     /**
-     * Takes one of several things as soon as the session may hand one over and nobody else is in a listener of it; until
-     * {@link #endTurn} the caller is.
+     * Waits until the session may deliver and no listener is running, then takes the next item. The caller counts as
+     * the running listener until {@link #endTurn}.
      *
-     * @return empty if there is none, or the session is closed or fenced
+     * @return empty if there is no item, or the session is closed or fenced
      */
     public <T> Optional<T> beginTurn(Queue<T> from) {
         boolean interrupted = false;
@@ -209,7 +209,7 @@ public final class ListenerExecutor {
         }
     }
 
-    /** Calls back on the session's thread, in the order of these calls. */
+    /** Queues a callback for the session's thread. Callbacks run in order. */
     public void callBack(Runnable callback) {
         synchronized (gate.lock) {
             callbacks.add(callback);
@@ -243,7 +243,7 @@ public final class ListenerExecutor {
     }
 
     /**
-     * Waits for something to do; empty when the session is closed and nobody is to be called back.
+     * Waits for the next task; empty when the session is closed and no callback is queued.
      *
      * @param returned whether to end this thread's call first, which saves taking the lock twice
      */

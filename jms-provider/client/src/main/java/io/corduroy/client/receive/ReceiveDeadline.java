@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The timeout of one call of receive, and how far past it the call waits for a response. It has to wait at all because
- * a short timeout must not hide the messages of a broker that works. A slow broker looks like a silent one, so the first
- * call waits longer than those that follow it into the same silence.
+ * The timeout of one receive call, and how far past it the call waits for a response. A short timeout must not hide the
+ * messages of a healthy broker. A slow broker looks like an unresponsive one, so the first call waits longer than later
+ * calls during the same stall.
  */
 public final class ReceiveDeadline {
-    /** A broker that works responds within this time. */
+    /** A healthy broker responds within this time. */
     private static final long RESPONSE_MS = 1_500;
 
     /** The least time for a poll, which follows a wait in which the broker has delivered nothing. */
@@ -32,9 +32,9 @@ public final class ReceiveDeadline {
     private final long startNs;
 
     /**
-     * Begins now.
+     * Starts the timeout.
      *
-     * @param timeoutMs 0: waits for ever; −1: does not wait
+     * @param timeoutMs 0: unlimited; −1: no wait
      */
     public ReceiveDeadline(long timeoutMs, ConnectionStatus status) {
         this.status = status;
