@@ -5,15 +5,16 @@ import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An XAResource that knows its broker. All of one broker are the same resource manager, whoever is asked: a transaction manager that hears
- * yes from one of two and no from the other takes what it finds prepared for new at each look, and never ends it.
+ * An XAResource that can identify its broker. All resources of one broker are the same resource manager, and
+ * {@code isSameRM} must be symmetric: otherwise a transaction manager takes a prepared branch for new in every recovery
+ * scan and never completes it.
  */
 public interface BrokerResource extends XAResource {
 
     /**
-     * Which broker or cluster this is: the same over whatever connection.
+     * Returns the identity of the broker or cluster, the same on every connection.
      *
-     * @throws XAException XAER_RMFAIL if it is out of reach
+     * @throws XAException XAER_RMFAIL if the broker is unreachable
      */
     long brokerIdentity() throws XAException;
 

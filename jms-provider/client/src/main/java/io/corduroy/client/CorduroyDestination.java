@@ -105,7 +105,7 @@ public abstract class CorduroyDestination implements Destination, Serializable {
                 : new CorduroyTemporaryTopic(name, owner);
     }
 
-    /** Returns the bare name; subclasses show it under the name of the interface that they implement. */
+    /** Returns the name without a prefix. */
     final String simpleName() {
         return name;
     }

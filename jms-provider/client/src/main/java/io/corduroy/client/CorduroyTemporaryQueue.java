@@ -6,7 +6,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.TemporaryQueue;
 import org.jspecify.annotations.Nullable;
 
-/** A queue that lives as long as its connection; only that can delete it. */
+/** A queue that lives as long as its connection. Only that connection can delete it. */
 final class CorduroyTemporaryQueue extends CorduroyQueue implements TemporaryQueue {
     private static final long serialVersionUID = 1L;
 

@@ -6,7 +6,7 @@ import jakarta.jms.JMSException;
 import jakarta.jms.TemporaryTopic;
 import org.jspecify.annotations.Nullable;
 
-/** A topic that lives as long as its connection; only that can delete it. */
+/** A topic that lives as long as its connection. Only that connection can delete it. */
 final class CorduroyTemporaryTopic extends CorduroyTopic implements TemporaryTopic {
     private static final long serialVersionUID = 1L;
 

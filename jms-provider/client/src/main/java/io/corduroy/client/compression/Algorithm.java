@@ -3,9 +3,9 @@ package io.corduroy.client.compression;
 import jakarta.jms.JMSException;
 import java.io.IOException;
 
-/** How bodies are compressed. The numbers are in stored messages and never change their meaning. */
+/** A compression algorithm for bodies. The numbers are stored in messages and must not change. */
 public enum Algorithm {
-    /** LZ4: costs little; every client reads it. */
+    /** LZ4: fast, and every client can read it. */
     LZ4(1) {
         @Override
         int compress(byte[] source, int start, int length, byte[] target, int targetStart) {
@@ -18,7 +18,7 @@ public enum Algorithm {
         }
     },
 
-    /** Zstandard: smaller, costs more; needs a library that is not among the client's dependencies. */
+    /** Zstandard: smaller and slower; needs an optional library. */
     ZSTD(2) {
         @Override
         int compress(byte[] source, int start, int length, byte[] target, int targetStart) {
@@ -51,15 +51,15 @@ public enum Algorithm {
         this.number = number;
     }
 
-    /** What the header field of a message says for it. */
+    /** The value of a message's compression header field. */
     public int number() {
         return number;
     }
 
     /**
-     * Finds an algorithm by its number, ready to be used.
+     * Finds an algorithm by its number and checks that it is available.
      *
-     * @throws JMSException if it is unknown, or its library is missing; the text says what to do
+     * @throws JMSException if it is unknown or its library is missing
      */
     public static Algorithm of(int number) throws JMSException {
         for (Algorithm each : values()) {
@@ -73,20 +73,20 @@ public enum Algorithm {
     }
 
     /**
-     * Makes sure that it can be used here.
+     * Checks that the algorithm's library is available.
      *
-     * @throws JMSException saying what to add to the class path
+     * @throws JMSException naming the missing dependency
      */
     public void requireLibrary() throws JMSException {}
 
     /**
      * Compresses up to 1 MiB.
      *
-     * @return where the result ends in the target, -1 if there is not enough room for it
+     * @return the end offset in the target, or -1 if the result does not fit
      */
     abstract int compress(byte[] source, int start, int length, byte[] target, int targetStart);
 
-    /** Inflates what begins at the source's first byte and was exactly of the target's length. */
+    /** Inflates the first {@code length} bytes of the source to exactly {@code targetLength} bytes. */
     abstract void inflate(byte[] source, int length, byte[] target, int targetStart, int targetLength)
             throws IOException;
 }

@@ -8,19 +8,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a sender does with the bodies of its messages.
+ * A producer's compression settings.
  *
- * @param algorithm null: nothing
- * @param minBytes shorter bodies stay as they are; 1 or more
+ * @param algorithm null for no compression
+ * @param minBytes shorter bodies are not compressed; 1 or more
  */
 public record BodyCompression(@Nullable Algorithm algorithm, int minBytes) {
-    /** Leaves all as they are. */
+    /** No compression. */
     public static final BodyCompression NONE = new BodyCompression(null, 1);
 
     /**
-     * Makes sure that it can be done here.
+     * Checks that the algorithm's library is available.
      *
-     * @throws JMSException saying what to add to the class path
+     * @throws JMSException naming the missing dependency
      */
     public void requireLibrary() throws JMSException {
         if (algorithm != null) {
@@ -29,9 +29,9 @@ public record BodyCompression(@Nullable Algorithm algorithm, int minBytes) {
     }
 
     /**
-     * Compresses the body of a message to be encoded, if it is long enough and becomes shorter.
+     * Compresses a message's body if it is long enough and shrinks.
      *
-     * @return how much shorter; 0 if it stays as it is
+     * @return the bytes saved; 0 if the body is unchanged
      */
     public int apply(MessageFields fields) {
         int length = 0;
@@ -69,12 +69,12 @@ public record BodyCompression(@Nullable Algorithm algorithm, int minBytes) {
         return joined.flip();
     }
 
-    /** Compresses what is read from a stream, however little it is. */
+    /** Compresses a stream, whatever its length. */
     public InputStream stream(InputStream plain) {
         return algorithm == null ? plain : new CompressingStream(algorithm, plain);
     }
 
-    /** What the header field of a message with a {@link #stream} says. */
+    /** The compression header field for a body from {@link #stream}. */
     public int number() {
         return algorithm == null ? 0 : algorithm.number();
     }

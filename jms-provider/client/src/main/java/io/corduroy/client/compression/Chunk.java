@@ -1,10 +1,10 @@
 package io.corduroy.client.compression;
 
-/** Writes the chunks that a compressed body consists of, see the description of the package. */
+/** Writes the chunks of a compressed body. The package documentation gives the format. */
 final class Chunk {
     static final int MAX_BYTES = 1 << 20;
 
-    /** The numbers before the bytes. */
+    /** Maximum size of the two length fields. */
     static final int MAX_HEAD_BYTES = 6;
 
     private Chunk() {}
@@ -12,7 +12,7 @@ final class Chunk {
     /**
      * Writes a chunk, compressed if that makes it smaller.
      *
-     * @return where it ends in the target, -1 if there is not enough room for it
+     * @return the end offset in the target, or -1 if the chunk does not fit
      */
     static int write(Algorithm algorithm, byte[] source, int start, int length, byte[] target, int targetStart) {
         int numberBytes = length < 1 << 7 ? 1 : length < 1 << 14 ? 2 : 3;
@@ -30,7 +30,7 @@ final class Chunk {
         return end;
     }
 
-    /** A varint of as many bytes as the length needs, since it is written after what it counts. */
+    /** Writes a varint of fixed width, because the stored length is known only after the content is written. */
     private static void writeNumber(int value, int numberBytes, byte[] target, int start) {
         int rest = value;
         for (int i = 0; i < numberBytes; i++) {

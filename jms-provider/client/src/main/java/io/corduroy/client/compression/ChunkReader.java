@@ -4,7 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Reads a compressed body chunk by chunk. Nothing that it says is believed beyond the length of a chunk. */
+/** Reads a compressed body chunk by chunk. The input is untrusted: each length is checked against the chunk limit. */
 final class ChunkReader {
     private final Algorithm algorithm;
     private final InputStream in;
@@ -18,7 +18,7 @@ final class ChunkReader {
     }
 
     /**
-     * Goes on to the next chunk, after the one before was inflated or skipped.
+     * Advances to the next chunk; the previous one must have been inflated or skipped.
      *
      * @return its length, 1 to {@link Chunk#MAX_BYTES}; 0 after the last
      */
@@ -55,7 +55,7 @@ final class ChunkReader {
         in.skipNBytes(storedLength);
     }
 
-    /** Inflates the chunk to a place that has room for it. */
+    /** Inflates the current chunk; the target must have room for it. */
     void inflate(byte[] target, int start) throws IOException {
         if (storedLength == length) {
             readFully(target, start);

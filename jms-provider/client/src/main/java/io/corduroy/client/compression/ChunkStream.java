@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/** A stream that is made one chunk at a time. */
+/** A stream that is produced one chunk at a time. */
 abstract class ChunkStream extends InputStream {
     private final InputStream source;
     private byte[] chunk = {};
@@ -15,7 +15,7 @@ abstract class ChunkStream extends InputStream {
         this.source = source;
     }
 
-    /** Returns an array of at least that length to put the next chunk into; what was in it is gone. */
+    /** Returns a buffer of at least that length for the next chunk. It replaces the previous chunk. */
     final byte[] room(int lengthBytes) {
         if (chunk.length < lengthBytes) {
             chunk = new byte[lengthBytes];
@@ -33,7 +33,7 @@ abstract class ChunkStream extends InputStream {
     private boolean isAtEnd() throws IOException {
         if (at == end) {
             at = 0;
-            end = 0; // if it fails, nothing is left to be read
+            end = 0; // so that a failed fill leaves nothing to read
             end = fill();
         }
         return at == end;

@@ -3,7 +3,7 @@ package io.corduroy.client.compression;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Reads what a sender has compressed. Wrong bytes are an {@link IOException}, wherever they are found. */
+/** Reads compressed bodies. Malformed input causes an {@link IOException}. */
 public final class CompressedBody {
     private CompressedBody() {}
 
@@ -11,10 +11,10 @@ public final class CompressedBody {
     public static final int CHUNK_BYTES = Chunk.MAX_BYTES;
 
     /**
-     * Finds out how long a body was, without inflating it.
+     * Returns a body's uncompressed length without inflating it.
      *
      * @param compressed read to its end
-     * @return 0 or more, as the sender claims
+     * @return 0 or more, as declared by the sender
      */
     public static long plainBytes(Algorithm algorithm, InputStream compressed) throws IOException {
         ChunkReader chunks = new ChunkReader(algorithm, compressed);
@@ -29,7 +29,7 @@ public final class CompressedBody {
     /**
      * Inflates a whole body.
      *
-     * @param target as long as {@link #plainBytes} has said
+     * @param target of the length that {@link #plainBytes} returned
      */
     public static void inflate(Algorithm algorithm, InputStream compressed, byte[] target) throws IOException {
         ChunkReader chunks = new ChunkReader(algorithm, compressed);
@@ -40,7 +40,7 @@ public final class CompressedBody {
         }
     }
 
-    /** A stream of the body as it was. */
+    /** Returns a stream of the uncompressed body. */
     public static InputStream inflating(Algorithm algorithm, InputStream compressed) {
         return new InflatingStream(algorithm, compressed);
     }

@@ -3,7 +3,7 @@ package io.corduroy.client.compression;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A body, read from another stream, compressed. */
+/** Compresses a body while it is read from another stream. */
 public final class CompressingStream extends ChunkStream {
     private final Algorithm algorithm;
     private final InputStream plain;
@@ -16,7 +16,7 @@ public final class CompressingStream extends ChunkStream {
         this.plain = plain;
     }
 
-    /** How long the part of the body is that has been read so far, uncompressed. */
+    /** The number of uncompressed bytes read so far. */
     public long plainBytes() {
         return plainBytes;
     }

@@ -6,13 +6,13 @@ import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 
-/** Blocks of LZ4 (lz4_Block_format.md of github.com/lz4/lz4), by way of lz4-java. */
+/** Blocks of LZ4 (lz4_Block_format.md of github.com/lz4/lz4), using lz4-java. */
 final class Lz4Block {
 
-    // Plain Java: the native code costs a warning on the console from JDK 24 on, and a file where others can write.
+    // Pure Java: the native library causes a console warning from JDK 24 on, and is unpacked to a shared directory.
     private static final LZ4Compressor COMPRESSOR = LZ4Factory.safeInstance().fastCompressor();
 
-    // The one that looks at the ends of the block, too: senders may be strangers.
+    // The bounds-checking decompressor, because senders are untrusted.
     private static final LZ4SafeDecompressor DECOMPRESSOR =
             LZ4Factory.safeInstance().safeDecompressor();
 
@@ -23,7 +23,7 @@ final class Lz4Block {
             return targetStart
                     + COMPRESSOR.compress(source, start, length, target, targetStart, target.length - targetStart);
         } catch (LZ4Exception e) {
-            return -1; // there is no other reason than too little room
+            return -1; // the target is too small
         }
     }
 

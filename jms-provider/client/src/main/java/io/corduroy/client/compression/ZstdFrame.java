@@ -7,16 +7,13 @@ import com.github.luben.zstd.ZstdException;
 import java.io.IOException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/**
- * Frames of Zstandard (RFC 8878), by way of its own library in native code. Nothing else names the library's classes, so that
- * who does without it does not miss it.
- */
+/** Zstandard frames (RFC 8878), using zstd-jni. Only this class refers to that library, which keeps it optional. */
 final class ZstdFrame {
 
-    /** Level 3 makes orders in JSON no smaller. */
+    /** Level 3 does not compress JSON orders any better. */
     private static final int LEVEL = 1;
 
-    // Making one costs several times the work on a small message. There are as many as threads have used at once.
+    // Creating a context costs several times as much as a small message. The pools grow to the peak thread count.
     private static final ConcurrentLinkedQueue<ZstdCompressCtx> COMPRESSING = new ConcurrentLinkedQueue<>();
     private static final ConcurrentLinkedQueue<ZstdDecompressCtx> INFLATING = new ConcurrentLinkedQueue<>();
 
@@ -25,7 +22,7 @@ final class ZstdFrame {
     /**
      * Loads the library and its native code.
      *
-     * @throws LinkageError if one of them is missing; or already before this method begins, so that it is caught by who calls it
+     * @throws LinkageError if either is missing; it can be thrown while this class loads, so the caller catches it
      */
     static void load() {
         Zstd.maxCompressionLevel();
@@ -41,7 +38,7 @@ final class ZstdFrame {
                     + context.compressByteArray(
                             target, targetStart, target.length - targetStart, source, start, length);
         } catch (ZstdException e) {
-            return -1; // there is no other reason than too little room
+            return -1; // the target is too small
         } finally {
             COMPRESSING.add(context);
         }

@@ -1,13 +1,13 @@
 /**
- * Bodies that the sender has made smaller and the consumer inflates; the broker keeps and forwards them as they are.
+ * Body compression. The producer compresses, the consumer inflates, and the broker passes the bytes through.
  *
  * <pre>
- *  body    chunks to the end; which algorithm is said by the header field "compression" of the message
- *  chunk   varint: its length, 1 byte to 1 MiB; varint: how many bytes follow; the bytes
- *          as many as the length: they are as they were; fewer: they are compressed
+ *  body    chunks to the end; the message's header field "compression" names the algorithm
+ *  chunk   varint: plain length, 1 byte to 1 MiB; varint: stored length; the stored bytes
+ *          the bytes are compressed if the stored length is less than the plain length
  * </pre>
  *
- * <p>So a body can be written and read with the memory for one chunk, and what does not shrink costs nothing to read.
+ * <p>Streaming needs memory for one chunk only, and incompressible chunks need no decoding.
  *
  * <p>Internal; not a supported API.
  */

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the broker is and how to talk to it:
+ * A parsed broker URL:
  *
  * <pre>
  *   corduroy://host:9750,host2:9750?prefetch=10      over TCP, the addresses tried in order
@@ -21,10 +21,10 @@ import org.slf4j.LoggerFactory;
  *   corduroy:embedded:                               in this process, in memory
  * </pre>
  *
- * Options that begin with {@code node.} are settings of an embedded node. URLs of ActiveMQ and Artemis are read as far as they
- * mean something here, see {@link ForeignUrls}.
+ * Options that begin with {@code node.} are settings of an embedded node. URLs of ActiveMQ and Artemis are translated
+ * by {@link ForeignUrls}.
  *
- * @param scheme how
+ * @param scheme the transport
  * @param addresses host:port, in order; for an embedded broker the directory, which may be empty
  * @param options as written
  * @param nodeOptions settings of an embedded node, without the prefix
@@ -49,7 +49,7 @@ public record BrokerUrl(
     /** A pool parses the same URL for every connection. */
     private static final AtomicReference<String> LAST_WARNED = new AtomicReference<>("");
 
-    /** How the broker is reached. */
+    /** The transport. */
     public enum Scheme {
         TCP,
         TLS,
@@ -57,9 +57,9 @@ public record BrokerUrl(
     }
 
     /**
-     * Reads a URL.
+     * Parses a URL.
      *
-     * @throws IllegalArgumentException saying what is wrong with it
+     * @throws IllegalArgumentException if it is invalid
      */
     @SuppressWarnings("UnusedException") // its message may quote a part of a password
     public static BrokerUrl parse(String written) {

@@ -53,7 +53,7 @@ public record ClientOptions(
         return all;
     }
 
-    /** A broker remembers what it refused for so many sends. */
+    /** A broker remembers its rejections for this many sends. */
     private static final int MAX_SEND_WINDOW = 8_192;
 
     /**
@@ -134,7 +134,7 @@ public record ClientOptions(
                 return number;
             }
         } catch (NumberFormatException e) {
-            // said below
+            // reported below
         }
         throw new IllegalArgumentException(
                 "option " + name + " is \"" + text + "\", expected a number from " + least + " to " + most);

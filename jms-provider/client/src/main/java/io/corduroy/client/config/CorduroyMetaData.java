@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 
-/** What a connection says of its provider. */
+/** The provider metadata of a connection. */
 public final class CorduroyMetaData implements ConnectionMetaData {
 
     private final List<String> jmsxProperties;
@@ -16,9 +16,9 @@ public final class CorduroyMetaData implements ConnectionMetaData {
     private static final boolean IS_JAKARTA = ConnectionMetaData.class.getName().startsWith("jakarta");
 
     /**
-     * Of one connection.
+     * Creates the metadata.
      *
-     * @param filledIn the optional properties that it sets
+     * @param filledIn the optional JMSX properties that the connection sets
      */
     public CorduroyMetaData(Collection<String> filledIn) {
         List<String> names = new ArrayList<>(List.of("JMSXGroupID", "JMSXGroupSeq", "JMSXDeliveryCount"));

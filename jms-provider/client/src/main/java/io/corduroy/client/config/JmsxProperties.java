@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which of the optional properties of Jakarta Messaging 3.1, 3.5.9 a connection fills in: none unless asked to, since those of
- * the sender cost bytes in each message. JMSXState is for warehouses of messages, and nobody's here.
+ * The optional JMSX properties (Jakarta Messaging 3.1, 3.5.9) that a connection sets. None by default, since the
+ * sender's properties add bytes to each message. JMSXState, meant for message warehouses, is never set.
  *
- * @param names of those that are asked for
+ * @param names the selected properties
  */
 public record JmsxProperties(Set<String> names) {
     public static final String RECEIVE_TIMESTAMP = "JMSXRcvTimestamp";
@@ -29,9 +29,9 @@ public record JmsxProperties(Set<String> names) {
     }
 
     /**
-     * Reads an option: names with commas between them, or {@code all}.
+     * Parses the option: comma-separated names, or {@code all}.
      *
-     * @throws IllegalArgumentException naming one that is not known
+     * @throws IllegalArgumentException if a name is unknown
      */
     static JmsxProperties of(String option) {
         Set<String> names = new LinkedHashSet<>();
@@ -49,7 +49,7 @@ public record JmsxProperties(Set<String> names) {
         return new JmsxProperties(names);
     }
 
-    /** The names of those that a connection sets. */
+    /** The names of the properties that a connection sets. */
     public Set<String> filledIn(Sender sender) {
         Set<String> all = new LinkedHashSet<>(names);
         if (sender.required()) {
@@ -62,7 +62,7 @@ public record JmsxProperties(Set<String> names) {
         return names.contains(name);
     }
 
-    /** What a message says of who sends it. */
+    /** The properties that identify a message's sender. */
     public Map<String, String> ofSender(Sender sender, String clientId, String transaction) {
         if (names.isEmpty() && !sender.required()) {
             return Map.of();
@@ -75,7 +75,7 @@ public record JmsxProperties(Set<String> names) {
         return values;
     }
 
-    /** What a message says of its delivery. */
+    /** The properties that describe a delivery. */
     public Map<String, Object> ofDelivery(long nowMs, String transaction) {
         if (names.isEmpty()) {
             return Map.of();
@@ -97,10 +97,10 @@ public record JmsxProperties(Set<String> names) {
     }
 
     /**
-     * Who sends, as the broker says.
+     * The sender's identity as reported by the broker.
      *
-     * @param user empty if it has not checked any
-     * @param required whether each message has to say it
+     * @param user empty if the connection is not authenticated
+     * @param required whether every message must carry JMSXUserID
      */
     public record Sender(String user, boolean required) {}
 }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * The options that say what becomes of messages that come back from a connection's consumers: rolled back, recovered, or left
- * behind. Each holds over a setting of the destination, and leaves that alone if it is empty.
+ * A connection's redelivery options, for messages that its consumers roll back, recover or abandon. Each overrides a
+ * setting of the destination unless it is empty.
  */
 final class RedeliveryOptions {
 
@@ -43,7 +43,7 @@ final class RedeliveryOptions {
     private RedeliveryOptions() {}
 
     /**
-     * The settings that options stand for, as the broker reads them.
+     * Translates the options to destination settings.
      *
      * @throws IllegalArgumentException naming an option that is out of range
      */

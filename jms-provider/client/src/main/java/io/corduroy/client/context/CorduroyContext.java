@@ -32,8 +32,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simplified interface over a connection and a session (Jakarta Messaging 3.1, 2.8). Contexts that were made from each
- * other share the connection, which the last one closes.
+ * The simplified API over a connection and a session (Jakarta Messaging 3.1, 2.8). Contexts created from one another
+ * share the connection, which the last one closes.
  */
 public class CorduroyContext implements JMSContext {
 
@@ -163,7 +163,7 @@ public class CorduroyContext implements JMSContext {
                     session.close();
                 }
             } finally {
-                if (session.isClosed()) { // else a listener was told that it cannot
+                if (session.isClosed()) { // false if close was rejected inside a listener
                     leaveConnection();
                 }
             }
@@ -171,7 +171,7 @@ public class CorduroyContext implements JMSContext {
     }
 
     private void leaveConnection() throws JMSException {
-        if (closed.compareAndSet(false, true)) { // several threads may close it, and it counts once
+        if (closed.compareAndSet(false, true)) { // count once, even if several threads close it
             users.decrementAndGet();
         }
         if (users.get() == 0) {

@@ -12,7 +12,7 @@ import jakarta.jms.MessageFormatRuntimeException;
 import jakarta.jms.MessageListener;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer of the simplified interface. */
+/** A consumer of the simplified API. */
 final class CorduroyContextConsumer implements JMSConsumer {
 
     private final CorduroyConsumer consumer;
@@ -71,7 +71,7 @@ final class CorduroyContextConsumer implements JMSConsumer {
         return bodyWithin(-1, type);
     }
 
-    /** Where messages are not acknowledged by themselves, one whose body cannot be had as that type has been received (8.6). */
+    /** Without automatic acknowledgment, a message counts as received even if its body has another type (8.6). */
     private <T> @Nullable T bodyWithin(long timeoutMs, Class<T> type) {
         try {
             Message message = consumer.receiveWithin(timeoutMs, received -> hasBodyOf(received, type));

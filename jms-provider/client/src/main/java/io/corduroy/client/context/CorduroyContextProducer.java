@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A producer of the simplified interface: settings, properties and headers for each message, over one shared producer. */
+/** A producer of the simplified API: per-message settings, properties and headers over one shared producer. */
 final class CorduroyContextProducer implements JMSProducer {
 
     private final CorduroyContext context;

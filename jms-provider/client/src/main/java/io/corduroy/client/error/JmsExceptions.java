@@ -10,7 +10,7 @@ import jakarta.jms.JMSSecurityException;
 import jakarta.jms.ResourceAllocationException;
 import jakarta.jms.TransactionRolledBackException;
 
-/** The one place where failures become exceptions of the interface; the error code is the name of ours. */
+/** Converts engine failures to JMS exceptions. The error code is the name of Corduroy's code or failure kind. */
 public final class JmsExceptions {
 
     private static final String CLOSED = "CLOSED";
@@ -19,12 +19,12 @@ public final class JmsExceptions {
 
     private JmsExceptions() {}
 
-    /** Whether it says that this side has closed what something was asked of. */
+    /** Whether the client had closed the connection or session. */
     public static boolean isClosed(JMSException exception) {
         return CLOSED.equals(exception.getErrorCode());
     }
 
-    /** Whether the connection has failed for good. */
+    /** Whether the connection has failed permanently. */
     public static boolean isConnectionLost(JMSException exception) {
         return CONNECTION_LOST.equals(exception.getErrorCode());
     }
@@ -59,7 +59,7 @@ public final class JmsExceptions {
         };
     }
 
-    /** Whether the link was lost with the answer. */
+    /** Whether the request may have taken effect although no response arrived. */
     public static boolean isOutcomeUnknown(JMSException exception) {
         return OUTCOME_UNKNOWN.equals(exception.getErrorCode());
     }

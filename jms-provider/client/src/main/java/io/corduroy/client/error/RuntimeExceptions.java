@@ -24,17 +24,17 @@ import jakarta.jms.TransactionRolledBackException;
 import jakarta.jms.TransactionRolledBackRuntimeException;
 import org.jspecify.annotations.Nullable;
 
-/** Exceptions of the classic interface as those of the simplified one. */
+/** Converts the checked exceptions of the classic API to the unchecked ones of the simplified API. */
 public final class RuntimeExceptions {
 
-    /** Something of the classic interface. */
+    /** A call of the classic API. */
     @FunctionalInterface
     public interface Action {
         void run() throws JMSException;
     }
 
     /**
-     * Something of the classic interface that yields a value.
+     * A call of the classic API that returns a value.
      *
      * @param <T> the value
      */
@@ -44,7 +44,7 @@ public final class RuntimeExceptions {
     }
 
     /**
-     * Something of the classic interface that may yield nothing.
+     * A call of the classic API that may return null.
      *
      * @param <T> the value
      */

@@ -88,7 +88,7 @@ public final class AdministeredObjects implements ObjectFactory {
         return factory;
     }
 
-    /** What Tomcat and others add to the references that they make of their own configuration. */
+    /** Whether Tomcat or another container adds this address to the references it builds. */
     private static boolean isContainers(String address) {
         return switch (address) {
             case "scope", "auth", "singleton", "description", "factory" -> true;

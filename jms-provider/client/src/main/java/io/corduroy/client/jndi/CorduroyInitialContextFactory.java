@@ -55,7 +55,7 @@ public final class CorduroyInitialContextFactory implements InitialContextFactor
      * @throws ConfigurationException if a URL, name or property is invalid
      */
     @Override
-    @SuppressWarnings("JdkObsolete") // JNDI's own interface has tables of this kind
+    @SuppressWarnings("JdkObsolete") // JNDI's interface requires Hashtable
     public Context getInitialContext(@Nullable Hashtable<?, ?> environment) throws ConfigurationException {
         Hashtable<String, Object> copy = new Hashtable<>();
         if (environment != null) {

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import javax.naming.NamingEnumeration;
 
-/** A list as names and bindings are listed. */
+/** A list as a {@link NamingEnumeration}. */
 final class Listing<T> implements NamingEnumeration<T> {
     private final Iterator<T> left;
 

@@ -15,15 +15,15 @@ import javax.naming.NamingException;
 import javax.naming.NotContextException;
 import org.jspecify.annotations.Nullable;
 
-/** Names with slashes that properties bind; what a name is the beginning of is a context, too. */
-@SuppressWarnings({"JdkObsolete", "BanJNDI"}) // the interface has tables of this kind; nothing is looked up elsewhere
+/** A context of slash-separated names bound by properties. Each prefix of a name is a subcontext. */
+@SuppressWarnings({"JdkObsolete", "BanJNDI"}) // the interface requires Hashtable; no lookup is remote
 final class PropertiesContext extends ReadOnlyContext {
     private static final String DYNAMIC_QUEUES = "dynamicQueues/";
     private static final String DYNAMIC_TOPICS = "dynamicTopics/";
 
     private final Map<String, Object> bindings;
     private final Hashtable<String, Object> environment;
-    /** Where in the names of the bindings it is: empty, or with a slash at the end. */
+    /** This context's path: empty, or ending with a slash. */
     private final String prefix;
 
     PropertiesContext(Map<String, Object> bindings, Hashtable<String, Object> environment, String prefix) {

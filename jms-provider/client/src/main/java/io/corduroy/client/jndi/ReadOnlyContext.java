@@ -10,8 +10,8 @@ import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;
 import javax.naming.OperationNotSupportedException;
 
-/** A context in which nothing can be bound, and in which a name is as good as its text. */
-@SuppressWarnings("BanJNDI") // nothing is looked up elsewhere
+/** A context that rejects changes and treats a {@link Name} as its text. */
+@SuppressWarnings("BanJNDI") // no lookup is remote
 abstract class ReadOnlyContext implements Context {
     private static final NameParser PARSER = CompositeName::new;
 
@@ -60,7 +60,7 @@ abstract class ReadOnlyContext implements Context {
         return ((Name) inside.clone()).addAll(name);
     }
 
-    // Nothing can be bound.
+    // Changes
 
     private static OperationNotSupportedException readOnly() {
         return new OperationNotSupportedException("this context is read-only: its properties define the bindings");

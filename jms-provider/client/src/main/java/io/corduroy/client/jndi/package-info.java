@@ -1,4 +1,4 @@
-/** Administered objects from JNDI without a server: a read-only context that properties fill. */
+/** JNDI support without a server: a read-only context of administered objects, defined by properties. */
 @NullMarked
 package io.corduroy.client.jndi;
 

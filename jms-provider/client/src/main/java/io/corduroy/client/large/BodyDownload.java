@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The transfer of one large body into memory or a file. It can be suspended and continued, by one thread at a time. */
 public final class BodyDownload {
 
-    /** Pieces asked for ahead, so that the way to the broker is not walked once per piece. */
+    /** Chunks requested ahead, to avoid a round trip per chunk. */
     private static final int PIECES_AHEAD = 4;
 
     private final ConnectionCore core;
@@ -26,9 +26,9 @@ public final class BodyDownload {
     private final ArrayDeque<PendingResponse<ByteBuffer>> asked = new ArrayDeque<>();
     private int nextPiece;
 
-    /** How the caller waits for a piece. */
+    /** How the caller waits for a chunk. */
     public interface PieceWait {
-        /** Empty to suspend the download. */
+        /** Returns the chunk, or empty to suspend the download. */
         Optional<ByteBuffer> await(PendingResponse<ByteBuffer> piece) throws JMSException;
     }
 

@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A received body in a temporary file. It is read by several streams at once, each with a place of its own. */
+/** A received body in a temporary file. Several streams can read it at once, each at its own position. */
 final class BodyFile implements LargeBody {
 
     private static final Logger LOG = LoggerFactory.getLogger(BodyFile.class);
@@ -24,7 +24,7 @@ final class BodyFile implements LargeBody {
     private final Cleaner.Cleanable cleanable;
     private long lengthBytes;
 
-    /** Holds what goes with the body, and not the body. */
+    /** The cleanup action. It must not refer to the body. */
     private record Remains(RandomAccessFile file, Path path) implements Runnable {
         @Override
         public void run() {
@@ -53,7 +53,7 @@ final class BodyFile implements LargeBody {
         return body;
     }
 
-    /** Appends bytes; before anybody reads. */
+    /** Appends bytes; only before the first read. */
     void append(ByteBuffer bytes) throws IOException {
         byte[] copy = new byte[bytes.remaining()];
         bytes.get(copy);
@@ -67,7 +67,7 @@ final class BodyFile implements LargeBody {
         }
     }
 
-    /** Nobody will read it. */
+    /** Deletes the file at once. */
     void discard() {
         cleanable.clean();
     }
@@ -89,7 +89,7 @@ final class BodyFile implements LargeBody {
         }
     }
 
-    /** Keeps the body, and with it the file, as long as somebody reads. */
+    /** Keeps the body reachable, and so the file open, while the stream is in use. */
     private final class BodyStream extends InputStream {
         private long position;
 

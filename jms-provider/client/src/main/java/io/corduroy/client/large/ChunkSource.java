@@ -12,7 +12,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** A large message as it is sent: its encoding without the body, and the body piece by piece. */
+/** A large message to send: its encoding without the body, and the body in chunks. */
 public abstract class ChunkSource {
 
     private final ByteBuffer head;
@@ -26,15 +26,15 @@ public abstract class ChunkSource {
         return head;
     }
 
-    /** The next piece, empty after the last. */
+    /** The next chunk, empty after the last. */
     public abstract Optional<ByteBuffer> next() throws JMSException;
 
-    /** How long the body was, as far as it has been read, if it is compressed on the way; 0 if it is not. */
+    /** The uncompressed bytes read so far if the body is compressed while it streams; otherwise 0. */
     public long plainBytes() {
         return 0;
     }
 
-    /** How to send a message in pieces; empty if it goes as a whole, as a body of up to {@code wholeBytes} does. */
+    /** Splits a message into chunks; empty if its body is in memory and at most {@code wholeBytes} long. */
     public static Optional<ChunkSource> of(CorduroyMessage message, ByteBuffer encoded, int wholeBytes, int pieceBytes)
             throws JMSException {
         if (message instanceof CorduroyBytesMessage bytes && bytes.hasStreamedBody()) {

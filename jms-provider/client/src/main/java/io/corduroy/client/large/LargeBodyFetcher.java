@@ -8,7 +8,7 @@ import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Begins to fetch bodies that a broker keeps in pieces: into memory if they are small enough, into a temporary file otherwise. */
+/** Starts downloads of chunked bodies, into memory or a temporary file. */
 public final class LargeBodyFetcher {
 
     private final ConnectionCore core;
@@ -17,12 +17,12 @@ public final class LargeBodyFetcher {
         this.core = core;
     }
 
-    /** Whether a body could not be fetched because the message is this consumer's no more, or, shown by a browser, is gone. */
+    /** Whether a fetch failed because the consumer no longer holds the message, or a browsed message is gone. */
     public static boolean isLost(JMSException failure) {
         return ErrorCode.DELIVERY_UNKNOWN.name().equals(failure.getErrorCode());
     }
 
-    /** The whole message in one buffer: its encoding has the body at the end. */
+    /** Downloads the message into one buffer; the body is the last part of the encoding. */
     public BodyDownload inMemory(Delivery delivery) throws JMSException {
         long length = delivery.message().remaining() + delivery.bodyBytes();
         if (length > Integer.MAX_VALUE - 16) {
@@ -37,9 +37,9 @@ public final class LargeBodyFetcher {
     }
 
     /**
-     * The body in a temporary file that has no name, where the system allows that: its bytes go when nobody refers to the body any
-     * more, and with the process at the latest, however that ends. A message can be read after everything it came by was
-     * closed (Jakarta Messaging 3.1, 6.1.8), so it is not the consumer's end that decides.
+     * Downloads the body into a temporary file, unlinked where the system allows it. The file is freed when the body
+     * becomes unreachable or the process ends, not when the consumer closes: a message stays readable after that
+     * (Jakarta Messaging 3.1, 6.1.8).
      */
     public BodyDownload inFile(Delivery delivery) throws JMSException {
         try {

@@ -9,26 +9,26 @@ import jakarta.jms.Message;
 import java.util.List;
 
 /**
- * Properties by which applications of ActiveMQ Classic ({@code AMQ_SCHEDULED_DELAY}) and Artemis ({@code _AMQ_SCHED_DELIVERY})
- * ask for a later delivery, from the time when the interface had no delivery delay. The first is not sent, and
- * the second is a time, so neither holds back a message that an application forwards or copies.
+ * The scheduling properties of ActiveMQ Classic ({@code AMQ_SCHEDULED_DELAY}) and Artemis
+ * ({@code _AMQ_SCHED_DELIVERY}), which predate the JMS delivery delay. The first is not sent and the second is an
+ * absolute time, so neither delays a forwarded or copied message again.
  */
 public final class ScheduleProperties {
 
     private static final String DELAY_MS = VendorProperties.SCHEDULED_DELAY;
     private static final String DELIVERY_TIME_MS = "_AMQ_SCHED_DELIVERY";
-    /** A schedule that repeats: nothing here does that. */
+    /** Repeating schedules, which are not supported. */
     private static final List<String> REPEATING =
             List.of("AMQ_SCHEDULED_CRON", "AMQ_SCHEDULED_REPEAT", "AMQ_SCHEDULED_PERIOD");
 
     private ScheduleProperties() {}
 
     /**
-     * How long a message is to be held back.
+     * Returns a message's delivery delay.
      *
-     * @param delayMs what the producer was told
-     * @return the longer of the two
-     * @throws JMSException if a property asks for what is not to be had, or is no number
+     * @param delayMs the producer's delivery delay
+     * @return the longer of that and the delay from the properties
+     * @throws JMSException if a property is unsupported or not a number
      */
     public static long delayMs(CorduroyMessage message, long delayMs, long nowMs) throws JMSException {
         if (!message.hasPropertiesSetHere()) {

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
- * How much a session may have under way without confirmation, in messages and bytes: beyond that a send waits. One message
- * always fits.
+ * Limits a session's unconfirmed sends, in messages and bytes; further sends block. One message always fits.
+ * Thread-safe.
  */
 public final class SendWindow {
 
@@ -56,7 +56,7 @@ public final class SendWindow {
         bytes += messageBytes;
     }
 
-    /** A send that finds no room fails from now on, also one that is waiting. */
+    /** Makes waiting and future sends fail if the window is full. */
     public synchronized void close() {
         closed = true;
         notifyAll();
@@ -72,7 +72,7 @@ public final class SendWindow {
         notifyAll();
     }
 
-    /** Waits until everything is confirmed or failed; true if that was so within the time. */
+    /** Waits until all sends are confirmed or have failed; returns false on timeout. */
     public synchronized boolean awaitEmpty(long timeoutMs) {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         boolean interrupted = false;

@@ -2,7 +2,7 @@ package io.corduroy.client.spi;
 
 import jakarta.jms.IllegalStateException;
 
-/** Which of the former two domains a session was made for; each may do its own only (Jakarta Messaging 3.1, table 6-2). */
+/** The messaging domain of a session, which restricts its operations (Jakarta Messaging 3.1, table 6-2). */
 public enum MessagingDomain {
     ANY,
     QUEUES,

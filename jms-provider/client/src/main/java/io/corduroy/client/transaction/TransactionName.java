@@ -1,8 +1,8 @@
 package io.corduroy.client.transaction;
 
 /**
- * How JMSXProducerTXID and JMSXConsumerTXID name a session's transactions: no two local ones of any session have the same name, and
- * work in a branch of a global one has the branch's.
+ * Names a session's transactions for JMSXProducerTXID and JMSXConsumerTXID. Local transactions have globally unique
+ * names; work in an XA branch has the branch's name.
  */
 public final class TransactionName {
     private final String session;
@@ -10,9 +10,9 @@ public final class TransactionName {
     private volatile String branch = "";
 
     /**
-     * Of the first transaction.
+     * Starts at the first transaction.
      *
-     * @param session unique; empty if there are no transactions
+     * @param session unique; empty if the session is not transacted
      */
     public TransactionName(String session) {
         this.session = session;
@@ -27,12 +27,12 @@ public final class TransactionName {
         return session.isEmpty() ? "" : session + "-" + number;
     }
 
-    /** The session enters a branch of a global transaction, or, if empty, leaves it. */
+    /** Sets the name of the current XA branch; empty when the session leaves it. */
     public void setBranch(String name) {
         branch = name;
     }
 
-    /** The next one begins; called by the session's thread only. */
+    /** Advances to the next transaction; called by the session's thread only. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // commits and rollbacks of a session come one after the other (6.2.5)
     public void onEnded() {
         number++;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The consumer reads compressed bodies like others; what nobody touches stays as it came. */
+/** Consumers read compressed bodies like any others; an untouched body keeps its encoding. */
 class CompressedMessagesTest {
     private static final String TEXT = "Knüppeldamm, corduroy road. ".repeat(100);
     private static final BodyCompression LZ4 = new BodyCompression(Algorithm.LZ4, 1_000);

@@ -257,7 +257,7 @@ class CorduroyMessageTest {
         received.acknowledge();
 
         assertThat(acknowledgments).hasValue(1);
-        new CorduroyMessage().acknowledge(); // nobody has consumed it: nothing to acknowledge, nothing to fail
+        new CorduroyMessage().acknowledge(); // not consumed, so this has no effect
     }
 
     @Test

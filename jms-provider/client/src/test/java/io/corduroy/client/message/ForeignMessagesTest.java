@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Jakarta Messaging 3.1, 3.12: messages of another provider are handled. */
 @NullUnmarked // hands over null, and takes for granted what has to be there
 class ForeignMessagesTest {
-    /** Another provider's message: behaves like one of ours, and is none. Some calls can be answered differently. */
+    /** Another provider's message that behaves like Corduroy's. Single calls can be overridden. */
     private static <T extends Message> T foreign(Class<T> kind, T behaviour, Map<String, Object> otherAnswers) {
         return kind.cast(Proxy.newProxyInstance(
                 ForeignMessagesTest.class.getClassLoader(), new Class<?>[] {kind}, (self, method, arguments) -> {
