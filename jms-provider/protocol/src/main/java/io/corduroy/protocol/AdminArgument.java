@@ -2,103 +2,61 @@ package io.corduroy.protocol;
 
 import java.util.regex.Pattern;
 
-/** Arguments of administrative commands; those of one name mean the same in all commands of a group. */
+/** Arguments of administrative commands. A name has the same meaning in all commands of a group. */
 public enum AdminArgument {
-    /** A queue or topic. */
     NAME("name", Type.DESTINATION, "Name of the queue or topic."),
-    /** Deleting in spite of everything. */
     FORCE("force", Type.FLAG, "Delete it with its messages and subscriptions, and close its consumers."),
-    /** Which ones to list. */
     PATTERN("pattern", Type.TEXT, "Only names that match, where * matches any characters."),
-    /** The topic of a subscription. */
     TOPIC("topic", Type.DESTINATION, "Name of the topic."),
-    /** A subscription. */
     SUBSCRIPTION("subscription", Type.TEXT, "Name of the subscription."),
-    /** Part of the identity of a subscription. */
     CLIENT_ID("client-id", Type.TEXT, "Client ID of the subscription, if it has one."),
-    /** Kind of a subscription. */
     SHARED("shared", Type.FLAG, "A shared subscription, which allows several consumers."),
-    /** Kind of a subscription. */
     NO_LOCAL("no-local", Type.FLAG, "Exclude messages sent with the same client ID."),
-    /** Which messages. */
     SELECTOR("selector", Type.RESTRICTION, "Only messages that match this JMS selector."),
-    /** How many messages. */
     LIMIT("limit", Type.COUNT, "Maximum number of rows or messages."),
-    /** Where messages come from. */
     FROM("from", Type.DESTINATION, "Source queue."),
-    /** Where messages go. */
     TO("to", Type.DESTINATION, "Target queue; messages are appended to it."),
-    /** Which branch. */
     BRANCH("branch", Type.BRANCH, "XA branch ID, as shown by \"transaction list\"."),
-    /** Which node. */
     NODE("node", Type.COUNT, "Node ID."),
-    /** The other way round. */
     UNDO("undo", Type.FLAG, "Cancel the drain or the decommissioning."),
-    /** Which partition. */
     PARTITION("partition", Type.COUNT, "Partition number."),
-    /** Where copies go. */
     NODES("to", Type.NODES, "IDs of the nodes that hold the replicas, preferred leader first: 4,2,3."),
-    /** Fewer copies. */
     FEWER("force", Type.FLAG, "Proceed even if this lowers the replication factor."),
-    /** What a backup is called. */
     LABEL("label", Type.FILE_NAME, "Name of the backup directory to create under node.backups."),
-    /** Whom an access rule applies to. */
     PRINCIPAL(
             "principal",
             Type.TEXT,
             "user:NAME, group:NAME, role:NAME, user:* (every authenticated user) or anonymous."),
-    /** What is granted. */
     RIGHTS(
             "rights",
             Type.TEXT,
             "Comma-separated: send, consume, browse, create, manage (with --on), or monitor, recover, admin."),
-    /** Where it is granted. */
     ON("on", Type.TEXT, "queue:NAME, topic:NAME, NAME (both) or temporary:*, where * matches any characters."),
-    /** A role. */
     ROLE("role", Type.TEXT, "Name of the role."),
-    /** A user's limit. */
     MAX_CONNECTIONS("connections", Type.TEXT, "Connections per user and node; none removes the limit."),
-    /** A user's limit. */
     MAX_RATE("rate", Type.TEXT, "Messages sent per second, user and node; none removes the limit."),
-    /** Which connection. */
     CONNECTION("connection", Type.TEXT, "Connection ID, as shown by \"connection list\"."),
-    /** A consumer group. */
     GROUP("group", Type.TEXT, "ID of the consumer group."),
-    /** Where a group continues. */
     POSITION("position", Type.RESTRICTION, "earliest, latest, an offset or an ISO-8601 time."),
-    /** Which offsets. */
     ONLY_TOPIC("topic", Type.DESTINATION, "Only this stream. In a reset, it may be new to the group."),
-    /** Which offsets. */
     ONLY_STREAM_PARTITION("stream-partition", Type.RESTRICTION, "Only this partition of each stream, from 0."),
-    /** Which connections to list. */
     CLIENT("client", Type.TEXT, "Only connections whose ID, client ID, user or address contains this text."),
-    /** Count only. */
     DRY_RUN("dry-run", Type.FLAG, "Show what would be done and change nothing."),
-    /** How many log partitions. */
     PARTITION_COUNT("partition-count", Type.COUNT, "Total number of log partitions, including the existing ones."),
-    /** How many replicas. */
     FACTOR("factor", Type.COUNT, "Number of replicas of each partition."),
-    /** A position in a stream. */
     AT(
             "at",
             Type.TEXT,
             "Also show the offset of this position: earliest, latest, or a time such as 2026-03-01T08:00:00Z."),
-    /** Which dead letters. */
     ONLY_TO("only-to", Type.DESTINATION, "Only messages that were originally sent to this queue."),
-    /** Where a rewind goes back to. */
     REWIND_TO("to", Type.POINT, "Required: " + ReplayPoint.FORMS + "."),
-    /** Which partition of a stream is rewound. */
     REWIND_PARTITION("stream-partition", Type.RESTRICTION, "Only this partition of the stream, counted from 0."),
-    /** What a fork is called. */
     FORK_NAME("new", Type.DESTINATION, "Name of the queue to create."),
-    /** Where a fork starts. */
     FORK_FROM(
             "from",
             Type.POINT,
             "Take all messages, consumed or not, from earliest, a time, an age or a JMSMessageID. Default: the unconsumed ones."),
-    /** Validate only. */
     CHECK("check", Type.FLAG, "Only check that the source allows it now; count and change nothing."),
-    /** Which message. */
     MESSAGE_ID("id", Type.MESSAGE_ID, "JMSMessageID.");
 
     private enum Type {
@@ -128,22 +86,22 @@ public enum AdminArgument {
         this.description = description;
     }
 
-    /** The name in commands. */
+    /** The argument's name in commands. */
     public String key() {
         return key;
     }
 
-    /** What it is for, in a sentence. */
+    /** The help text. */
     public String description() {
         return description;
     }
 
-    /** Whether it is true or false. */
+    /** Whether the value is a boolean. */
     public boolean isFlag() {
         return type == Type.FLAG;
     }
 
-    /** Whether it names a queue or topic, and with it a partition. */
+    /** Whether the value names a queue or topic, which determines the partition. */
     boolean isDestination() {
         return type == Type.DESTINATION;
     }

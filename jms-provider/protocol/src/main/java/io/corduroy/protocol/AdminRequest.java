@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * An administrative command whose arguments have been checked: made by {@link AdminVerb#parse}.
+ * An administrative command with validated arguments, created by {@link AdminVerb#parse}.
  *
- * @param verb what to do
- * @param arguments by name
+ * @param verb the operation
+ * @param arguments the values by name
  */
 public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
 
-    /** Copies the map, in its order. */
+    /** Copies the map, keeping its order. */
     public AdminRequest {
         arguments = Collections.unmodifiableMap(new LinkedHashMap<>(arguments));
     }
@@ -45,7 +45,7 @@ public record AdminRequest(AdminVerb verb, Map<String, String> arguments) {
         return text(argument).map(SettingText::parseNumber).orElseGet(OptionalLong::empty);
     }
 
-    /** The settings among the arguments: what to give to {@link DestinationSettings#with}. */
+    /** The arguments that are destination settings, for {@link DestinationSettings#with}. */
     public Map<String, String> settings() {
         Map<String, String> settings = new LinkedHashMap<>(arguments);
         settings.keySet().retainAll(verb.takesSettings() ? DestinationSetting.keys() : List.of());

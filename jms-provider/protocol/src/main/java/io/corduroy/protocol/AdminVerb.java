@@ -20,11 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an administrator can ask a partition to do: the verbs of {@link io.corduroy.protocol.frame.ClientFrame.Admin}
- * with their arguments and what they return. Broker, command line and console read this list and have none of their
- * own.
+ * The verbs of {@link io.corduroy.protocol.frame.ClientFrame.Admin}, with their arguments and result columns. The
+ * broker, the command line and the console all use this one list.
  */
-@SuppressWarnings("ImmutableEnumChecker") // the lists are made by List.of
+@SuppressWarnings("ImmutableEnumChecker") // the lists come from List.of
 public enum AdminVerb {
     /** Creates a queue; an error if it exists. Returns nothing. */
     QUEUE_CREATE("queue.create", "Create a queue.", Settings.TAKEN, List.of(NAME), List.of(), List.of()),
@@ -47,7 +46,7 @@ public enum AdminVerb {
                     AdminColumn.IN_FLIGHT,
                     AdminColumn.CONSUMERS,
                     AdminColumn.PAUSED)),
-    /** One row: figures and settings. */
+    /** One row with metrics and settings. */
     QUEUE_STAT(
             "queue.stat",
             "Show metrics and settings of a queue.",
@@ -76,7 +75,7 @@ public enum AdminVerb {
                     AdminColumn.SUBSCRIPTIONS,
                     AdminColumn.SENT,
                     AdminColumn.BYTES)),
-    /** One row: figures and settings. */
+    /** One row with metrics and settings. */
     TOPIC_STAT(
             "topic.stat",
             "Show metrics and settings of a topic.",
@@ -85,7 +84,7 @@ public enum AdminVerb {
             List.of(),
             Columns.OF_TOPIC),
 
-    /** A row per subscription, by topic and name; those without a name too. */
+    /** A row per subscription, including unnamed ones, sorted by topic and name. */
     SUBSCRIPTION_LIST(
             "subscription.list",
             "List subscriptions of topics.",
@@ -142,8 +141,8 @@ public enum AdminVerb {
             List.of(AdminColumn.AFFECTED)),
 
     /**
-     * A row per part of a transaction on a partition, and per commit that other partitions have not confirmed yet; those of
-     * one transaction have the same name on all partitions.
+     * A row per transaction and participating partition, and per commit that other partitions have not yet confirmed. A
+     * transaction has the same name on all partitions.
      */
     TRANSACTION_LIST(
             "transaction.list",
@@ -162,7 +161,9 @@ public enum AdminVerb {
                     AdminColumn.AGE_MS,
                     AdminColumn.BRANCH)),
 
-    /** An operator's decision, where the transaction manager will not come. A row from the partition that keeps the branch. */
+    /**
+     * For a branch whose transaction manager will not recover it. One row, from the branch's coordinating partition.
+     */
     TRANSACTION_COMMIT(
             "transaction.commit",
             "Heuristically commit a prepared XA branch.",
@@ -180,7 +181,7 @@ public enum AdminVerb {
             List.of(),
             List.of(AdminColumn.BRANCH, AdminColumn.PARTITION, AdminColumn.STATE)),
 
-    /** What the transaction manager does when it has heard of an operator's decision; by hand, if it never will. */
+    /** Replaces the transaction manager's forget call after a heuristic decision. */
     TRANSACTION_FORGET(
             "transaction.forget",
             "Forget a heuristically completed XA branch.",
@@ -198,7 +199,7 @@ public enum AdminVerb {
             List.of(),
             Columns.OF_NODE),
 
-    /** Written while the node works; done when it is complete. A row per partition. */
+    /** Returns when the online backup is complete. A row per partition. */
     NODE_BACKUP(
             "node.backup",
             "Back up the running server or cluster into a new directory.",
@@ -207,7 +208,7 @@ public enum AdminVerb {
             List.of(),
             List.of(AdminColumn.PARTITION, AdminColumn.END_POSITION, AdminColumn.DIRECTORY)),
 
-    /** A row per node of the cluster. Answered by any of them, whoever leads what. */
+    /** A row per node. Any node responds, whether or not it is a leader. */
     CLUSTER_STATUS(
             "cluster.status",
             "Show the cluster's nodes and the partitions they lead.",
@@ -225,7 +226,7 @@ public enum AdminVerb {
                     AdminColumn.NEWEST_LEVEL,
                     AdminColumn.OFFLINE,
                     AdminColumn.UNDER_REPLICATED)),
-    /** A row per partition. Answered as {@link #CLUSTER_STATUS}. */
+    /** A row per partition. Any node responds. */
     CLUSTER_PARTITIONS(
             "cluster.partitions",
             "Show the leader and replicas of each partition.",
@@ -242,7 +243,7 @@ public enum AdminVerb {
                     AdminColumn.HEALTH,
                     AdminColumn.OUT_OF_SYNC,
                     AdminColumn.LAG_BYTES)),
-    /** Returns when it is decided; leaders move in the seconds after. Returns nothing. */
+    /** Completes when the drain is committed; leadership moves within seconds. Returns nothing. */
     CLUSTER_DRAIN(
             "cluster.drain",
             "Move all leadership away from a node, for maintenance.",
@@ -250,7 +251,10 @@ public enum AdminVerb {
             List.of(AdminArgument.NODE),
             List.of(AdminArgument.UNDO),
             List.of()),
-    /** Returns when it is decided, as do those that follow; {@link #CLUSTER_MOVES} says when it is done. Returns nothing. */
+    /**
+     * Completes when the reassignment is committed, as do the following verbs; {@link #CLUSTER_MOVES} shows the
+     * progress. Returns nothing.
+     */
     CLUSTER_MOVE(
             "cluster.move",
             "Reassign the replicas of a partition.",
@@ -266,7 +270,7 @@ public enum AdminVerb {
             List.of(),
             List.of(),
             List.of()),
-    /** Refused with what to do if the node has not come. Returns nothing. */
+    /** Fails with instructions if the node has not connected. Returns nothing. */
     CLUSTER_JOIN(
             "cluster.join",
             "Assign replicas and leaders to a newly started node.",
@@ -282,7 +286,7 @@ public enum AdminVerb {
             List.of(AdminArgument.NODE),
             List.of(AdminArgument.UNDO, AdminArgument.FEWER),
             List.of()),
-    /** Refused as long as a node is away, or cannot read what others can. Returns the level that the cluster is at now. */
+    /** Fails while a node is offline or supports a lower level than the others. Returns the resulting level. */
     CLUSTER_UPGRADE(
             "cluster.upgrade",
             "Raise the cluster level after an upgrade. Older releases cannot rejoin.",
@@ -298,7 +302,10 @@ public enum AdminVerb {
             List.of(),
             List.of(),
             List.of(AdminColumn.PARTITION_COUNT, AdminColumn.HASH_MODULUS, AdminColumn.REPLICATION_FACTOR)),
-    /** A cluster responds when it is decided, a standalone server when it is done. Can be repeated. Returns nothing. */
+    /**
+     * A cluster responds when the change is committed, a standalone server when it is done. Idempotent. Returns
+     * nothing.
+     */
     CLUSTER_GROW(
             "cluster.grow",
             "Add log partitions to a cluster or standalone server. They cannot be removed.",
@@ -314,7 +321,7 @@ public enum AdminVerb {
             List.of(AdminArgument.FACTOR),
             List.of(AdminArgument.FEWER),
             List.of()),
-    /** A row for each thing that is under way; none if all is done. */
+    /** A row per change in progress. */
     CLUSTER_MOVES(
             "cluster.moves",
             "Show the progress of replica reassignments.",
@@ -558,7 +565,7 @@ public enum AdminVerb {
                     AdminColumn.END_OFFSET,
                     AdminColumn.LAG,
                     AdminColumn.CONSUMERS)),
-    /** A row per topic. With a name only its home is asked, and an unknown topic has no row. */
+    /** A row per topic. With a name, only the home partition is queried, and an unknown topic has no row. */
     TOPIC_LAYOUT(
             "topic.layout",
             "Show which log holds each partition of a topic.",
@@ -620,7 +627,7 @@ public enum AdminVerb {
         OF_LAYOUT
     }
 
-    /** In a class of its own, because an enum's constants come before its static fields. */
+    /** A holder class, because enum constants are initialized before the enum's static fields. */
     private static final class Columns {
         static final List<AdminColumn> OF_QUEUE = List.of(
                 AdminColumn.NAME,
@@ -715,9 +722,9 @@ public enum AdminVerb {
     }
 
     /**
-     * The verb of a name.
+     * Looks up a verb by name.
      *
-     * @throws InvalidArgumentException if there is none; names the nearest
+     * @throws InvalidArgumentException if there is none; suggests the nearest name
      */
     public static AdminVerb named(String key) throws InvalidArgumentException {
         List<String> known = new ArrayList<>();
@@ -736,22 +743,22 @@ public enum AdminVerb {
         return key;
     }
 
-    /** What it does, in a sentence. */
+    /** The help text. */
     public String description() {
         return description;
     }
 
-    /** Arguments it cannot do without. */
+    /** The required arguments. */
     public List<AdminArgument> required() {
         return required;
     }
 
-    /** Arguments it can have. */
+    /** The optional arguments. */
     public List<AdminArgument> optional() {
         return optional;
     }
 
-    /** Whether the {@link DestinationSetting}s are arguments too, by their names. */
+    /** Whether the keys of {@link DestinationSetting} are also accepted as arguments. */
     public boolean takesSettings() {
         return settings == Settings.TAKEN;
     }
@@ -776,15 +783,15 @@ public enum AdminVerb {
     }
 
     /**
-     * Which argument names the destination whose partition is asked.
+     * The argument that names the destination whose partition receives the request.
      *
-     * @return empty if every partition is to be asked and the rows put together, or the cluster
+     * @return empty if the request goes to the cluster, or to all partitions with the rows merged
      */
     public Optional<AdminArgument> destinationArgument() {
         return required.stream().filter(AdminArgument::isDestination).findFirst();
     }
 
-    /** Whether it concerns client connections, which each node knows for itself. */
+    /** Whether it concerns client connections, which each node tracks locally. */
     public boolean isOfConnections() {
         return key.startsWith("connection.");
     }
@@ -804,15 +811,15 @@ public enum AdminVerb {
         return key.startsWith("acl.");
     }
 
-    /** Whether it is the cluster that is asked, in the form of partition 0, over any node. */
+    /** Whether the request goes to the cluster, addressed as partition 0 on any node. */
     public boolean isOfCluster() {
         return key.startsWith("cluster.");
     }
 
     /**
-     * Checks the arguments of a command.
+     * Validates the arguments of a command.
      *
-     * @throws InvalidArgumentException if one is missing, not known or out of its range; names the nearest known
+     * @throws InvalidArgumentException if one is missing, unknown or out of range; suggests the nearest name
      */
     public AdminRequest parse(Map<String, String> arguments) throws InvalidArgumentException {
         for (AdminArgument argument : required) {

@@ -5,11 +5,11 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a transaction manager calls one branch of a global transaction: an XID of the X/Open specification of distributed
- * transaction processing, by value. As text it is {@code FORMAT:GLOBAL:BRANCH}, the format in decimal, the others in hexadecimal.
+ * The X/Open XID of one branch of a global transaction, as an immutable value. Its text form is
+ * {@code FORMAT:GLOBAL:BRANCH}, with the format ID in decimal and the other parts in hexadecimal.
  */
 public final class BranchId {
-    /** The greatest length of each half, in bytes, by X/Open. */
+    /** The X/Open limit for the global transaction ID and for the branch qualifier. */
     public static final int MAX_HALF_BYTES = 64;
 
     private static final HexFormat HEX = HexFormat.of();
@@ -21,10 +21,10 @@ public final class BranchId {
     /**
      * Copies the bytes.
      *
-     * @param formatId whose format the bytes have; any but −1, which X/Open reserves for "none"
+     * @param formatId any value but −1, which X/Open reserves for "none"
      * @param globalTransaction at most 64 bytes
      * @param qualifier at most 64 bytes
-     * @throws IllegalArgumentException if one of them is not allowed
+     * @throws IllegalArgumentException if one of them is invalid
      */
     public BranchId(int formatId, byte[] globalTransaction, byte[] qualifier) {
         if (formatId == -1
@@ -41,9 +41,9 @@ public final class BranchId {
     }
 
     /**
-     * Reads what {@link #toString} has written.
+     * Parses the output of {@link #toString}.
      *
-     * @throws InvalidArgumentException if it is something else
+     * @throws InvalidArgumentException if the text is malformed
      */
     public static BranchId parse(String text) throws InvalidArgumentException {
         String[] parts = text.split(":", -1);
@@ -61,17 +61,17 @@ public final class BranchId {
         return "\"" + text + "\" is not a branch as \"transaction list\" shows it, FORMAT:GLOBAL:BRANCH";
     }
 
-    /** Whose format the bytes have. */
+    /** The XID's format ID. */
     public int formatId() {
         return formatId;
     }
 
-    /** A copy of the bytes that all branches of the global transaction have in common. */
+    /** A copy of the global transaction ID. */
     public byte[] globalTransaction() {
         return globalTransaction.clone();
     }
 
-    /** A copy of the bytes that tell the branch from others of its global transaction. */
+    /** A copy of the branch qualifier. */
     public byte[] qualifier() {
         return qualifier.clone();
     }

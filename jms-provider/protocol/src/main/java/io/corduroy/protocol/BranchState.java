@@ -1,18 +1,18 @@
 package io.corduroy.protocol;
 
-/** What is known of a branch of a global transaction on the partition that keeps it; ordinals are on the wire and in the log. */
+/** The state of an XA branch on its coordinating partition. The ordinals are part of the protocol and the log. */
 public enum BranchState {
-    /** Never heard of, rolled back before it was prepared, or decided so long ago that it is forgotten. */
+    /** Never seen, rolled back before the prepare, or decided and since forgotten. */
     UNKNOWN(false, false),
-    /** Waits for the decision of its transaction manager, whatever happens. */
+    /** Durably waiting for the transaction manager's decision. */
     PREPARED(false, false),
     /** Decided by the transaction manager. */
     COMMITTED(true, false),
     /** Decided by the transaction manager. */
     ROLLED_BACK(false, false),
-    /** Decided by an operator; kept until the transaction manager has heard of it and says that it may be forgotten. */
+    /** Decided by an operator; kept until the transaction manager calls forget. */
     HEURISTICALLY_COMMITTED(true, true),
-    /** Decided by an operator; kept as the other. */
+    /** Decided by an operator; kept until the transaction manager calls forget. */
     HEURISTICALLY_ROLLED_BACK(false, true);
 
     private final boolean committed;
@@ -23,7 +23,7 @@ public enum BranchState {
         this.heuristic = heuristic;
     }
 
-    /** How a decision is remembered. */
+    /** The state that results from a decision. */
     public static BranchState decided(boolean commit, boolean byOperator) {
         if (byOperator) {
             return commit ? HEURISTICALLY_COMMITTED : HEURISTICALLY_ROLLED_BACK;
@@ -31,12 +31,12 @@ public enum BranchState {
         return commit ? COMMITTED : ROLLED_BACK;
     }
 
-    /** Whether what was done in it took effect. */
+    /** Whether the branch's work took effect. */
     public boolean isCommitted() {
         return committed;
     }
 
-    /** Whether somebody else than the transaction manager has decided. */
+    /** Whether an operator decided the outcome. */
     public boolean isHeuristic() {
         return heuristic;
     }

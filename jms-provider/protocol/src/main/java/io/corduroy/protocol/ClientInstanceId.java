@@ -3,8 +3,8 @@ package io.corduroy.protocol;
 import java.util.UUID;
 
 /**
- * Identity of one JMS connection object, chosen at random by the client and kept over its reconnections, so that a
- * broker knows whose deliveries, transactions and unconfirmed sends are meant.
+ * Identifies one JMS connection object. The client chooses it at random and keeps it across reconnects, so that the
+ * broker can find its deliveries, transactions and unconfirmed sends.
  *
  * @param high upper 64 bits
  * @param low lower 64 bits

@@ -23,7 +23,7 @@ public record DestinationName(Kind kind, String name, int share) implements Comp
         return other == share ? this : new DestinationName(kind, name, other);
     }
 
-    /** What a destination is; the ordinal goes over the wire and into the log. */
+    /** The kind of a destination. The ordinals are part of the protocol and the log. */
     public enum Kind {
         /** Point to point. */
         QUEUE,
@@ -44,7 +44,7 @@ public record DestinationName(Kind kind, String name, int share) implements Comp
         }
 
         /**
-         * Whether the destination dies with its connection.
+         * Whether the destination is deleted with its connection.
          *
          * @return true for temporary destinations
          */

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** The settings that a destination can have, each with its name, the values it takes and what it is for. */
-@SuppressWarnings("ImmutableEnumChecker") // the fields are functions without state
+/** The settings of a destination, each with its key, allowed values and help text. */
+@SuppressWarnings("ImmutableEnumChecker") // the fields are stateless functions
 public enum DestinationSetting {
     /** {@link DestinationSettings#maxDeliveries()}. */
     MAX_DELIVERIES(
@@ -247,13 +247,13 @@ public enum DestinationSetting {
                 return SubscriptionLimits.parse(text).isPresent();
             });
 
-    /** Puts the value of a text into a draft, or answers false if it is not allowed. */
+    /** Parses a value into a draft; returns false if it is invalid. */
     @FunctionalInterface
     private interface Writer {
         boolean write(String text, Draft draft);
     }
 
-    /** In a class of its own, because an enum's constants come before its static fields. */
+    /** A holder class, because enum constants are initialized before the enum's static fields. */
     private static final class Numbers {
         static final long DAY_MS = 86_400_000L;
     }
@@ -278,9 +278,9 @@ public enum DestinationSetting {
     }
 
     /**
-     * The setting of a name.
+     * Looks up a setting by key.
      *
-     * @throws InvalidArgumentException if there is none; names the nearest
+     * @throws InvalidArgumentException if there is none; suggests the nearest key
      */
     public static DestinationSetting named(String key) throws InvalidArgumentException {
         for (DestinationSetting setting : values()) {
@@ -292,7 +292,7 @@ public enum DestinationSetting {
                 "setting \"" + key + "\" of a destination is not known" + NearestName.hint(key, keys()));
     }
 
-    /** All names, in the order of their description. */
+    /** All keys, in declaration order. */
     public static List<String> keys() {
         return Arrays.stream(values()).map(DestinationSetting::key).toList();
     }
@@ -302,17 +302,17 @@ public enum DestinationSetting {
         return key;
     }
 
-    /** The values it takes, in words. */
+    /** A description of the allowed values. */
     public String allowed() {
         return allowed;
     }
 
-    /** What it is for, in a sentence. */
+    /** The help text. */
     public String description() {
         return description;
     }
 
-    /** Its value in given settings, as text. */
+    /** This setting's value in the given settings, as text. */
     public String textIn(DestinationSettings settings) {
         return reader.apply(settings);
     }
@@ -340,7 +340,7 @@ public enum DestinationSetting {
         return zeroOr("none", text, number);
     }
 
-    /** A number from 1, or 0 for the word. */
+    /** A positive number, or 0 if the text is the given keyword. */
     private static OptionalLong zeroOr(String word, String text, OptionalLong number) {
         if (text.equals(word)) {
             return OptionalLong.of(0);
@@ -356,7 +356,7 @@ public enum DestinationSetting {
         try {
             return Double.parseDouble(text);
         } catch (NumberFormatException e) {
-            return Double.NaN; // within no range
+            return Double.NaN; // fails every range check
         }
     }
 }

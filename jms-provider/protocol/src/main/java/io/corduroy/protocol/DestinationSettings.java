@@ -5,30 +5,31 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How one destination behaves. As text, in commands, records and configuration, it is a map from the names of {@link
- * DestinationSetting} to values; a map need not have all of them, it changes what it names: {@code DEFAULTS.with(map)}.
+ * The settings of one destination. Commands, records and configuration hold them as a map with the keys of
+ * {@link DestinationSetting}. A partial map overrides only its keys: {@code DEFAULTS.with(map)}.
  *
- * @param maxDeliveries a message delivered so often without being acknowledged goes to the dead-letter queue; 0: never
- * @param redeliveryDelayMs how long a released message rests before it is delivered again
- * @param redeliveryBackoff by how much that grows with each delivery; 1 or more
- * @param redeliveryMaxDelayMs how long it can get
- * @param deadLetterQueue name of a queue; empty: such messages are dropped
- * @param expiryQueue name of the queue that expired messages go to; empty: they are dropped
+ * @param maxDeliveries deliveries after which an unacknowledged message is dead-lettered; 0: never
+ * @param redeliveryDelayMs delay before a released message is redelivered
+ * @param redeliveryBackoff multiplier of the delay per delivery; 1 or more
+ * @param redeliveryMaxDelayMs upper limit of the delay
+ * @param deadLetterQueue name of a queue; empty: dead letters are dropped
+ * @param expiryQueue name of the queue for expired messages; empty: they are dropped
  * @param exclusive whether only one consumer of a subscription is active and the others stand by
  * @param durability what a confirmation waits for
- * @param maxMessages {@code overflow} applies while so many messages wait; 0: unlimited
- * @param maxBytes {@code overflow} applies while about so many bytes wait; 0: unlimited
- * @param retentionMs how long persistent messages are kept for replay after they came; 0: no bound by time
- * @param retentionBytes how many bytes of acknowledged ones are kept at most; 0: no bound by size. Nothing is kept if
- *     both are 0; if both are not, whichever is exceeded first lets the oldest go
- * @param duplicateIds how many identifiers of messages are remembered, to drop a message whose own was there; 0: none
+ * @param maxMessages backlog at which {@code overflow} applies; 0: unlimited
+ * @param maxBytes estimated backlog size at which {@code overflow} applies; 0: unlimited
+ * @param retentionMs how long after arrival persistent messages are retained for replay; 0: no time limit
+ * @param retentionBytes maximum size of retained acknowledged messages; 0: no size limit. Nothing is retained if both
+ *     limits are 0; otherwise the oldest messages are removed when either is exceeded
+ * @param duplicateIds size of the duplicate detection cache; 0: none
  * @param partitions the number of shares of a queue or stream; other topics, temporary and exclusive queues have one
  * @param paused whether dispatch to consumers is suspended
  * @param layout the log partition of each share, see {@link ShareLayout}; empty if the name decides
  * @param stream whether a topic is a stream; fixed at creation
- * @param redeliveryBlocking whether a consumer gets no later message while one that it returned waits for its redelivery delay
+ * @param redeliveryBlocking whether a consumer gets no later message while one that it returned waits for its
+ *     redelivery delay
  * @param overflow what happens to a send at {@code maxMessages} or {@code maxBytes}
- * @param subscriptionLimits limits of a topic's single subscriptions, see {@link SubscriptionLimits}; empty for none
+ * @param subscriptionLimits limits of individual subscriptions, see {@link SubscriptionLimits}; empty for none
  */
 public record DestinationSettings(
         int maxDeliveries,
@@ -130,27 +131,27 @@ public record DestinationSettings(
                 false);
     }
 
-    /** What a confirmation of something durable waits for. */
+    /** What the confirmation of a durable write waits for. */
     public enum DurabilityChoice {
-        /** What the node's configuration says. */
+        /** The node's configured durability. */
         NODE,
-        /** The disk. */
+        /** An fsync. */
         FSYNC,
-        /** The memory of a majority of replicas. */
+        /** Receipt in memory by a majority of replicas. */
         REPLICATED,
-        /** The operating system. */
+        /** A write to the operating system's page cache. */
         OS
     }
 
-    /** What holds where nobody says otherwise. */
+    /** The default settings. */
     public static final DestinationSettings DEFAULTS = new DestinationSettings(
             10, 0, 2.0, 3_600_000, "DLQ", "", false, DurabilityChoice.NODE, 0, 0, 0, 0, 20_000, 1);
 
     /**
-     * These settings, but for what the map names.
+     * A copy with the given changes.
      *
-     * @param changes values by the names of {@link DestinationSetting}
-     * @throws InvalidArgumentException if a name is not known or a value not allowed; names the nearest known
+     * @param changes values by the keys of {@link DestinationSetting}
+     * @throws InvalidArgumentException if a key is unknown or a value invalid; suggests the nearest key
      */
     public DestinationSettings with(Map<String, String> changes) throws InvalidArgumentException {
         Draft draft = new Draft(this);
@@ -170,7 +171,7 @@ public record DestinationSettings(
     }
 
     /**
-     * What has to be changed in others to get these.
+     * The settings that differ from a base.
      *
      * @return a map such that {@code base.with(map)} equals these settings
      */
@@ -181,9 +182,9 @@ public record DestinationSettings(
     }
 
     /**
-     * How long a message rests before its next delivery.
+     * The redelivery delay of a message.
      *
-     * @param deliveries how many it has had, 1 or more
+     * @param deliveries its deliveries so far, 1 or more
      * @return milliseconds, 0 or more
      */
     public long delayAfterDeliveriesMs(int deliveries) {
@@ -201,12 +202,12 @@ public record DestinationSettings(
         return stream || retentionMs > 0 || retentionBytes > 0;
     }
 
-    /** Whether a message that was delivered so often is not to be delivered again. */
+    /** Whether a message with this delivery count has reached the delivery limit. */
     public boolean isExhausted(int deliveries) {
         return maxDeliveries > 0 && deliveries >= maxDeliveries;
     }
 
-    /** Settings while they are being changed. */
+    /** A mutable copy of the settings. */
     static final class Draft {
         int maxDeliveries;
         long redeliveryDelayMs;

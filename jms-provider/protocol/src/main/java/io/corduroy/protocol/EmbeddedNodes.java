@@ -16,27 +16,26 @@ import java.util.Map;
 public interface EmbeddedNodes {
 
     /**
-     * Starts a node, or shares the one that already runs in this process on the same directory. It stops when everybody
-     * who opened it has closed what was returned.
+     * Starts a node, or shares the one that already runs in this process on the same directory. The node stops when its
+     * last handle is closed.
      *
-     * @param directory the data directory, created if missing; empty for a node in memory: one per process and name, where
-     *     the option {@code name} tells several apart
-     * @param options settings of the node by their names in its configuration; those of a node that already runs are not
-     *     changed
-     * @return a share of the running node, ready to be connected to
-     * @throws IOException if the directory cannot be used: another process has it, it cannot be written, its log is damaged
-     * @throws IllegalArgumentException if an option is unknown or its value out of range; the text suggests what was meant
+     * @param directory the data directory, created if missing; empty for an in-memory node, of which there is one per
+     *     process and value of the option {@code name}
+     * @param options node settings by key; ignored if the node already runs
+     * @return a handle to the running node, ready for connections
+     * @throws IOException if the directory is locked by another process, is not writable or has a damaged log
+     * @throws IllegalArgumentException if an option is unknown or out of range; the message suggests a correction
      */
     Share open(String directory, Map<String, String> options) throws IOException;
 
-    /** One user's share of a running node. */
+    /** A reference-counted handle to a running node. */
     interface Share extends AutoCloseable {
 
         /**
-         * Begins to open a link to the node within this process, as {@link io.corduroy.transport.InVmTransport#connect} does.
+         * Starts to open an in-VM link to the node, like {@link io.corduroy.transport.InVmTransport#connect}.
          *
-         * @param loop owns the near side
-         * @param handler is told what comes of it, on that loop
+         * @param loop owns the client's end
+         * @param handler receives the link's events on that loop
          * @return the link, which is not open yet
          */
         Link<Frame> connect(Loop loop, LinkHandler<Frame> handler);
@@ -46,12 +45,15 @@ public interface EmbeddedNodes {
             return 0;
         }
 
-        /** Whether the node may restart while this share is open, so that a client should reconnect when its link closes. */
+        /**
+         * Whether the node may restart while this handle is open, so that a client should reconnect when its link
+         * closes.
+         */
         default boolean isRestartable() {
             return false;
         }
 
-        /** Gives the share back; the last one stops the node and returns when it has stopped. Harmless when closed before. */
+        /** Releases the handle. Closing the last one stops the node and waits for it. Idempotent. */
         @Override
         void close();
     }

@@ -1,8 +1,8 @@
 package io.corduroy.protocol;
 
 /**
- * Why a request was refused. The number goes over the wire and is never given a second meaning; a code that a
- * reader does not know is read as {@link #INTERNAL}. Only the client turns codes into JMS exceptions.
+ * Why a request was rejected. Wire numbers are never reused, and an unknown number is read as {@link #INTERNAL}. Only
+ * the client maps codes to JMS exceptions.
  */
 public enum ErrorCode {
     /** Internal server error; see the server log. */

@@ -1,23 +1,23 @@
 package io.corduroy.protocol;
 
 /**
- * Consecutive messages of one lane, named by their sequences; how deliveries are acknowledged, returned and claimed.
+ * Consecutive messages of one lane, by sequence: the unit in which deliveries are acknowledged, released and claimed.
  *
  * @param lane 0–9: the priority of persistent messages; 10–19: 10 + the priority of non-persistent ones, which are
- *     numbered on their own because they are gone after a restart; 20–29: 20 + the priority of persistent messages that
- *     nobody durable waits for, and which are gone after a restart as well
- * @param firstSequence first message, inside
- * @param lastSequence last message, inside; not before the first
+ *     numbered separately because a restart loses them; 20–29: 20 + the priority of persistent messages without a
+ *     durable subscription, which a restart also loses
+ * @param firstSequence first message, inclusive
+ * @param lastSequence last message, inclusive; not before the first
  */
 public record LaneRange(int lane, long firstSequence, long lastSequence) {
 
-    /** Lanes of one destination: ten priorities, persistent and not, and persistent for nobody durable. */
+    /** Lanes per destination: ten priorities for each of the three kinds of message. */
     public static final int LANES = 30;
 
-    /** Lanes from here on are gone after a restart. */
+    /** The first lane that does not survive a restart. */
     public static final int FIRST_VOLATILE = 10;
 
-    /** Lanes from here on hold messages that were sent as persistent, but kept for nobody durable. */
+    /** The first lane for persistent messages without a durable subscription. */
     public static final int FIRST_PERSISTENT_FOR_NOBODY = 20;
 
     /** Checks order and range. */
@@ -29,7 +29,7 @@ public record LaneRange(int lane, long firstSequence, long lastSequence) {
     }
 
     /**
-     * How many messages.
+     * The number of messages.
      *
      * @return 1 or more
      */

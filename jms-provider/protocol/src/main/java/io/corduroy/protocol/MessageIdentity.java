@@ -5,12 +5,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What tells a message from all others: the log that holds it, who produced it, and its number there. Written out it is
- * the JMSMessageID (Jakarta Messaging 3.1, 3.4.3).
+ * The unique identity of a message. Its text form is the JMSMessageID (Jakarta Messaging 3.1, 3.4.3).
  *
  * @param logId random number of the partition's log, all 64 bits
- * @param producer number that the partition gave to the sending session, 0 or more
- * @param sequence rising by one per producer, 0 or more
+ * @param producer number that the partition assigned to the sending session, 0 or more
+ * @param sequence increases by one per send of the producer, 0 or more
  */
 public record MessageIdentity(long logId, long producer, long sequence) {
     // No leading zeros: each identity has exactly one text, so that texts can be compared.
@@ -21,7 +20,7 @@ public record MessageIdentity(long logId, long producer, long sequence) {
      * Reads a JMSMessageID of this provider.
      *
      * @param jmsMessageId any text
-     * @return empty if it is none, or another provider's
+     * @return empty if the text is not such an ID
      */
     public static Optional<MessageIdentity> parse(String jmsMessageId) {
         Matcher matcher = FORMAT.matcher(jmsMessageId);
@@ -34,7 +33,7 @@ public record MessageIdentity(long logId, long producer, long sequence) {
                     Long.parseLong(matcher.group(2)),
                     Long.parseLong(matcher.group(3))));
         } catch (NumberFormatException e) {
-            return Optional.empty(); // 19 digits may exceed a long: not ours
+            return Optional.empty(); // 19 digits can overflow a long
         }
     }
 

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * What every node and client knows of the cluster: which partitions there are, who leads them, and hence where a
- * destination lives. A single node is a cluster of one. Immutable; a later version replaces it whole.
+ * The cluster metadata that nodes and clients use for routing: the partitions and their leaders. A standalone node is a
+ * cluster of one. Immutable; a later version replaces the whole image.
  *
- * @param version grows with each change
+ * @param version increases with each change
  * @param partitions partitions 1 to n, in order
- * @param hashModulus the original partition count; names are hashed to partitions 1 to this, whatever was added later
+ * @param hashModulus the original partition count; names hash to partitions 1 to this, even after growth
  */
 public record MetadataImage(long version, List<PartitionInfo> partitions, int hashModulus) {
 
@@ -19,8 +19,8 @@ public record MetadataImage(long version, List<PartitionInfo> partitions, int ha
      *
      * @param partition number, 1 or more
      * @param leaderNode node that leads it, −1 if none is known
-     * @param leaderAddress host:port to reach it by, empty if it is the link's own peer
-     * @param epoch the leader's reign
+     * @param leaderAddress the leader's host:port, empty if it is the link's peer
+     * @param epoch the leader epoch
      * @param logId random identity of the log, part of each JMSMessageID
      */
     public record PartitionInfo(int partition, int leaderNode, String leaderAddress, long epoch, long logId) {}
@@ -52,9 +52,8 @@ public record MetadataImage(long version, List<PartitionInfo> partitions, int ha
     }
 
     /**
-     * The partition that holds a destination. A stable hash of the name, so that no table of destinations has to be
-     * agreed on before the first message: client and server compute the same. A queue and a topic of one name share
-     * a partition.
+     * The partition that holds a destination. Client and server compute the same stable hash of the name, so routing
+     * needs no table of destinations. A queue and a topic of the same name share a partition.
      *
      * @param destination any destination
      * @return its partition's number
@@ -72,9 +71,9 @@ public record MetadataImage(long version, List<PartitionInfo> partitions, int ha
     }
 
     /**
-     * All partitions that a destination lives on.
+     * All partitions that hold a destination.
      *
-     * @param wanted over how many it is to be spread, as its home says
+     * @param wanted the {@code partitions} setting at its home partition
      * @throws IllegalStateException if the image has no partitions
      */
     public Spread spreadOf(DestinationName destination, int wanted) {
@@ -82,7 +81,7 @@ public record MetadataImage(long version, List<PartitionInfo> partitions, int ha
     }
 
     /**
-     * The same without an image, for who knows the number of partitions.
+     * The partition that a destination's name hashes to.
      *
      * @param destination any destination
      * @param partitionCount the hash modulus, 1 or more

@@ -5,16 +5,15 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds which of the known names somebody meant who wrote another one. */
+/** Suggests the known name that is closest to a misspelled one. */
 public final class NearestName {
 
     private NearestName() {}
 
     /**
-     * The known name with the fewest letters inserted, deleted, replaced or swapped with their neighbour; case does not
-     * count. Of several equally near the first.
+     * The known name with the smallest edit distance, counting transpositions and ignoring case. The first wins a tie.
      *
-     * @return empty if none is near: more than a third of the letters are wrong
+     * @return empty if more than a third of the letters differ from every name
      */
     public static Optional<String> find(String written, Collection<String> known) {
         String nearest = "";
@@ -32,7 +31,7 @@ public final class NearestName {
     /**
      * The end of an error message: {@code ; did you mean "…"?}, or else {@code ; known are …}.
      *
-     * @param known all of them, in an order to print
+     * @param known all known names, in display order
      */
     public static String hint(String written, Collection<String> known) {
         return find(written, known)
@@ -43,7 +42,7 @@ public final class NearestName {
     /** Optimal string alignment distance, with three rows of its table. */
     private static int edits(String a, String b) {
         if (Math.abs(a.length() - b.length()) > b.length()) {
-            return Integer.MAX_VALUE; // far anyway: no table for a hostile megabyte
+            return Integer.MAX_VALUE; // too different; avoids a table for huge input
         }
         int[] beforeLast = new int[b.length() + 1];
         int[] last = new int[b.length() + 1];

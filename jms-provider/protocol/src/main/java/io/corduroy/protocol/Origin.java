@@ -3,21 +3,21 @@ package io.corduroy.protocol;
 import java.util.Optional;
 
 /**
- * Where a message was before it was moved to the queue that it is delivered from, and why it was moved.
+ * The destination that a message was moved from, and the reason.
  *
- * @param destination as {@link #textOf} writes it; empty if that destination has been deleted since
- * @param reason {@code DELIVERIES_USED_UP}, {@code EXPIRED} or {@code COMMAND}; later versions may know others. Empty if the
- *     message was not moved
- * @param identity the JMSMessageID of a message that was forwarded from another partition, from protocol version 2, or that
- *     is a {@linkplain #copyOf copy}
+ * @param destination in the form of {@link #textOf}; empty if that destination has been deleted
+ * @param reason {@code DELIVERIES_USED_UP}, {@code EXPIRED} or {@code COMMAND}; later versions may add others. Empty if
+ *     the message was not moved
+ * @param identity the JMSMessageID of a message that was forwarded from another partition, from protocol version 2, or
+ *     that is a {@linkplain #copyOf copy}
  */
 public record Origin(String destination, String reason, Optional<MessageIdentity> identity) {
-    /** Of a message that has not left its partition. */
+    /** The origin of a message that has not left its partition. */
     public Origin(String destination, String reason) {
         this(destination, reason, Optional.empty());
     }
 
-    /** Of a message that is where it was sent to. */
+    /** The origin of a message that was not moved. */
     public static final Origin HERE = new Origin("", "");
 
     /** The {@link #reason} of a message that reached a wildcard subscription. It was not moved: {@link #destination} is its topic. */
@@ -29,7 +29,7 @@ public record Origin(String destination, String reason, Optional<MessageIdentity
     /** The property of a delivered message that holds {@link #reason}, also in selectors. */
     public static final String REASON_PROPERTY = "JMS_CORDUROY_MoveReason";
 
-    /** Of a new message that has the JMSMessageID of another, as the copies of a composite send do. */
+    /** The origin of a new message that reuses a JMSMessageID, as in a composite send. */
     public static Origin copyOf(MessageIdentity original) {
         return new Origin("", "", Optional.of(original));
     }

@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Versions of the protocol that this build speaks; see {@code decisions/0001-frames.md} for when one is added. */
+/** The protocol versions that this build supports; {@code decisions/0001-frames.md} says when to add one. */
 public final class ProtocolVersion {
 
-    /** The oldest that is still spoken. */
+    /** The oldest supported version. */
     public static final int OLDEST = 1;
 
     /** Version 2. */
@@ -16,7 +16,7 @@ public final class ProtocolVersion {
     /** Version 3. */
     public static final int V3 = 3;
 
-    /** The newest that is spoken. */
+    /** The newest supported version. */
     public static final int NEWEST = V3;
 
     private static final int LAST_V1_CLIENT_TYPE = 32;
@@ -43,17 +43,17 @@ public final class ProtocolVersion {
     private ProtocolVersion() {}
 
     /**
-     * The version to speak with a peer: the newest that both know.
+     * Negotiates the newest version that both sides support.
      *
-     * @param peerOldest the oldest that the peer speaks
-     * @param peerNewest the newest that the peer speaks
+     * @param peerOldest the peer's oldest version
+     * @param peerNewest the peer's newest version
      * @return empty if there is none in common
      */
     public static OptionalInt choose(int peerOldest, int peerNewest) {
         return choose(OLDEST, NEWEST, peerOldest, peerNewest);
     }
 
-    /** The same between any two programs. */
+    /** Negotiates between any two version ranges. */
     static OptionalInt choose(int ownOldest, int ownNewest, int peerOldest, int peerNewest) {
         int newest = Math.min(ownNewest, peerNewest);
         return newest >= Math.max(ownOldest, peerOldest) ? OptionalInt.of(newest) : OptionalInt.empty();

@@ -21,7 +21,7 @@ public record ReplayPoint(Kind kind, long value, Optional<MessageIdentity> messa
         EARLIEST,
         /** An instant. */
         TIME,
-        /** So long before now. */
+        /** A duration before now. */
         AGE,
         /** An offset of a stream. */
         OFFSET,

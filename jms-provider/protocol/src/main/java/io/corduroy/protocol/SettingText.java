@@ -7,12 +7,12 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Numbers with a unit as people write them: {@code 10s}, {@code 64MiB}; and words for the number 0. */
+/** Parses and formats numbers with units, such as {@code 10s} and {@code 64MiB}. */
 final class SettingText {
 
     private static final Pattern NUMBER_AND_UNIT = Pattern.compile("(\\d{1,18}) ?([a-zA-Z]*)");
 
-    /** From the smallest to the largest; a time without a unit is refused, because nobody agrees which one is meant. */
+    /** In ascending order. A duration without a unit is ambiguous and is rejected. */
     private static final Map<String, Long> TIME_UNITS =
             units("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 

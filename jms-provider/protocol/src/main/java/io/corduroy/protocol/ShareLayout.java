@@ -23,7 +23,7 @@ public record ShareLayout(List<Integer> partitions, int writable, String id) {
     /** The value of the setting that asks for the least used log partitions. */
     public static final String EVEN = "even";
 
-    /** The value of the setting that puts a topic on {@link #GATHERING_PARTITION}, with the other topics of its patterns. */
+    /** The setting value that puts a topic on {@link #GATHERING_PARTITION}, with the other topics of its patterns. */
     public static final String GATHERED = "gathered";
 
     /** The value of the setting that places a destination by its name, even if it would be gathered. */

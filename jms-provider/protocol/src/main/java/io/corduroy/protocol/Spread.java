@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The partitions that a destination lives on: the one that its name falls on, which is its home and knows its settings, and, of a
- * queue that is spread, those that follow it. Each has a <em>share</em> of the messages. Computed, not agreed on, so that everybody
- * has the same.
+ * The hashed layout of a destination: the home partition, which holds its settings, and for a partitioned queue the
+ * following partitions. Each holds one <em>share</em>. Every node and client computes the same layout.
  *
  * @param partitions home first; at least one
  */
 public record Spread(List<Integer> partitions) {
 
-    /** Over how many a destination can be spread. */
+    /** The maximum number of shares of a destination. */
     public static final int MOST = 64;
 
     /** Copies the list. */
@@ -26,11 +25,11 @@ public record Spread(List<Integer> partitions) {
     }
 
     /**
-     * Where a destination is.
+     * Computes the layout.
      *
-     * @param home number of its first partition, from 1
-     * @param wanted over how many it is to be spread; where there are fewer, over those
-     * @param partitionCount how many there are
+     * @param home the first partition, from 1
+     * @param wanted the requested number of shares, capped at the partition count
+     * @param partitionCount the number of log partitions
      */
     public static Spread of(int home, int wanted, int partitionCount) {
         List<Integer> partitions = new ArrayList<>();
@@ -40,19 +39,19 @@ public record Spread(List<Integer> partitions) {
         return new Spread(partitions);
     }
 
-    /** On how many partitions it is. */
+    /** The number of partitions. */
     public int size() {
         return partitions.size();
     }
 
-    /** The partition with the messages of a group (JMSXGroupID), whoever sends them. */
+    /** The partition of a message group (JMSXGroupID), the same for all producers. */
     public int partitionOfGroup(String groupId) {
         CRC32C hash = new CRC32C();
         hash.update(groupId.getBytes(StandardCharsets.UTF_8));
         return partitionOfTurn(hash.getValue());
     }
 
-    /** The partition whose turn it is when all have one after the other. */
+    /** The partition for a round-robin counter. */
     public int partitionOfTurn(long turn) {
         return partitions.get((int) Math.floorMod(turn, (long) partitions.size()));
     }

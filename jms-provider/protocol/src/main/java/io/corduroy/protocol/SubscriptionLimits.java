@@ -18,7 +18,7 @@ public final class SubscriptionLimits {
 
     private final Map<String, Limit> byName;
 
-    /** How many messages may wait for one subscription, and what happens beyond that. */
+    /** The maximum backlog of one subscription, and its overflow policy. */
     public record Limit(long maxMessages, OverflowPolicy policy) {}
 
     private SubscriptionLimits(Map<String, Limit> byName) {

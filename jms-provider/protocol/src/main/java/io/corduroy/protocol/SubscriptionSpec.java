@@ -13,15 +13,15 @@ public record SubscriptionSpec(Kind kind, String clientId, String name, boolean 
     /** The spec of every consumer of a queue. */
     public static final SubscriptionSpec OF_QUEUE = new SubscriptionSpec(Kind.QUEUE, "", "", false);
 
-    /** Kinds of subscriptions; the ordinal goes over the wire and into the log. */
+    /** Kinds of subscriptions. The ordinals are part of the protocol and the log. */
     public enum Kind {
         /** The one subscription of a queue. */
         QUEUE,
-        /** Unshared, non-durable: lives and dies with its consumer. */
+        /** Unshared, non-durable: deleted when its consumer closes. */
         UNSHARED,
         /** Unshared, durable. */
         UNSHARED_DURABLE,
-        /** Shared, non-durable: lives as long as one of its consumers. */
+        /** Shared, non-durable: deleted when its last consumer closes. */
         SHARED,
         /** Shared, durable. */
         SHARED_DURABLE;

@@ -1,13 +1,14 @@
 package io.corduroy.protocol;
 
 /**
- * A session's number of a transaction. Odd ones are the session's own: beginning another one gives such a transaction up. Even
- * ones are its work in a branch of a global transaction, which waits for its transaction manager while the session goes on.
+ * Per-session transaction numbers. Odd numbers are local transactions, which are abandoned when the session begins
+ * another. Even numbers are work in an XA branch, which stays open for its transaction manager while the session
+ * continues.
  */
 public final class TransactionNumber {
     private TransactionNumber() {}
 
-    /** Whether the transaction waits for its end when the session begins another one. */
+    /** Whether the number belongs to an XA branch. */
     public static boolean isOfBranch(long number) {
         return (number & 1) == 0;
     }

@@ -1,5 +1,5 @@
 /**
- * What client and broker say to each other, in values: identities, error codes, limits and the metadata image.
+ * Values that client and broker exchange: identities, error codes, limits and the metadata image.
  *
  * <p>Internal; only {@code AdminVerb} is supported.
  */

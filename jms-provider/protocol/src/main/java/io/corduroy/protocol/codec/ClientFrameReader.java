@@ -6,18 +6,18 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.transport.MalformedFrameException;
 
 /**
- * Reads what a client says; {@link ClientFrameWriter} is its mirror. The order of the arguments is the order of the
- * bytes: Java evaluates them from left to right.
+ * Decodes client frames; the inverse of {@link ClientFrameWriter}. Constructor arguments are in wire order, which
+ * relies on Java's left-to-right evaluation.
  */
 final class ClientFrameReader {
     /** In the priority byte of a Send: an origin precedes the message. */
     static final int FORWARDED = 1 << 6;
 
-    /** "CDRY": tells a client of ours from a stranger whose bytes happen to look like a frame. */
+    /** "CDRY": distinguishes a Corduroy client from another protocol whose bytes look like a frame. */
     static final int MAGIC = 0x43445259;
 
     static final int HIGHEST_PRIORITY = 9;
-    /** In the octet of a Send that has its priority and delivery mode. */
+    /** In the priority byte of a Send: the send is a repetition. */
     static final int REPEATED = 1 << 5;
 
     private static final ClientFrame.OpenConsumer.Mode[] MODES = ClientFrame.OpenConsumer.Mode.values();

@@ -2,7 +2,7 @@ package io.corduroy.protocol.codec;
 
 import io.corduroy.protocol.frame.ClientFrame;
 
-/** Writes what a client says; {@link ClientFrameReader} is its mirror, field by field. */
+/** Encodes client frames; the inverse of {@link ClientFrameReader}. */
 final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.CommandHandler {
 
     private final FieldWriter out;
@@ -171,7 +171,7 @@ final class ClientFrameWriter implements ClientFrame.Handler, ClientFrame.Comman
                 .number("transaction", command.transaction())
                 .ranges(command.ranges());
         if (command.patient()) {
-            out.bool(true); // what it is not is not written, as before there was such a thing
+            out.bool(true); // an optional trailing field, omitted when false
         }
     }
 

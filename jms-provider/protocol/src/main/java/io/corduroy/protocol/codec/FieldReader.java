@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the fields of one frame and trusts none: a field that is wrong is named in a {@link MalformedFrameException}. */
+/** Reads and validates the fields of one frame. A {@link MalformedFrameException} names the invalid field. */
 final class FieldReader {
     // Flags of an origin
     static final int MOVED = 1;
@@ -45,7 +45,7 @@ final class FieldReader {
     private final ByteBuffer in;
     private final int maxRanges;
 
-    /** Moves the position of this buffer, whatever its byte order was. */
+    /** Advances the buffer's position and sets its byte order to big endian. */
     FieldReader(ByteBuffer frame, int maxRanges) {
         this.maxRanges = maxRanges;
         in = frame.order(ByteOrder.BIG_ENDIAN);
@@ -261,7 +261,7 @@ final class FieldReader {
         return Collections.unmodifiableMap(arguments);
     }
 
-    /** Arguments at the end of a frame, none if it ends before them; that there are none is never written. */
+    /** Optional trailing arguments. An empty map is omitted, never encoded. */
     Map<String, String> lastArguments() throws MalformedFrameException {
         boolean none = in.remaining() == 0 || in.get(in.position()) == 0;
         return none ? Map.of() : arguments();
@@ -337,7 +337,7 @@ final class FieldReader {
         return count;
     }
 
-    /** A count of things that have a shortest length: the rest of the frame says how many there can be. */
+    /** Reads an item count, bounded by how many items of the minimum length fit in the rest of the frame. */
     private int count(String field, int shortestBytes) throws MalformedFrameException {
         long count = varint(field);
         if (count < 0 || count > in.remaining() / shortestBytes) {

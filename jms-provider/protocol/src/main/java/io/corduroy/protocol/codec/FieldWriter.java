@@ -21,9 +21,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes the fields of one frame; {@link FieldReader} is its mirror. What the reader would refuse is refused here, as
- * an {@link IllegalArgumentException}: it is a mistake of this side, and the other side's words about it would come
- * too late.
+ * Writes the fields of one frame; the inverse of {@link FieldReader}. A value that the reader would reject throws
+ * {@link IllegalArgumentException} here, so that the sender's bug is reported at its source.
  */
 @SuppressWarnings("EnumOrdinal") // ordinals are part of the protocol; golden files hold them in place
 final class FieldWriter {
@@ -93,7 +92,7 @@ final class FieldWriter {
 
     FieldWriter error(ErrorCode code, String text) {
         out.writeVarint(code.number());
-        // Never worth a broken link: what is too long to be read by a human is cut.
+        // Truncate a long error text rather than fail the link.
         String cut = text.length() > Limits.ERROR_TEXT_CHARS ? text.substring(0, Limits.ERROR_TEXT_CHARS) : text;
         return string("text", cut, Limits.TEXT_BYTES);
     }

@@ -9,10 +9,10 @@ import java.util.Optional;
 
 /** Finds frames that would close the link, before they are sent: a client would repeat them on every new link. */
 public final class FrameCheck {
-    /** The longest frame that a server reads before it has authenticated the client. */
+    /** The maximum frame size before the client is authenticated. */
     public static final int MAX_HELLO_BYTES = 16 * 1024;
 
-    /** What a shared socket may add to a frame. */
+    /** The overhead that a shared socket may add to a frame. */
     public static final int ENVELOPE_BYTES = MultiplexedTransport.ENVELOPE_BYTES;
 
     private FrameCheck() {}

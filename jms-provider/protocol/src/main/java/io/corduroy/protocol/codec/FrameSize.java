@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 
-/** Estimates what a queued frame weighs, without encoding it: exact where it can be much, a constant elsewhere. */
+/** Estimates the memory of a queued frame without encoding it: exact for large fields, a constant for the others. */
 final class FrameSize {
 
     private static final int FIXED_BYTES = 64;

@@ -5,8 +5,8 @@ import io.corduroy.protocol.frame.Heartbeat;
 import io.corduroy.transport.MalformedFrameException;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of frames by the number that names them on the wire, with who may send them and how they are read. */
-@SuppressWarnings("ImmutableEnumChecker") // the fields are method references without state
+/** The frame types, each with its wire number, permitted sender and decoder. */
+@SuppressWarnings("ImmutableEnumChecker") // the fields are stateless method references
 enum FrameType {
     HEARTBEAT(1, Sender.BOTH, in -> Heartbeat.INSTANCE),
 
@@ -70,14 +70,14 @@ enum FrameType {
     FETCHED(102, Sender.SERVER, ServerFrameReader::fetched),
     OFFSET_FOUND(103, Sender.SERVER, ServerFrameReader::offsetFound);
 
-    /** Which side of a link says it. */
+    /** The side of a link that may send a frame. */
     enum Sender {
         CLIENT,
         SERVER,
         BOTH
     }
 
-    /** Reads the fields of one kind. */
+    /** Decodes the fields of one frame type. */
     @FunctionalInterface
     interface Fields {
         Frame read(FieldReader in) throws MalformedFrameException;
@@ -117,7 +117,7 @@ enum FrameType {
         return sender == side || sender == Sender.BOTH;
     }
 
-    /** Whether bytes after the known fields are allowed: these frames are read before a version is agreed on. */
+    /** Whether unknown trailing bytes are allowed, because the frame precedes version negotiation. */
     boolean precedesVersion() {
         return this == HELLO || this == REFUSED;
     }

@@ -2,13 +2,13 @@ package io.corduroy.protocol.codec;
 
 import io.corduroy.protocol.DestinationName;
 
-/** How long the fields of a frame may be; a reader refuses more before it allocates anything. */
+/** Size limits of frame fields. The reader checks them before it allocates. */
 final class Limits {
 
-    /** A name of anything: three bytes for each char of the longest name of a destination. */
+    /** Any name: three bytes per char of the longest destination name. */
     static final int NAME_BYTES = 3 * DestinationName.MAX_NAME_LENGTH;
 
-    /** Texts that applications choose: identifiers, selectors, tokens instead of passwords, groups. */
+    /** Application texts: identifiers, selectors, passwords or tokens, and group IDs. */
     static final int TEXT_BYTES = 65_535;
 
     /** Longer error texts are cut; in bytes they stay within {@link #TEXT_BYTES}. */
@@ -17,7 +17,7 @@ final class Limits {
     /** Arguments of an administrative command. */
     static final int ARGUMENTS = 256;
 
-    /** Participants of a transaction: as many as a cluster can have partitions. */
+    /** Participants of a transaction: the maximum number of partitions in a cluster. */
     static final int PARTITIONS = 256;
 
     private Limits() {}

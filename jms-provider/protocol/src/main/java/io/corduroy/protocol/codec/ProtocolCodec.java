@@ -9,10 +9,10 @@ import io.corduroy.transport.MalformedFrameException;
 import java.nio.ByteBuffer;
 
 /**
- * The frames of a link as bytes, for one end of it: a server's codec reads what clients say and a client's what servers
- * say; what comes from the wrong side is malformed. Payloads are referred to, not copied, in both directions.
+ * The frame codec for one end of a link. A frame that only this end may send is malformed when received. Payloads are
+ * referenced, not copied, in both directions.
  *
- * <p>Immutable; any thread. The layout is drawn in the package's description.
+ * <p>Immutable and thread-safe. The package documentation gives the layout.
  */
 public final class ProtocolCodec implements FrameCodec<Frame> {
 
@@ -39,7 +39,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
     }
 
     /**
-     * The same with a limit for lists of ranges, which take twelve times their size once they are decoded.
+     * The codec of a server's end, with a limit for lists of ranges, which grow twelvefold when decoded.
      *
      * @param maxRanges a frame with more is malformed
      */
@@ -64,7 +64,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
     /**
      * {@inheritDoc}
      *
-     * @throws IllegalArgumentException if a field is one that the other side would refuse
+     * @throws IllegalArgumentException if the peer would reject a field
      */
     @Override
     public void encode(Frame frame, FrameOutput out) {
@@ -74,7 +74,7 @@ public final class ProtocolCodec implements FrameCodec<Frame> {
         } else if (frame instanceof ServerFrame said) {
             said.dispatch(new ServerFrameWriter(fields));
         }
-        // Otherwise a Heartbeat, which is its type and nothing else.
+        // Otherwise a Heartbeat, which has no fields.
     }
 
     @Override

@@ -8,8 +8,8 @@ import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.transport.MalformedFrameException;
 
 /**
- * Reads what a server says; {@link ServerFrameWriter} is its mirror. The order of the arguments is the order of the
- * bytes: Java evaluates them from left to right.
+ * Decodes server frames; the inverse of {@link ServerFrameWriter}. Constructor arguments are in wire order, which
+ * relies on Java's left-to-right evaluation.
  */
 final class ServerFrameReader {
 

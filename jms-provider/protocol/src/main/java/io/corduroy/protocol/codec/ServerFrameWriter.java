@@ -4,7 +4,7 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.frame.ServerFrame;
 
-/** Writes what a server says; {@link ServerFrameReader} is its mirror, field by field. */
+/** Encodes server frames; the inverse of {@link ServerFrameReader}. */
 final class ServerFrameWriter implements ServerFrame.Handler {
 
     private final FieldWriter out;

@@ -1,5 +1,5 @@
 /**
- * How frames become bytes and back.
+ * The wire format of frames.
  *
  * <pre>
  *  +------+----------------------------------------------+
@@ -19,7 +19,7 @@
  *  arguments               count, then for each: name, value
  *  rows                    count of columns, their names, count of rows, then for each cell: 0 if absent, or
  *                          1 + length in bytes, text
- *  partitions              count, numbers; the last field, and not there if there are none
+ *  partitions              count, numbers; the last field, omitted if empty
  *  payload                 always the last field: to the end of the frame, without a length
  *
  *  Hello                   begins with the four bytes "CDRY"
@@ -33,7 +33,7 @@
  *  Welcome                 may end with the time
  * </pre>
  *
- * <p>A reader takes exactly these bytes: an unknown type, an ordinal or number out of its range, a count or length that
+ * <p>The reader is strict: an unknown type, an ordinal or number out of its range, a count or length that
  * the rest of the frame cannot hold, and bytes left over are errors that name the frame and the field. Why, and how a
  * later version adds to it: {@code decisions/0001-frames.md}.
  *

@@ -14,13 +14,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a client says. {@link Hello} comes first and {@link Bye} last; all others are commands to one partition, which
- * executes the commands of one link in the order of their arrival.
+ * A frame from client to server. {@link Hello} comes first and {@link Bye} last; all others are commands to one
+ * partition, which executes a link's commands in arrival order.
  *
- * <p>A command with a {@code requestId} is answered by exactly one of {@link ServerFrame.Done},
- * {@link ServerFrame.Failed} or the answer named in its description, with the same {@code requestId}, unless the link
- * breaks first. The client numbers its requests from 1, per link. Commands that a client has to repeat after a
- * reconnection are idempotent; each says how.
+ * <p>A command with a {@code requestId} gets exactly one response with that ID, unless the link breaks first:
+ * {@link ServerFrame.Done}, {@link ServerFrame.Failed} or the frame that its description names. Request IDs start at 1
+ * on each link. Commands that a client repeats after a reconnect are idempotent.
  */
 public sealed interface ClientFrame extends Frame {
 
@@ -34,26 +33,26 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Calls the method of this kind.
+     * Calls the handler's method for this frame type.
      *
-     * @param handler who handles it
+     * @param handler the visitor
      */
     void dispatch(Handler handler);
 
     /**
-     * Opens the conversation. Answered by {@link ServerFrame.Welcome}, or by {@link ServerFrame.Refused} and the end
-     * of the link.
+     * Starts the handshake. The response is {@link ServerFrame.Welcome}, or {@link ServerFrame.Refused} and a closed
+     * link.
      *
-     * @param minVersion oldest protocol version that the client speaks
-     * @param maxVersion newest
-     * @param instance the JMS connection; a second link of the same instance takes the first one's place
+     * @param minVersion the client's oldest protocol version
+     * @param maxVersion the client's newest protocol version
+     * @param instance the JMS connection; a second link of the same instance replaces the first
      * @param clientId JMS client identifier, empty if none
      * @param user empty for anonymous
      * @param password empty if none
-     * @param heartbeatMs the client promises to send something at least this often; 0: no promise. From version 3 it
-     *     also keeps the interval in Welcome, if that is shorter
-     * @param resumable whether the client may come back after a loss of the link and resume its sessions. False for
-     *     clients in the broker's own process, which die with it: nobody waits for them after a restart
+     * @param heartbeatMs the client sends a frame at least this often; 0: no heartbeats. From version 3 it uses the
+     *     interval in Welcome if that is shorter
+     * @param resumable whether the client may reconnect and resume its sessions. False for clients in the broker's
+     *     process, for which the broker does not wait after a restart
      * @param product name and version, for logs
      */
     record Hello(
@@ -85,8 +84,8 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Orderly end: the instance will not come back; its sessions, temporary destinations and open transactions go.
-     * The server closes the link after everything before it has been done and answered.
+     * Closes the connection for good, with its sessions, temporary destinations and open transactions. The server
+     * closes the link after it has responded to all earlier commands.
      */
     record Bye() implements ClientFrame {
         @Override
@@ -103,16 +102,16 @@ public sealed interface ClientFrame extends Frame {
     /** A command to one partition. */
     sealed interface Command extends ClientFrame {
         /**
-         * Whom it is for.
+         * The target partition.
          *
-         * @return number of a partition, 1 or more
+         * @return 1 or more
          */
         int partition();
 
         /**
-         * Calls the method of this kind.
+         * Calls the handler's method for this command type.
          *
-         * @param handler who handles it
+         * @param handler the visitor
          */
         void dispatch(CommandHandler handler);
 
@@ -195,13 +194,13 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Attaches the link's client instance to a partition; precedes every other command to it on this link. Answered by
-     * {@link ServerFrame.Attached}. After a reconnection the client then repeats, in this order, what it has open
-     * (producers, consumers with the deliveries they hold) and what was not confirmed (sends, acknowledgments,
-     * transaction commands), and ends with {@link Resumed}. The same after a second Attach on a link, which ends what the first
-     * one began, and after one that {@linkplain ServerFrame.Failed has failed} when it had been answered.
+     * Attaches the link's client instance to a partition; precedes every other command to it on this link. The response
+     * is {@link ServerFrame.Attached}. After a reconnect the client then reopens its producers and its consumers with
+     * their held deliveries, repeats unconfirmed sends, acknowledgments and transaction commands, and ends with
+     * {@link Resumed}, in this order. It does the same after a second Attach on a link, which replaces the first, and
+     * after an established attachment {@linkplain ServerFrame.Failed has failed}.
      *
-     * @param client what {@link ServerFrame.Attached} said last, 0 if the client never got one
+     * @param client the value from the last {@link ServerFrame.Attached}, 0 if there was none
      */
     record Attach(int partition, long requestId, long client) implements Command {
         /** Attaches for the first time. */
@@ -220,7 +219,7 @@ public sealed interface ClientFrame extends Frame {
         }
     }
 
-    /** Everything open has been opened again and everything held has been claimed: what was not claimed is free. Done. */
+    /** Ends resumption: the broker releases the deliveries that were not claimed. The response is Done. */
     record Resumed(int partition, long requestId) implements Command {
         @Override
         public int typeNumber() {
@@ -234,19 +233,18 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Finds a destination, and creates it if that is asked for and allowed. Answered by
-     * {@link ServerFrame.DestinationOpened}. A temporary destination is bound to the client instance and created when
-     * it does not exist, by that instance only; others may find it. Idempotent.
+     * Resolves a destination and optionally creates it. The response is {@link ServerFrame.DestinationOpened}. Only the
+     * owning client instance creates a temporary destination; others may resolve it. Idempotent.
      *
-     * @param create create when missing, if the server's settings allow automatic creation
-     * @param settings those of the queue at its home, whose share this partition is to have: created when missing, for the queue
-     *     exists; empty in all other cases
+     * @param create create it if it is missing and the server allows automatic creation
+     * @param settings for a share of a partitioned queue, the settings at its home partition; the share is then created
+     *     if it is missing. Otherwise empty
      */
     record OpenDestination(
             int partition, long requestId, DestinationName destination, boolean create, Map<String, String> settings)
             implements Command {
 
-        /** Of what lives on one partition, or of the home of what is spread. */
+        /** Opens an unpartitioned destination, or the home of a partitioned one. */
         public OpenDestination(int partition, long requestId, DestinationName destination, boolean create) {
             this(partition, requestId, destination, create, Map.of());
         }
@@ -268,8 +266,8 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Makes a session known as a producer, so that its sends can be told from repetitions. Answered by
-     * {@link ServerFrame.ProducerOpened}; idempotent: the same session gets the same number again.
+     * Registers a session as a producer, so that the broker can detect repeated sends. The response is
+     * {@link ServerFrame.ProducerOpened}. Idempotent: the same session gets the same number.
      *
      * @param sessionId number of the session within its client instance, from 1
      */
@@ -286,26 +284,25 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Sends a message. Confirmed by {@link ServerFrame.SendConfirmed} when the fact is as durable as asked for, or
-     * refused by {@link ServerFrame.SendRejected}. Repeated after a reconnection with the same sequence: the broker
-     * keeps one. Sends of one producer arrive with rising sequences.
+     * Sends a message. The response is {@link ServerFrame.SendConfirmed} once the record has the requested durability,
+     * or {@link ServerFrame.SendRejected}. After a reconnect the client repeats it with the same sequence, and the
+     * broker deduplicates. A producer's sends arrive in sequence order.
      *
-     * <p>The message's identity, JMSMessageID, is (log id of the partition, producer number, sequence).
+     * <p>The JMSMessageID is (log ID of the partition, producer number, sequence).
      *
      * @param producer number from {@link ServerFrame.ProducerOpened}
-     * @param sequence from 1, rising by 1 per producer and partition; pieces do not count
+     * @param sequence from 1, increasing by 1 per producer and partition; chunks do not count
      * @param destinationId from {@link ServerFrame.DestinationOpened}
      * @param transaction number of the session's transaction, 0: none
      * @param persistent JMSDeliveryMode
-     * @param repeated whether it was sent in an epoch before: what that one kept in memory only may have been delivered
+     * @param repeated whether it was also sent in an earlier epoch, whose leader may have delivered it from memory
      * @param priority 0 to 9
      * @param timestampMs JMSTimestamp, the client's clock
-     * @param timeToLiveMs 0: for ever
+     * @param timeToLiveMs 0: unlimited
      * @param deliveryDelayMs 0: none
-     * @param groupId JMSXGroupID, empty if none; also inside the message, repeated here so that nobody has to look
-     * @param pieces how many pieces were sent before; 0 for a message that is whole
-     * @param message the message in the one encoding of {@code io.corduroy.protocol.message}; for a message in
-     *     pieces, without the body
+     * @param groupId JMSXGroupID, empty if none; repeated here so that the broker need not parse the message
+     * @param pieces the number of chunks sent before; 0 if the message is not chunked
+     * @param message encoded as in {@code io.corduroy.protocol.message}; without the body if chunked
      * @param origin {@link Origin#HERE}, unless a server forwards the message from another partition
      */
     record Send(
@@ -418,12 +415,12 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * A part of a large body, sent before the {@link Send} that makes the message exist. Confirmed by
-     * {@link ServerFrame.PieceConfirmed}; the client keeps a bounded window of unconfirmed pieces. Pieces without a
-     * Send die with their producer or at its next Send with another sequence. Idempotent by number.
+     * A chunk of a large body, sent before the {@link Send} that completes the message. The response is
+     * {@link ServerFrame.PieceConfirmed}; the client bounds its window of unconfirmed chunks. Chunks without a Send are
+     * discarded with their producer, or at its next Send with another sequence. Idempotent by chunk number.
      *
-     * @param sequence the sequence that the closing Send will have
-     * @param piece 0, 1, 2 …
+     * @param sequence the sequence of the completing Send
+     * @param piece the chunk number, from 0
      * @param bytes a part of the body
      */
     record SendPiece(int partition, long producer, long sequence, int piece, boolean persistent, ByteBuffer bytes)
@@ -440,23 +437,22 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Opens a consumer, and its subscription if that does not exist. Answered by {@link ServerFrame.Done} or
-     * {@link ServerFrame.Failed}. Opening a consumer of the same number again (after a reconnection) replaces it.
+     * Opens a consumer, creating its subscription if necessary. The response is {@link ServerFrame.Done} or
+     * {@link ServerFrame.Failed}. Opening the same consumer number again, after a reconnect, replaces the consumer.
      *
      * @param consumerId number within the client instance, from 1
      * @param sessionId the session that its deliveries belong to
      * @param subscription which subscription of the destination
      * @param selector empty: all messages
-     * @param credit how many deliveries it takes at first; those in {@code held} do not count against it
+     * @param credit the initial credit; deliveries in {@code held} do not count against it
      * @param mode how it consumes
-     * @param held deliveries that the session still holds from before a reconnection (delivered, acknowledgment not
-     *     confirmed): they stay its own; what others were given meanwhile is not sent to this consumer before its session has
-     *     acknowledged or released it
-     * @param redelivery settings that hold over the destination's for what comes back from this consumer, in the form of
-     *     {@link io.corduroy.protocol.DestinationSettings}; of those, the ones about deliveries that come back and dead letters.
-     *     Empty: the destination's own hold. A server from before there was this field refuses the frame and ends the link,
-     *     rather than deliver otherwise than it was asked to. Since protocol version 2, the key {@code stream.start} gives
-     *     the position at which a new durable subscription of a stream begins
+     * @param held deliveries from before a reconnect whose acknowledgment is not confirmed. The session keeps them; one
+     *     that went to another consumer meanwhile is not sent to this consumer until its session has acknowledged or
+     *     released it
+     * @param redelivery overrides of the destination's redelivery and dead-letter settings for this consumer, in the
+     *     form of {@link io.corduroy.protocol.DestinationSettings}; empty for none. A server that predates this field
+     *     rejects the frame and closes the link rather than ignore it. Since protocol version 2, the key
+     *     {@code stream.start} gives the position at which a new durable subscription of a stream begins
      */
     record OpenConsumer(
             int partition,
@@ -483,7 +479,7 @@ public sealed interface ClientFrame extends Frame {
          */
         public static final String SEEN_CLAIMS_OPTION = "consumer.seen-claims";
 
-        /** Leaves to the destination what becomes of deliveries that come back. */
+        /** A consumer that uses the destination's redelivery settings. */
         public OpenConsumer(
                 int partition,
                 long requestId,
@@ -509,21 +505,21 @@ public sealed interface ClientFrame extends Frame {
                     Map.of());
         }
 
-        /** How a consumer consumes; the ordinal goes over the wire. */
+        /** How a consumer consumes. The ordinals are part of the protocol. */
         public enum Mode {
-            /** Shares with others. */
+            /** Competes with other consumers. */
             SHARED,
             /** Only one exclusive consumer of a subscription is active, the others stand by. */
             EXCLUSIVE,
-            /** Looks without taking: gets what is there now, then {@link ServerFrame.Drained} with request 0. */
-            BROWSE,
             /**
-             * As above, at everything of a queue or topic that is there: what waits, what is in flight, and what has been
-             * consumed and is retained.
+             * Browses: gets the current messages without consuming them, then {@link ServerFrame.Drained} with request
+             * 0.
              */
+            BROWSE,
+            /** Browses the waiting, in-flight and retained messages of a queue or topic. */
             BROWSE_RETAINED;
 
-            /** Whether it looks without taking. */
+            /** Whether the mode browses. */
             public boolean isBrowser() {
                 return this == BROWSE || this == BROWSE_RETAINED;
             }
@@ -563,7 +559,7 @@ public sealed interface ClientFrame extends Frame {
         }
     }
 
-    /** The consumer takes more deliveries: {@code add} on top of what it had. Each delivery costs one. No answer. */
+    /** Adds to a consumer's credit. Each delivery uses one credit. No response. */
     record Credit(int partition, int consumerId, int add) implements Command {
         @Override
         public int typeNumber() {
@@ -577,11 +573,12 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * The client has learned that a send is blocked ({@code SEND_BLOCKED}). Until this frame the broker skips the producer's later
-     * sends and chunks, and the client sends all of them again afterwards. Answered by {@link ServerFrame.Done} when the blocked
-     * send is worth repeating. Since protocol version 3.
+     * The client has learned that a send is blocked ({@code SEND_BLOCKED}). Until this frame the broker skips the
+     * producer's later sends and chunks, and the client sends all of them again afterwards. The response,
+     * {@link ServerFrame.Done}, comes when the blocked send is worth repeating. Since protocol version 3.
      *
-     * @param maxWaitMs after this time the producer's sends are accepted beyond the limit, because its session is closing; 0: never
+     * @param maxWaitMs after this time the producer's sends are accepted beyond the limit, because its session is
+     *     closing; 0: never
      */
     record AwaitRoom(int partition, long requestId, long producer, int maxWaitMs) implements Command {
         @Override
@@ -633,8 +630,8 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Asks for what is available now: answered by {@link ServerFrame.Drained} when everything that could be delivered
-     * within the credit has been delivered (receiveNoWait needs a certain "nothing there").
+     * Requests the messages that are available now. {@link ServerFrame.Drained} follows the last delivery that the
+     * credit allows, so that receiveNoWait can be sure that there is none.
      */
     record Drain(int partition, long requestId, int consumerId) implements Command {
         @Override
@@ -649,8 +646,9 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Closes a consumer. What the application saw and did not acknowledge stays with the session under this consumer's number.
-     * Its other deliveries, also those that are on their way to it, go back in order and do not count. Answered by Done.
+     * Closes a consumer. Unacknowledged deliveries that the application saw stay with the session, under this
+     * consumer's number. All others, including those in transit, are released in order and not counted. The response is
+     * Done.
      *
      * @param kept deliveries the application saw
      */
@@ -667,8 +665,8 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Closes a session: its transaction is rolled back, whatever it holds goes back, counted as delivered; its
-     * producer is forgotten. Answered by Done.
+     * Closes a session: rolls back its transaction, releases its deliveries as counted, and removes its producer. The
+     * response is Done.
      */
     record CloseSession(int partition, long requestId, int sessionId) implements Command {
         @Override
@@ -683,14 +681,14 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Acknowledges deliveries of one consumer. Answered by Done when the acknowledgment is durable (within a
-     * transaction: when it is part of it). Idempotent.
+     * Acknowledges deliveries of one consumer. Done follows when the acknowledgment is durable, or has been added to
+     * the transaction. Idempotent.
      *
      * @param sessionId the session
      * @param consumerId the consumer that they were delivered to
      * @param transaction 0: none
-     * @param ranges what is acknowledged
-     * @param patient nobody waits for the answer: it may come some milliseconds later, together with others
+     * @param ranges the acknowledged messages
+     * @param patient no caller waits for the response, so the broker may delay and batch it for some milliseconds
      */
     record Acknowledge(
             int partition,
@@ -701,7 +699,7 @@ public sealed interface ClientFrame extends Frame {
             List<LaneRange> ranges,
             boolean patient)
             implements Command {
-        /** An acknowledgment that somebody waits for. */
+        /** An acknowledgment that a caller waits for. */
         public Acknowledge(
                 int partition,
                 long requestId,
@@ -724,13 +722,14 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Returns deliveries of one consumer, at their places. Answered by Done. They come again, to this or another
-     * consumer: after the destination's redelivery delay if they were seen.
+     * Returns deliveries of one consumer to their original positions. The response is Done. They are redelivered to any
+     * consumer, after the destination's redelivery delay if they were seen.
      *
-     * @param seen true: the application had them (recover, rollback, an exception of a listener): they count, and
-     *     beyond the destination's maximum they go to its dead-letter queue. False: prefetched only
-     * @param unsolicited unseen deliveries are not the response to a {@link ServerFrame.Recall} on this link; since protocol
-     *     version 2. Seen ones return only because their consumer closed: from version 3 they count without a delay or limit
+     * @param seen true if the application received them (recover, rollback, listener exception): the delivery counts,
+     *     and at the limit they are dead-lettered. False if they were only prefetched
+     * @param unsolicited unseen deliveries are not the response to a {@link ServerFrame.Recall} on this link; since
+     *     protocol version 2. Seen ones return only because their consumer closed: from version 3 they count without a
+     *     delay or limit
      */
     record Release(
             int partition,
@@ -770,7 +769,7 @@ public sealed interface ClientFrame extends Frame {
         }
     }
 
-    /** Asks for one piece of a large message that the consumer holds (or browses). Answered by Piece or Failed. */
+    /** Requests one chunk of a large message that the consumer holds or browses. The response is Piece or Failed. */
     record FetchPiece(int partition, long requestId, int consumerId, int lane, long sequence, int piece)
             implements Command {
         @Override
@@ -785,18 +784,18 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Commits a transaction on this partition: everything sent or acknowledged under its number. Answered by Done when
-     * durable, by Failed with TRANSACTION_ROLLED_BACK if it no longer exists as a whole. Repeatable: the outcome is
+     * Commits the sends and acknowledgments of a transaction on this partition. The response is Done once durable, or
+     * Failed with TRANSACTION_ROLLED_BACK if the transaction is incomplete or gone. Idempotent: the outcome is
      * remembered while the instance is attached.
      *
-     * <p>A transaction over several partitions: the client sends {@link Prepare} to all of them in parallel, then
-     * Commit to the first (that record is the decision), then Commit to the others.
+     * <p>Across partitions, the client sends {@link Prepare} to all of them in parallel, then Commit to the first (that
+     * record is the decision), then Commit to the others.
      *
-     * @param transaction the session's number, from 1, rising; odd, or even for work in a branch of a global transaction
+     * @param transaction the session's increasing number, from 1; odd, or even for work in an XA branch
      *     ({@code TransactionNumber})
-     * @param sends how many sends of this transaction the partition must have: fewer means that some were rejected or
-     *     lost, and the transaction is rolled back
-     * @param acknowledgments how many acknowledged messages it must have
+     * @param sends the expected number of sends; if the partition has fewer, some were rejected or lost and it rolls
+     *     back
+     * @param acknowledgments the expected number of acknowledged messages
      */
     record Commit(int partition, long requestId, int sessionId, long transaction, long sends, long acknowledgments)
             implements Command {
@@ -811,7 +810,10 @@ public sealed interface ClientFrame extends Frame {
         }
     }
 
-    /** Rolls a transaction back: sends vanish, acknowledgments are undone (the deliveries stay held). Answered by Done. */
+    /**
+     * Rolls a transaction back: discards its sends and undoes its acknowledgments. The session still holds the
+     * deliveries. The response is Done.
+     */
     record Rollback(int partition, long requestId, int sessionId, long transaction) implements Command {
         @Override
         public int typeNumber() {
@@ -825,14 +827,14 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * First phase of a transaction over several partitions. Answered by Done when this part survives anything until it
-     * is decided, by Failed with TRANSACTION_ROLLED_BACK if it no longer exists as a whole. Repeatable. If the client
-     * dies, the partition asks {@code decider} for the outcome: no decision means rollback. A Rollback of a prepared
-     * part is Done at once; what the part acknowledged comes back, counted, when the decider has agreed.
+     * First phase of a transaction across partitions. The response is Done once this part is durably prepared, or
+     * Failed with TRANSACTION_ROLLED_BACK if it is incomplete or gone. Idempotent. If the client dies, the partition
+     * asks the coordinator for the outcome; no decision means rollback. A Rollback of a prepared part gets Done at
+     * once; its acknowledged messages are released, as counted deliveries, once the coordinator agrees.
      *
-     * @param decider the partition whose Commit record is the decision
-     * @param participants all partitions that have a part in it, the decider among them, none twice: a commit is
-     *     remembered by the decider until each of the others has confirmed it. Empty is refused
+     * @param decider the coordinator: the partition whose Commit record is the decision
+     * @param participants all participating partitions, including the coordinator, without duplicates; must not be
+     *     empty. The coordinator remembers a commit until all others have confirmed it
      */
     record Prepare(
             int partition,
@@ -861,18 +863,17 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * First phase of a branch of a global transaction (X/Open XA), on the partition that keeps the branch: when it is done, the
-     * session's work here is listed by {@link RecoverBranches} until it is decided, whatever becomes of the client. On each
-     * other partition with work of it {@link Prepare} is said, with this partition as the decider. Several transactions,
-     * of this client or others, may be prepared under the same branch, and are decided as one. Answered as Prepare is.
-     * Repeatable.
+     * First phase of an XA branch, sent to the partition that coordinates the branch. Afterwards
+     * {@link RecoverBranches} lists the branch until it is decided, even if the client dies. Every other participant
+     * gets a {@link Prepare} that names this partition as the coordinator. Transactions of several sessions or clients
+     * may be prepared under one branch and are decided together. The responses are those of Prepare. Idempotent.
      *
-     * <p>With neither sends nor acknowledgments the transaction need not have begun here: the partition then has nothing of
-     * it but the decision.
+     * <p>Without sends and acknowledgments the transaction need not have begun here; the partition then holds only the
+     * decision.
      *
-     * @param transaction even: work in a branch
-     * @param onePhase commits at once: the transaction is all there is of the branch, and this partition its only participant
-     * @param participants all partitions that have a part in it, this one among them, none twice
+     * @param transaction an even number, which denotes work in a branch
+     * @param onePhase commit at once: the transaction is the whole branch, and this partition its only participant
+     * @param participants all participating partitions, including this one, without duplicates
      */
     record PrepareBranch(
             int partition,
@@ -902,9 +903,9 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Second phase of a branch, from whoever speaks for its transaction manager. Answered by {@link ServerFrame.BranchDecided}
-     * when durable, with what the branch has come to: not necessarily what was asked for. Repeatable: outcomes are
-     * remembered for a while.
+     * Second phase of an XA branch, from any client of its transaction manager. {@link ServerFrame.BranchDecided}
+     * reports the durable outcome, which may differ from the requested one. Idempotent: outcomes are remembered for a
+     * while.
      */
     record DecideBranch(int partition, long requestId, BranchId branch, boolean commit) implements Command {
         @Override
@@ -919,9 +920,9 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Asks for branches that are prepared, or were decided by an operator. Answered by {@link ServerFrame.Branches}.
+     * Lists prepared and heuristically completed branches. The response is {@link ServerFrame.Branches}.
      *
-     * @param after 0, or what the answer before has said
+     * @param after 0, or the cursor from the previous response
      */
     record RecoverBranches(int partition, long requestId, long after) implements Command {
         @Override
@@ -935,7 +936,7 @@ public sealed interface ClientFrame extends Frame {
         }
     }
 
-    /** An operator's decision need not be remembered any more. Answered by {@link ServerFrame.BranchDecided}: what it was. */
+    /** Forgets a heuristic outcome. The response, {@link ServerFrame.BranchDecided}, reports that outcome. */
     record ForgetBranch(int partition, long requestId, BranchId branch) implements Command {
         @Override
         public int typeNumber() {
@@ -949,12 +950,13 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * Deletes a durable subscription that has no active consumer (8.3.3). Done, or Failed with SUBSCRIPTION_UNKNOWN,
-     * IN_USE or SUBSCRIPTION_CONFLICT. A shared one that is not durable is IN_USE or SUBSCRIPTION_UNKNOWN, for whoever wants to
-     * have its name.
+     * Deletes a durable subscription that has no active consumer (8.3.3). The response is Done, or Failed with
+     * SUBSCRIPTION_UNKNOWN, IN_USE or SUBSCRIPTION_CONFLICT. For a shared non-durable subscription, IN_USE or
+     * SUBSCRIPTION_UNKNOWN tells the client whether the name is free.
      *
-     * @param anyKind whether shared or not makes no difference; else one of the other kind is a conflict
-     * @param keptTopic from version 2: the topic for which the name is claimed, whose shares keep the subscription; or empty
+     * @param anyKind whether to match both shared and unshared subscriptions; otherwise the other kind is a conflict
+     * @param keptTopic from version 2: the topic for which the name is claimed, whose shares keep the subscription; or
+     *     empty
      */
     record Unsubscribe(int partition, long requestId, SubscriptionSpec subscription, boolean anyKind, String keptTopic)
             implements Command {
@@ -985,11 +987,11 @@ public sealed interface ClientFrame extends Frame {
     }
 
     /**
-     * An administrative command with named arguments, answered by {@link ServerFrame.Rows} or Failed. Verbs and
-     * arguments are listed in {@code io.corduroy.protocol.AdminVerb}.
+     * An administrative command, as listed in {@code io.corduroy.protocol.AdminVerb}. The response is
+     * {@link ServerFrame.Rows} or Failed.
      *
-     * @param verb what to do
-     * @param arguments by name
+     * @param verb the operation
+     * @param arguments the values by name
      */
     record Admin(int partition, long requestId, String verb, Map<String, String> arguments) implements Command {
         /** A fork names every setting of its source, and a server of version 2 refuses those that it does not know. */

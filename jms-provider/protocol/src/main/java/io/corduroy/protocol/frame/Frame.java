@@ -3,17 +3,17 @@ package io.corduroy.protocol.frame;
 import io.corduroy.protocol.ProtocolVersion;
 
 /**
- * One unit on a link. Client and server each understand the other's kind: {@link ClientFrame} goes from client to
- * server, {@link ServerFrame} back, {@link Heartbeat} both ways.
+ * The unit of the wire protocol: {@link ClientFrame} goes from client to server, {@link ServerFrame} back, and
+ * {@link Heartbeat} both ways.
  *
- * <p>Payloads are {@link java.nio.ByteBuffer}s whose content between position and limit is meant; readers duplicate
- * before they move. A payload of a frame read from a socket is valid only until the handler returns: who keeps it
- * copies it.
+ * <p>A payload is the content of a {@link java.nio.ByteBuffer} between position and limit; readers duplicate the buffer
+ * before they move it. A payload read from a socket is valid only until the handler returns, and must be copied to be
+ * kept.
  */
 public sealed interface Frame permits ClientFrame, ServerFrame, Heartbeat {
 
     /**
-     * The byte that names this kind of frame on the wire.
+     * The wire number of this frame type.
      *
      * @return 1 to 127; never reused
      */

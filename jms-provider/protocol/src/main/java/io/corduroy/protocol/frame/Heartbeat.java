@@ -1,11 +1,11 @@
 package io.corduroy.protocol.frame;
 
-/** Says that the sender is alive when it has nothing else to say. */
+/** Shows that an otherwise idle sender is alive. */
 public record Heartbeat() implements Frame {
-    /** The only one needed. */
+    /** The shared instance. */
     public static final Heartbeat INSTANCE = new Heartbeat();
 
-    /** A peer that is silent for this many intervals is taken for dead. */
+    /** A peer that is silent for this many intervals is considered dead. */
     public static final int MISSED_AT_MOST = 3;
 
     @Override

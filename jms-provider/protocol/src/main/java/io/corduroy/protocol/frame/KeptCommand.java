@@ -5,16 +5,19 @@ import io.corduroy.protocol.frame.ClientFrame.Send;
 import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import java.nio.ByteBuffer;
 
-/** Makes commands that outlive the call that brought them, and the network's buffers: payloads are copied, all other fields are values already. */
+/**
+ * Copies a command's payload out of the network buffers, so that the command can outlive its handler call. All other
+ * fields are immutable.
+ */
 public final class KeptCommand {
 
     private KeptCommand() {}
 
     /**
-     * A command that can be kept.
+     * A copy of a command that is safe to retain.
      *
-     * @param command its payload is valid now
-     * @return the same if it has no payload
+     * @param command its payload must still be valid
+     * @return the same instance if it has no payload
      */
     public static Command copyOf(Command command) {
         if (command instanceof Send send) {

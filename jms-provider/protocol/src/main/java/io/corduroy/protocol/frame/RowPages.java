@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Cuts the table that answers an administrative request into frames. Internal. */
+/** Splits the result of an administrative request into frames. Internal. */
 public final class RowPages {
     /** The size of a page, unless a single row is larger. */
     public static final int PAGE_BYTES = 256 << 10;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a server says. */
+/** A frame from server to client. */
 public sealed interface ServerFrame extends Frame {
 
     /** One method per kind of frame. */
@@ -73,13 +73,13 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /**
-     * Calls the method of this kind.
+     * Calls the handler's method for this frame type.
      *
-     * @param handler who handles it
+     * @param handler the visitor
      */
     void dispatch(Handler handler);
 
-    /** The partition that says it; 0 if it is the node itself, or all of the cluster. */
+    /** The sending partition; 0 for the node or the cluster as a whole. */
     default int partition() {
         return 0;
     }
@@ -92,20 +92,20 @@ public sealed interface ServerFrame extends Frame {
     /**
      * The server accepts the client.
      *
-     * @param version the protocol version both speak from here on
-     * @param node the server's number
-     * @param image where everything is
+     * @param version the negotiated protocol version
+     * @param node the server's node ID
+     * @param image the current cluster metadata
      * @param maxFrameBytes longest frame the server accepts
-     * @param maxMessageBytes longest body, in pieces or whole
-     * @param wholeBytes bodies longer than this go in pieces, others whole
-     * @param pieceBytes length of every piece but the last
-     * @param heartbeatMs the server promises to send something at least this often; 0: no promise
-     * @param user whom the server has let in, having checked it; empty for anonymous, or if it checks nobody. No message of
-     *     this client may name another one as JMSXUserID
-     * @param userIdRequired whether each message of a user has to say JMSXUserID; false if there is no user
+     * @param maxMessageBytes longest body, chunked or not
+     * @param wholeBytes longer bodies are sent in chunks
+     * @param pieceBytes length of every chunk but the last
+     * @param heartbeatMs the server sends a frame at least this often; 0: no heartbeats
+     * @param user the authenticated user; empty for anonymous, or if authentication is off. The client's messages may
+     *     not name another user as JMSXUserID
+     * @param userIdRequired whether each message must carry JMSXUserID; false if there is no user
      * @param timeMs the server's clock in milliseconds since 1970, 0 if not given; from protocol version 2
-     * @param maxUnconfirmed how many sends of a session may be unconfirmed; above {@link #BASE_MAX_UNCONFIRMED} from protocol
-     *     version 2 and cluster level 2
+     * @param maxUnconfirmed how many sends of a session may be unconfirmed; above {@link #BASE_MAX_UNCONFIRMED} from
+     *     protocol version 2 and cluster level 2
      */
     record Welcome(
             int version,
@@ -121,7 +121,7 @@ public sealed interface ServerFrame extends Frame {
             long timeMs,
             int maxUnconfirmed)
             implements ServerFrame {
-        /** After a failover, a server of any release can tell which of so many repeated sends it has stored. */
+        /** The number of repeated sends that a server of any release can deduplicate after a failover. */
         public static final int BASE_MAX_UNCONFIRMED = 1_024;
 
         /** Without the fields of protocol version 2. */
@@ -182,7 +182,7 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** The server does not want this link, or no longer; it closes it after this frame. */
+    /** The server rejects or ends the link, and closes it after this frame. */
     record Refused(ErrorCode code, String text) implements ServerFrame {
         @Override
         public int typeNumber() {
@@ -234,11 +234,11 @@ public sealed interface ServerFrame extends Frame {
     /**
      * The client instance is attached.
      *
-     * @param epoch the leader's reign
-     * @param known whether the partition remembers this instance: false tells a returning client that its producers'
-     *     numbers and transactions are gone
-     * @param client what the partition remembers it by from now on; another one after it was forgotten, so that an answer which
-     *     said so and got lost is noticed
+     * @param epoch the leader epoch
+     * @param known whether the partition remembers this instance; if not, a reconnecting client has lost its producer
+     *     numbers and transactions
+     * @param client the partition's number for the instance. It changes when the instance was forgotten, so the client
+     *     notices that even if the response that reported it was lost
      */
     record Attached(int partition, long requestId, long epoch, boolean known, long client) implements ServerFrame {
         @Override
@@ -266,10 +266,10 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /**
-     * The request is refused and has changed nothing.
+     * The request was rejected and changed nothing.
      *
-     * <p>An {@link ClientFrame.Attach} may also fail after it was done, when the partition is served elsewhere from now on, or stopped. What was
-     * asked on it since and was not answered may have been done or not; the client attaches again, here or there, and asks again.
+     * <p>An {@link ClientFrame.Attach} may also fail after it succeeded, when the partition moves or stops. The outcome
+     * of pending requests is then unknown; the client attaches to the current leader and repeats them.
      */
     record Failed(int partition, long requestId, ErrorCode code, String text) implements ServerFrame {
         @Override
@@ -284,15 +284,14 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /**
-     * The destination exists; its number is its name on this partition, for ever.
+     * The destination exists. Its ID is permanent on this partition.
      *
-     * @param settings by this an answer from the home of a queue that is spread says so, and what its shares are to be like;
-     *     empty in all other cases
+     * @param settings from the home of a partitioned queue, the settings for its shares; otherwise empty
      */
     record DestinationOpened(int partition, long requestId, int destinationId, Map<String, String> settings)
             implements ServerFrame {
 
-        /** Of what lives on one partition. */
+        /** For an unpartitioned destination. */
         public DestinationOpened(int partition, long requestId, int destinationId) {
             this(partition, requestId, destinationId, Map.of());
         }
@@ -309,10 +308,10 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /**
-     * The session is known as a producer.
+     * The session is registered as a producer.
      *
-     * @param producer its number on this partition, never given to another
-     * @param lastSequence the highest sequence that the partition has of it, 0 if none
+     * @param producer its number on this partition, never reused
+     * @param lastSequence its highest sequence that the partition has stored, 0 if none
      */
     record ProducerOpened(int partition, long requestId, long producer, long lastSequence) implements ServerFrame {
         @Override
@@ -326,7 +325,7 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** Sends first to last (inside) of the producer are done, as durable as asked for. */
+    /** The producer's sends from first to last, inclusive, have the requested durability. */
     record SendConfirmed(int partition, long producer, long firstSequence, long lastSequence) implements ServerFrame {
         @Override
         public int typeNumber() {
@@ -339,7 +338,7 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** The send is refused; the message does not exist. */
+    /** The send was rejected; the message was not stored. */
     record SendRejected(int partition, long producer, long sequence, ErrorCode code, String text)
             implements ServerFrame {
         @Override
@@ -353,7 +352,7 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** Pieces up to this one (inside) are stored, as far as pieces are before their message exists. */
+    /** Chunks up to and including this one were accepted. Only the completing send confirms the message. */
     record PieceConfirmed(int partition, long producer, long sequence, int piece) implements ServerFrame {
         @Override
         public int typeNumber() {
@@ -367,7 +366,7 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /**
-     * Hands a message to a consumer.
+     * Delivers a message to a consumer.
      *
      * @param lane priority and delivery mode, see {@link LaneRange#lane()}
      * @param sequence identity in the lane
@@ -377,12 +376,12 @@ public sealed interface ServerFrame extends Frame {
      * @param timestampMs JMSTimestamp
      * @param expirationMs JMSExpiration, 0: never
      * @param deliveryTimeMs JMSDeliveryTime
-     * @param bodyBytes length of the body of a message in pieces; 0 if it is whole
-     * @param pieces how many pieces it has; 0 if it is whole
+     * @param bodyBytes body length of a chunked message, otherwise 0
+     * @param pieces the number of chunks; 0 if not chunked
      * @param origin where it was sent to, if it was moved here
      * @param message the bytes that were sent
-     * @param sentLane the lane that expresses the message's priority and delivery mode, or {@link #SAME_LANE}. They differ
-     *     if it was sent to a stream, which has one lane. Since protocol version 2
+     * @param sentLane the lane that expresses the message's priority and delivery mode, or {@link #SAME_LANE}. They
+     *     differ if it was sent to a stream, which has one lane. Since protocol version 2
      * @param fromStream whether the sequence is a stream's offset. Since protocol version 2
      */
     record Deliver(
@@ -504,7 +503,7 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** One piece of a large message. */
+    /** One chunk of a large message. */
     record Piece(int partition, long requestId, ByteBuffer bytes) implements ServerFrame {
         @Override
         public int typeNumber() {
@@ -531,9 +530,9 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /**
-     * Other consumers are idle while deliveries wait unseen at this one: the client gives them back by a
-     * {@link ClientFrame.Release} that says unseen, an empty one if there are none. Nothing is delivered to the consumer before that,
-     * and whatever credit it had is used up; it grants new credit when its application takes messages again.
+     * Recalls prefetched deliveries because other consumers are idle. The client responds with an unseen
+     * {@link ClientFrame.Release}, which may be empty. The consumer gets no delivery before that and loses its credit;
+     * it grants new credit when its application receives again.
      */
     record Recall(int partition, int consumerId) implements ServerFrame {
         @Override
@@ -560,7 +559,7 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** The answer to an administrative command: a table, cells by column name in the order of the columns. */
+    /** The result of an administrative command: rows of cells by column name, in column order. */
     record Rows(int partition, long requestId, List<Map<String, String>> rows) implements ServerFrame {
         @Override
         public int typeNumber() {
@@ -587,7 +586,7 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /**
-     * What a branch has come to, durably.
+     * The durable outcome of an XA branch.
      *
      * @param state never PREPARED
      */
@@ -604,9 +603,9 @@ public sealed interface ServerFrame extends Frame {
     }
 
     /**
-     * Branches that are prepared, or were decided by an operator.
+     * A page of prepared and heuristically completed branches.
      *
-     * @param next where to go on, 0 if these are the last
+     * @param next the cursor for the next page, 0 if this is the last
      */
     record Branches(int partition, long requestId, long next, List<BranchEntry> branches) implements ServerFrame {
         /** Copies the list. */
@@ -625,7 +624,7 @@ public sealed interface ServerFrame extends Frame {
         }
     }
 
-    /** One of them. */
+    /** A branch and its state. */
     record BranchEntry(BranchId branch, BranchState state) {}
 
     /**

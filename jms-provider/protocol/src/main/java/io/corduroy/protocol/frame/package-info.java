@@ -1,5 +1,5 @@
 /**
- * The frames of a link as immutable records; how they become bytes is the codec's affair.
+ * The frames of the wire protocol, as immutable records. The codec package encodes them.
  *
  * <p>Internal; not a supported API.
  */

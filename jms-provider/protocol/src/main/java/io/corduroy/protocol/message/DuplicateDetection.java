@@ -6,12 +6,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The property by which an application names what a message says, so that saying it again has no effect. */
+/** The message property that carries an application's duplicate ID. The broker discards a repeated ID. */
 public final class DuplicateDetection {
-    /** Our name of it. */
+    /** Corduroy's property name. */
     public static final String PROPERTY = "JMS_CORDUROY_DuplicateId";
 
-    /** What Artemis calls it. */
+    /** The Artemis property name. */
     public static final String ARTEMIS_PROPERTY = "_AMQ_DUPL_ID";
 
     private static final List<String> NAMES = List.of(PROPERTY, ARTEMIS_PROPERTY);
@@ -19,9 +19,9 @@ public final class DuplicateDetection {
     private DuplicateDetection() {}
 
     /**
-     * The identifier that a message has been given, as text; ours counts if it has both.
+     * The duplicate ID of a message, as text. {@link #PROPERTY} takes precedence.
      *
-     * @return null if it has none, or is no message
+     * @return null if the message has none or is malformed
      */
     public static @Nullable String idOf(ByteBuffer message) {
         EncodedMessage view = EncodedMessage.of(message);
@@ -33,7 +33,7 @@ public final class DuplicateDetection {
                 }
             }
         } catch (MalformedMessageException e) {
-            return null; // its consumers will be told
+            return null; // its consumer gets the error
         }
         return null;
     }

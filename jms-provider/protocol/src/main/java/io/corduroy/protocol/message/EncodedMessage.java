@@ -13,9 +13,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of a message's bytes that decodes what is asked for, when it is asked for, and allocates nothing else. It can
- * be moved from one message to the next with {@link #wrap}, so that a scan over many needs one. The bytes are shared,
- * not copied: the view is valid as long as they are. One thread at a time.
+ * A lazily decoding view of an encoded message. {@link #wrap} moves it to another message, so a scan needs only one
+ * instance. The bytes are shared, not copied, and must stay valid. Not thread-safe.
  *
  * <p>Any method may throw {@link MalformedMessageException}, unless {@link #validate()} has accepted these bytes.
  */
@@ -31,19 +30,19 @@ public final class EncodedMessage {
     private int end;
     private final ValueReader reader = new ValueReader(bytes);
 
-    /** A view of nothing yet: {@link #wrap} comes next. */
+    /** An empty view; call {@link #wrap} before use. */
     public EncodedMessage() {}
 
     /**
-     * A new view of what remains in a buffer.
+     * A new view of a buffer's remaining bytes.
      *
-     * @param message its position is left alone, its content shared
+     * @param message its content is shared and its position is unchanged
      */
     public static EncodedMessage of(ByteBuffer message) {
         return new EncodedMessage().wrap(message);
     }
 
-    /** Moves this view to what remains in a buffer, whose position is left alone. */
+    /** Moves this view to a buffer's remaining bytes, without changing its position. */
     public EncodedMessage wrap(ByteBuffer message) {
         return wrap(message, message.position(), message.remaining());
     }
@@ -57,9 +56,9 @@ public final class EncodedMessage {
     }
 
     /**
-     * Reads the whole header once, so that afterwards only a body of MAP, STREAM or TEXT can turn out to be wrong.
+     * Validates the whole header. Afterwards only a MAP, STREAM or TEXT body can be malformed.
      *
-     * @throws MalformedMessageException saying what is wrong
+     * @throws MalformedMessageException if the header is malformed
      */
     public void validate() {
         bodyType();
@@ -88,7 +87,7 @@ public final class EncodedMessage {
      * The text of a text message that is not compressed.
      *
      * @return empty if the text is null
-     * @throws IllegalStateException if it is none, or compressed
+     * @throws IllegalStateException if it is not a text message, or is compressed
      */
     public Optional<String> text() {
         if (bodyType() != BodyType.TEXT || compression() != 0) {
@@ -185,10 +184,10 @@ public final class EncodedMessage {
     }
 
     /**
-     * The value of one property, found without decoding the others. JMSXGroupID and JMSXGroupSeq are header fields of
-     * their own and not found here.
+     * The value of one property, found without decoding the others. JMSXGroupID and JMSXGroupSeq are header fields and
+     * are not found here.
      *
-     * @return Boolean, Byte, Short, Integer, Long, Float, Double or String; null if it is not there, or is null
+     * @return Boolean, Byte, Short, Integer, Long, Float, Double or String; null if it is absent or null
      */
     public @Nullable Object property(String name) {
         return seekProperties() && reader.findNamed(name) ? reader.nextPropertyValue() : null;
@@ -217,15 +216,15 @@ public final class EncodedMessage {
         }
     }
 
-    /** Whether a property is there, be it with the value null. */
+    /** Whether a property is present, even with a null value. */
     public boolean hasProperty(String name) {
         return seekProperties() && reader.findNamed(name);
     }
 
-    /** Calls the action with name and value of each property, in the order of the sender's. */
+    /** Calls the action with name and value of each property, in the sender's order. */
     public void forEachProperty(BiConsumer<? super String, ? super @Nullable Object> action) {
         if (seekProperties()) {
-            // A reader of its own: the action may ask this view for something else.
+            // A separate reader, because the action may use this view.
             ValueReader properties = reader.copy();
             while (properties.hasNext()) {
                 String name = properties.nextName();
@@ -234,7 +233,7 @@ public final class EncodedMessage {
         }
     }
 
-    /** The names of all properties, in the order of the sender's: a new list. */
+    /** A new list of all property names, in the sender's order. */
     public List<String> propertyNames() {
         List<String> names = new ArrayList<>();
         forEachProperty((name, value) -> names.add(name));
@@ -266,7 +265,7 @@ public final class EncodedMessage {
         skipFieldsBelow(HeaderFlags.ALL + 1, readFlags());
     }
 
-    /** Moves the reader to a field's first byte, or answers false if the message does not have it. */
+    /** Moves the reader to a field's first byte; returns false if the field is absent. */
     private boolean seek(int field) {
         int flags = readFlags();
         if ((flags & field) == 0) {

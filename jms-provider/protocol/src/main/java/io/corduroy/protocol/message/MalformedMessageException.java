@@ -1,17 +1,15 @@
 package io.corduroy.protocol.message;
 
 /**
- * The bytes are no message of this encoding; the text says what is wrong and where.
+ * The bytes are not a valid encoded message.
  *
- * <p>Unchecked, because a message is read lazily, field by field, in places such as the evaluation of a selector that
- * have no say in it. Who lets foreign bytes in calls {@link EncodedMessage#validate()} once at the door; from then on
- * the exception can only come from a body.
+ * <p>Unchecked, because messages are decoded lazily in places that cannot handle it, such as selector evaluation. Code
+ * that accepts untrusted bytes calls {@link EncodedMessage#validate()} once; afterwards only a body can cause it.
  */
 public class MalformedMessageException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** For bytes found wrong by their reader. */
     public MalformedMessageException(String message) {
         super(message);
     }

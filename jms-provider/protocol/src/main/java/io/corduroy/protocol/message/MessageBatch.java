@@ -11,13 +11,13 @@ public final class MessageBatch {
     private final ByteBuffer message;
     private long timestampMs;
 
-    /** A cursor before the first entry. The buffer's content is shared, and its position is left alone. */
+    /** A cursor before the first entry. The buffer's content is shared, and its position is unchanged. */
     public MessageBatch(ByteBuffer entries) {
         this.entries = entries.slice();
         this.message = entries.slice();
     }
 
-    /** Writes an entry. The message's position is left alone. */
+    /** Writes an entry. The message's position is unchanged. */
     public static void put(ByteBuffer out, long timestampMs, ByteBuffer message) {
         out.putLong(timestampMs).putInt(message.remaining()).put(message.duplicate());
     }

@@ -4,7 +4,7 @@ import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a message once, as it then stays: on the wire, in the log and at the consumer. */
+/** Encodes a message once. The same bytes serve the wire, the log and the consumer. */
 @SuppressWarnings("EnumOrdinal") // ordinals are part of the encoding; golden files hold them in place
 public final class MessageEncoder {
 
@@ -15,7 +15,7 @@ public final class MessageEncoder {
     /**
      * Encodes a message.
      *
-     * @return its bytes in a buffer of their own
+     * @return a new buffer
      */
     public static ByteBuffer encode(MessageFields fields) {
         int bodyBytes = 0;
@@ -31,7 +31,7 @@ public final class MessageEncoder {
     /**
      * Writes the header of a bytes message that has no field but JMSXGroupID, without allocating. The body follows.
      *
-     * @param groupId UTF-8, or null for none; its position is left alone
+     * @param groupId UTF-8, or null for none; its position is unchanged
      */
     public static void putBytesHeader(ByteBuffer out, @Nullable ByteBuffer groupId) {
         putVarint(out, BodyType.BYTES.ordinal() | (groupId == null ? 0 : HeaderFlags.GROUP_ID));

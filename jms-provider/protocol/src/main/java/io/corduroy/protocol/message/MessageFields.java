@@ -11,8 +11,8 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a message to be encoded consists of: a builder without behaviour. Starts as a message without headers,
- * properties and body. One thread at a time.
+ * A builder for the fields of a message to be encoded. Initially it has no headers, properties or body. Not
+ * thread-safe.
  */
 public final class MessageFields {
 
@@ -22,7 +22,7 @@ public final class MessageFields {
     private Optional<String> type = Optional.empty();
     private Optional<String> groupId = Optional.empty();
     private OptionalInt groupSeq = OptionalInt.empty();
-    private Map<String, @Nullable Object> properties = Map.of(); // many have none
+    private Map<String, @Nullable Object> properties = Map.of(); // avoids a map for messages without properties
     private BodyType bodyType = BodyType.NONE;
     private boolean nullText;
     private int compression;
@@ -66,9 +66,9 @@ public final class MessageFields {
     }
 
     /**
-     * Adds a property, after those that are there already; a name that is there keeps its place and gets the new value.
+     * Appends a property. An existing name keeps its position and gets the new value.
      *
-     * @param name of a property that is no header field: JMSXGroupID and JMSXGroupSeq have methods of their own
+     * @param name not JMSXGroupID or JMSXGroupSeq, which are header fields
      * @param value null, Boolean, Byte, Short, Integer, Long, Float, Double or String
      * @throws IllegalArgumentException for another class, or an empty name
      */
@@ -101,10 +101,10 @@ public final class MessageFields {
     }
 
     /**
-     * Sets form and bytes of the body, not copied before the message is encoded.
+     * Sets the body. Its bytes are not copied before encoding.
      *
-     * @param bodyType how the bytes are to be read
-     * @param parts together the body, each from position to limit; positions are left alone
+     * @param bodyType the form of the body
+     * @param parts concatenated, each from position to limit; their positions are unchanged
      */
     public MessageFields body(BodyType bodyType, ByteBuffer... parts) {
         this.bodyType = bodyType;
@@ -114,9 +114,9 @@ public final class MessageFields {
     }
 
     /**
-     * Says that the body's bytes are compressed.
+     * Marks the body as compressed.
      *
-     * @param algorithm 1 to 255; 0 for none. The numbers are an agreement of the clients, nobody else looks
+     * @param algorithm 1 to 255; 0 for none. Only clients interpret the number
      */
     public MessageFields compression(int algorithm) {
         if (algorithm < 0 || algorithm > 255) {

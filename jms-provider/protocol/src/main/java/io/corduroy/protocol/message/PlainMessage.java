@@ -2,7 +2,7 @@ package io.corduroy.protocol.message;
 
 /**
  * Locates the parts of the simplest messages without allocating: uncompressed bytes or text with no header field but
- * JMSXGroupID. {@link EncodedMessage} reads all others. One thread at a time.
+ * JMSXGroupID. {@link EncodedMessage} reads all others. Not thread-safe.
  */
 @SuppressWarnings("EnumOrdinal") // ordinals are part of the encoding
 public final class PlainMessage {

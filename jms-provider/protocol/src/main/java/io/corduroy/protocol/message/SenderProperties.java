@@ -3,11 +3,11 @@ package io.corduroy.protocol.message;
 import java.util.List;
 
 /**
- * Names of the properties that the provider sets on send (Jakarta Messaging 3.1, 3.5.9): the client writes them among the
- * properties of a message, if it is asked to. The broker lets no message in whose {@link #USER_ID} is not its sender's.
+ * Names of the properties that the client sets on send, if configured (Jakarta Messaging 3.1, 3.5.9). The broker
+ * rejects a message whose {@link #USER_ID} differs from its sender.
  */
 public final class SenderProperties {
-    /** The user that the broker has let in. */
+    /** The authenticated user. */
     public static final String USER_ID = "JMSXUserID";
 
     /** The sending application: the client identifier of its connection. */

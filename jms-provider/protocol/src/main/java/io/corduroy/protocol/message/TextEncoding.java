@@ -8,10 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Strings as bytes: UTF-8, extended so that every Java string comes back as it was. A surrogate without its partner,
- * which UTF-8 cannot express, is written as the three bytes that its number would have had ({@code ED A0 80} to
- * {@code ED BF BF}; the form known as WTF-8). A pair is always four bytes, so each string has exactly one encoding, and
- * well-formed text is plain UTF-8.
+ * Encodes strings as WTF-8, so that every Java string survives a round trip. An unpaired surrogate, which UTF-8 cannot
+ * express, takes three bytes ({@code ED A0 80} to {@code ED BF BF}). A pair always takes four, so each string has
+ * exactly one encoding, and well-formed text is plain UTF-8.
  */
 public final class TextEncoding {
 
@@ -49,9 +48,9 @@ public final class TextEncoding {
     }
 
     /**
-     * Decodes what remains in a buffer, whose position is left alone.
+     * Decodes a buffer's remaining bytes without changing its position.
      *
-     * @throws MalformedMessageException if {@link #encode} gives these bytes for no string
+     * @throws MalformedMessageException if they are not a valid encoding
      */
     public static String decode(ByteBuffer bytes) {
         return decode(bytes, bytes.position(), bytes.remaining());
@@ -75,7 +74,7 @@ public final class TextEncoding {
 
     private static String decode(byte[] bytes, int offset, int length) {
         String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
-        // The JDK's decoder puts the replacement character for what it does not know. It may also be meant.
+        // The JDK substitutes the replacement character for invalid input, but the text may also contain it.
         return text.indexOf(REPLACEMENT) < 0 ? text : decodeByteByByte(bytes, offset, length);
     }
 
@@ -102,7 +101,7 @@ public final class TextEncoding {
         return false;
     }
 
-    /** Looks at eight bytes at a time, which a loop over bytes is not compiled to. */
+    /** Scans eight bytes at a time, because the JIT does not vectorize the byte loop. */
     private static int indexOfQuestionMark(byte[] bytes, int from) {
         int at = from;
         for (; at <= bytes.length - Long.BYTES; at += Long.BYTES) {

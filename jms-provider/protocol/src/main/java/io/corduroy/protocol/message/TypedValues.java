@@ -29,9 +29,9 @@ public final class TypedValues {
     /**
      * Decodes the body of a map message.
      *
-     * @param body from position to limit; the position is left alone
-     * @return a new map in the order of the sender's
-     * @throws MalformedMessageException if it is none, or has a name twice
+     * @param body from position to limit; the position is unchanged
+     * @return a new map in the sender's order
+     * @throws MalformedMessageException if it is malformed or repeats a name
      */
     public static Map<String, @Nullable Object> decodeMap(ByteBuffer body) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
@@ -60,9 +60,9 @@ public final class TypedValues {
     /**
      * Decodes the body of a stream message.
      *
-     * @param body from position to limit; the position is left alone
+     * @param body from position to limit; the position is unchanged
      * @return a new list
-     * @throws MalformedMessageException if it is none
+     * @throws MalformedMessageException if it is malformed
      */
     public static List<@Nullable Object> decodeStream(ByteBuffer body) {
         List<@Nullable Object> values = new ArrayList<>();

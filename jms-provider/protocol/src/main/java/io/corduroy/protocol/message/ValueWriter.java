@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A growing array of bytes that values are appended to; one thread at a time. */
+/** Encodes values into a growing byte array. Not thread-safe. */
 @SuppressWarnings("EnumOrdinal") // ordinals are part of the encoding; golden files hold them in place
 public final class ValueWriter {
 
-    /** Up to this length a text is written char by char, without an array of its own. */
+    /** Texts up to this length are written char by char, without a temporary array. */
     private static final int SHORT_TEXT = 32;
 
     private byte[] bytes;
@@ -51,16 +51,16 @@ public final class ValueWriter {
     }
 
     /**
-     * What has been written so far.
+     * The bytes written so far.
      *
-     * @return a view of the bytes, not a copy: do not write on while it is in use
+     * @return a view, not a copy: do not write while it is in use
      */
     public ByteBuffer toBuffer() {
         return ByteBuffer.wrap(bytes, 0, length);
     }
 
     /**
-     * How much has been written so far.
+     * The number of bytes written.
      *
      * @return 0 or more
      */
@@ -115,7 +115,7 @@ public final class ValueWriter {
         writeText(text, 0, 0);
     }
 
-    /** Writes a varint with the length of the text, shifted, and something in the bits below; and the text. */
+    /** Writes a varint of the shifted text length and the low bits, then the text. */
     private void writeText(String text, int shift, int below) {
         int before = length;
         int chars = text.length();
@@ -149,7 +149,7 @@ public final class ValueWriter {
         append(array);
     }
 
-    /** Appends named values, after the length of them all, for which one byte is usually enough. */
+    /** Appends named values with a length prefix, which usually takes one byte. */
     void writeBlock(Map<String, ? extends @Nullable Object> values) {
         int start = length;
         writeByte(0);

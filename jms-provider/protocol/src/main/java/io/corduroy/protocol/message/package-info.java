@@ -1,6 +1,5 @@
 /**
- * The one encoding of a message: these bytes travel on the wire, lie in the log and are handed to the consumer as they
- * were sent.
+ * The message encoding. The same bytes are sent on the wire, stored in the log and delivered to the consumer.
  *
  * <pre>
  *  +--------+---------------------------------------------+------------------------+
@@ -35,11 +34,11 @@
  * </pre>
  *
  * <p>A text message without headers costs one byte more than its text. What changes from hop to hop or belongs to the
- * record (identity, destination, time, priority, delivery mode, expiry, redelivery) is not in here: frames and records
+ * record (identity, destination, time, priority, delivery mode, expiry, redelivery) is not included: frames and records
  * carry it.
  *
- * <p>The broker never looks into a body. What it needs, headers and properties, {@link
- * io.corduroy.protocol.message.EncodedMessage} finds without decoding the rest.
+ * <p>The broker never looks into a body. For headers and properties, {@link
+ * io.corduroy.protocol.message.EncodedMessage} decodes only the requested field.
  *
  * <p>Internal; not a supported API.
  */

@@ -23,10 +23,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.arbitraries.StringArbitrary;
 
-/**
- * Frames with random fields, made from the records themselves, so that a new kind of frame or a new field takes part
- * without anybody's thinking of it.
- */
+/** Generates frames with random fields by reflection, so that new frame types and fields are covered automatically. */
 final class ArbitraryFrames {
 
     /** Fields that may be negative; all other numbers are counts and names. */

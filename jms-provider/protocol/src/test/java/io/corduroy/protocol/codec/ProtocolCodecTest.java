@@ -39,7 +39,7 @@ class ProtocolCodecTest {
         assertThat(read.bytes().get(0)).as("shared").isEqualTo((byte) 77);
     }
 
-    /** Each client has this, and gets it again when somebody else leads: see {@code docs/clustering.md}. */
+    /** Every client receives the image, and again at each change of leader: see {@code docs/clustering.md}. */
     @Test
     void saysInFortyBytesWhoLeadsAPartition() {
         List<MetadataImage.PartitionInfo> partitions = IntStream.rangeClosed(1, 1_000)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What the encoding costs: the budget of bytes on disk beyond properties and body rests on it. */
+/** The size overhead of the encoding, on which the per-message disk budget depends. */
 class MessageSizeTest {
 
     @Test
