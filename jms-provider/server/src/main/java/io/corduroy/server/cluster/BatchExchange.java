@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The notes with which a replica fetches one batch from the others. Releases that do not know them ignore them.
+ * The peer notes with which a replica fetches one batch from the others. Older releases ignore them.
  *
  * <pre>
  * request   partition (4), position (8)
@@ -29,7 +29,7 @@ final class BatchExchange {
     /** Incomplete batches by sender. */
     private final Map<Integer, ByteBuffer> partial = new TreeMap<>();
 
-    /** A part of a batch; {@code committed} says whether the sender knows the batch as committed. */
+    /** A part of a batch; {@code committed} is set if the sender knows that the batch is committed. */
     record Chunk(long position, boolean committed, int batchBytes, int offset, ByteBuffer bytes) {
         /** Reads a response after its partition number. */
         static Chunk decode(ByteBuffer in) {

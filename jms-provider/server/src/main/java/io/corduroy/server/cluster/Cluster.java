@@ -48,9 +48,9 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This node's part in a cluster: its replicas, its links to the others, and its eye on them. Any thread. */
+/** This node's cluster membership: its replicas, peer links and failure detector. Thread-safe. */
 public final class Cluster implements AutoCloseable {
-    /** Subject of a note from a partition to another one, whose number comes first. */
+    /** Note subject: a message between partitions, preceded by the target partition's number. */
     private static final int TO_PARTITION = 2;
 
     /** Subject of a note that carries an internal client's connection; from cluster level 2. */
@@ -80,22 +80,22 @@ public final class Cluster implements AutoCloseable {
     private volatile boolean leaving;
     private volatile Map<String, String> listeners = Map.of();
     private volatile BiConsumer<Integer, ByteBuffer> tunnels = (from, note) -> {};
-    /** Whether the cluster goes on without this node. */
+    /** Whether the cluster has excluded this node. */
     private final AtomicBoolean stoodDown = new AtomicBoolean();
 
     private volatile Consumer<MetadataImage> whenChanged = changed -> {};
 
-    /** Opens a partition's logs and makes an engine for them. */
+    /** Opens a partition's logs and creates its engine. */
     public interface Opening {
         Opened open(NodeConfig config, Storage storage, PartitionRunner runner, Replication replication)
                 throws IOException;
     }
 
-    /** What was opened. */
+    /** An opened log and its engine. */
     public record Opened(OpenedLog log, PartitionEngine engine) {}
 
     /**
-     * Opens every partition that this node has a replica of as a follower, and joins the others. Returns without waiting for a leader.
+     * Opens this node's replicas as followers and joins the cluster. Does not wait for a leader.
      *
      * @throws IOException if a log or an address cannot be used
      */
@@ -113,7 +113,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * The same for a node that can add partitions.
+     * Joins as a node that can add partitions.
      *
      * @param initial the runners of the partitions that {@code neighbours} counts as created
      */
@@ -216,7 +216,7 @@ public final class Cluster implements AutoCloseable {
         loop.execute(monitor::broadcast);
     }
 
-    /** Where other nodes were last: those that the configuration names, and those that have joined since. */
+    /** The last known peer addresses: the configured nodes, and those that joined later. */
     private static Map<Integer, ListenAddress> addresses(Map<Integer, ListenAddress> configured, ClusterImage known) {
         Map<Integer, ListenAddress> addresses = new TreeMap<>(configured);
         known.nodes()
@@ -225,7 +225,7 @@ public final class Cluster implements AutoCloseable {
         return addresses;
     }
 
-    // What others say
+    // Messages from peers
 
     private final class Hearing implements Peers.Listener {
         @Override
@@ -279,7 +279,7 @@ public final class Cluster implements AutoCloseable {
         return own != null && own.incarnation() == incarnation;
     }
 
-    /** Stops all partitions for good: this node would otherwise serve clients beside the real cluster or node. */
+    /** Stops all partitions permanently, so that this node does not serve clients beside the real cluster or node. */
     private void standDown(String reason) {
         if (!stoodDown.compareAndSet(false, true)) {
             return;
@@ -290,7 +290,7 @@ public final class Cluster implements AutoCloseable {
         runners.forEach(runner -> runner.loop().execute(() -> runner.failed(why)));
     }
 
-    /** Passes on what a partition says to one that another node leads; returns whether it is led elsewhere, or by nobody. */
+    /** Forwards a message to a partition's remote leader. Returns true if another node leads it or it has no leader. */
     private boolean tell(int partition, PartitionMessage message) {
         Partition addressee = image.partitions().get(partition);
         if (addressee == null || addressee.leader() == node) {
@@ -318,7 +318,7 @@ public final class Cluster implements AutoCloseable {
                 node, incarnation, leaving, clientAddress, peerAddress, replicas.reports(), release, listeners);
     }
 
-    // What is known
+    // Metadata
 
     private void onImage(ClusterImage newer) {
         ClusterImage before = image;
@@ -374,7 +374,7 @@ public final class Cluster implements AutoCloseable {
                 .toList());
     }
 
-    /** Where administrators ask. */
+    /** The handler of cluster administration commands. */
     public ClusterDoor desk() {
         return desk;
     }
@@ -399,7 +399,7 @@ public final class Cluster implements AutoCloseable {
         tunnels = listener;
     }
 
-    /** What clients are told: who leads which partition, and where that is. */
+    /** The metadata for clients: each partition's leader and its address. */
     public MetadataImage image() {
         return forClients(image);
     }
@@ -424,18 +424,18 @@ public final class Cluster implements AutoCloseable {
         return new MetadataImage(from.position(), infos, counts.hashModulus());
     }
 
-    /** Tells somebody of every change of {@link #image()}, on a loop, so it must not block. */
+    /** Sets the listener for changes of {@link #image()}. It runs on an event loop and must not block. */
     public void whenImageChanges(Consumer<MetadataImage> listener) {
         whenChanged = listener;
     }
 
-    /** Clients reach this node at this {@code host:port}. */
+    /** Publishes the {@code host:port} at which clients reach this node. */
     public void advertise(String address) {
         clientAddress = address;
         zero.reportSoon();
     }
 
-    /** Why clients have to go to another node; empty if this one knows who leads what. */
+    /** Why this node rejects clients; empty if it is in contact with the metadata leader. */
     public Optional<String> elsewhere() {
         return zero.leader() >= 0
                 ? Optional.empty()
@@ -444,14 +444,14 @@ public final class Cluster implements AutoCloseable {
                                 + " the client can try another one. If all reject it, check that a majority of the nodes is running and connected");
     }
 
-    /** Why this node takes no part in what the cluster knows of itself any more; empty if it does. On the loop of partition 1. */
+    /** Why this node's metadata replica has stopped; empty if it runs. Call on the loop of partition 1. */
     public Optional<Throwable> failure() {
         return zero.failure();
     }
 
-    // Ends
+    // Shutdown
 
-    /** Lets other nodes lead what this one leads, if that takes no longer than a moment: then clients hardly notice that it stops. */
+    /** Transfers leadership to other nodes before a shutdown, so that clients fail over quickly. Waits up to 2 s. */
     public void leave() {
         leaving = true;
         zero.reportSoon();
@@ -467,7 +467,7 @@ public final class Cluster implements AutoCloseable {
                             + " elects a leader",
                     e.toString());
         }
-        zero.leave(); // last: until then it says who takes over
+        zero.leave(); // last, because the controller nominates the successors
     }
 
     @Override

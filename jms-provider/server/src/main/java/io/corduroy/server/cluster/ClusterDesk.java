@@ -32,9 +32,12 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Where administrators ask about the cluster. Answers come from the image that this node has; changes are proposed to whoever leads partition 0. Any thread. */
+/**
+ * Executes cluster administration commands. Queries read this node's metadata image; changes are proposed to the
+ * controller. Thread-safe.
+ */
 final class ClusterDesk implements ClusterDoor {
-    /** Nobody waits longer for a decision. */
+    /** How long a command waits for its change to be committed. */
     static final int DECISION_TIMEOUT_S = 5;
 
     private final Supplier<ClusterImage> image;
@@ -45,7 +48,9 @@ final class ClusterDesk implements ClusterDoor {
 
     private record Waiting(Predicate<ClusterImage> isSo, CompletableFuture<List<Map<String, String>>> answer) {}
 
-    /** @param patience runs things when {@link #DECISION_TIMEOUT_S} have passed */
+    /**
+     * @param patience runs a task after {@link #DECISION_TIMEOUT_S}
+     */
     ClusterDesk(
             Supplier<ClusterImage> image, Supplier<ClusterHealth> health, Consumer<Fact> propose, Executor patience) {
         this.image = image;
@@ -97,12 +102,12 @@ final class ClusterDesk implements ClusterDoor {
         return node;
     }
 
-    /** Whether it could take over what others lead, or have. */
+    /** Whether a node can take over leadership or replicas. */
     private static boolean isFit(ClusterImage known, int number) {
         return is(known, number, node -> node.present() && !node.draining() && !node.leaving());
     }
 
-    // What can be asked for
+    // Commands
 
     private CompletableFuture<List<Map<String, String>>> drain(Node node, boolean draining, ClusterImage known)
             throws InvalidArgumentException {
@@ -224,7 +229,7 @@ final class ClusterDesk implements ClusterDoor {
                 newer -> newer.left().containsKey(number) || is(newer, number, Node::leaving));
     }
 
-    /** Nobody else takes a partition away from a node without another one that has it. */
+    /** Shrinks an assignment explicitly, because the controller never removes a replica without a replacement. */
     private static Placed onFewer(Partition partition, int count, IntPredicate isLeaving) {
         List<Integer> nodes = new ArrayList<>(partition.replicas());
         for (int node : partition.replicas()) {
@@ -256,7 +261,7 @@ final class ClusterDesk implements ClusterDoor {
                 .thenApply(done -> List.of(Map.of(AdminColumn.LEVEL.key(), Integer.toString(newest))));
     }
 
-    /** Copies move only as long as a majority of them is there. */
+    /** A reassignment needs a majority of the current voters. */
     private static void requireMajority(Partition partition, ClusterImage known) throws InvalidArgumentException {
         List<Integer> voters = partition.copies().voters();
         List<Integer> away =
@@ -269,13 +274,13 @@ final class ClusterDesk implements ClusterDoor {
         }
     }
 
-    // Waiting for it
+    // Waiting for the commit
 
     private CompletableFuture<List<Map<String, String>>> decide(Fact wanted, Predicate<ClusterImage> isSo) {
         Waiting one = new Waiting(isSo, new CompletableFuture<>());
         waiting.add(one);
         propose.accept(wanted);
-        onImage(image.get()); // it may be so already
+        onImage(image.get()); // the condition may already hold
         patience.execute(() -> {
             waiting.remove(one);
             one.answer()
@@ -287,7 +292,7 @@ final class ClusterDesk implements ClusterDoor {
         return one.answer();
     }
 
-    /** Answers who waits for what is so now. */
+    /** Completes the commands whose change is in the image. */
     void onImage(ClusterImage newer) {
         waiting.removeIf(each -> each.isSo().test(newer) && each.answer().complete(List.of()));
     }

@@ -57,7 +57,10 @@ final class ClusterGrowth {
         activation.start();
     }
 
-    /** Must succeed before an added partition gets files: the check for power loss and the offline commands go by the stored count. */
+    /**
+     * Must succeed before an added partition gets files: the check for power loss and the offline commands use the
+     * stored count.
+     */
     void store() throws IOException {
         if (host.isPresent()) {
             host.get().store(neighbours.counts());

@@ -97,7 +97,7 @@ public record ClusterHealth(List<PartitionHealth> partitions) {
         return offlinePartitions().isEmpty() && underReplicatedPartitions().isEmpty();
     }
 
-    /** The same as metrics. */
+    /** This state as metrics. */
     public Availability availability() {
         List<Availability.Replica> replicas = partitions.stream()
                 .flatMap(partition -> partition.replicas().stream()

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** The cluster's facts as administrators see them: rows by column. */
+/** Formats cluster metadata as the rows of administrative results. */
 final class ClusterTables {
     private ClusterTables() {}
 
@@ -97,7 +97,7 @@ final class ClusterTables {
         row.put(AdminColumn.LAG_BYTES.key(), lagBytes.isPresent() ? Long.toString(lagBytes.getAsLong()) : "");
     }
 
-    /** What an administrator has asked for and is not done: empty when it is. */
+    /** A row per requested change that is still in progress. */
     static List<Map<String, String>> moves(ClusterImage known) {
         List<Map<String, String>> rows = new ArrayList<>();
         for (Partition partition : known.partitions().values()) {
@@ -160,7 +160,7 @@ final class ClusterTables {
         return nodes.stream().map(String::valueOf).collect(Collectors.joining(" "));
     }
 
-    /** Where nodes are, as {@code cluster.nodes} names them. */
+    /** The addresses of the online nodes, in the format of {@code cluster.nodes}. */
     static String addresses(ClusterImage known) {
         return known.nodes().values().stream()
                 .filter(node -> node.present() && !node.leaving())

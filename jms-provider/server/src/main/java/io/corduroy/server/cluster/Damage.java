@@ -4,7 +4,7 @@ import io.corduroy.log.CorruptLogException;
 import io.corduroy.log.PartitionLog;
 import java.util.Optional;
 
-/** A place in a replica's files that does not hold what was written there. */
+/** The location of corrupt data in a replica's files. */
 record Damage(String file, long position, String description) {
 
     /** The damage that caused a failure; empty if it had another cause. */
@@ -22,7 +22,7 @@ record Damage(String file, long position, String description) {
         return Optional.empty();
     }
 
-    /** Whether the place lies in a part of the log that is applied and still needed. */
+    /** Whether the damage lies in a part of the log that is applied and still needed. */
     boolean isIn(PartitionLog log) {
         return log.extents().stream().anyMatch(extent -> extent.contains(file, position));
     }

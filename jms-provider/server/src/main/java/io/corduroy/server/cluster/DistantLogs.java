@@ -17,24 +17,25 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * The logs that other nodes hold for a backup which this one writes, and the other way round. Questions and answers are notes, which may get lost: then the answer does not come.
+ * Remote access to the logs that leaders hold for a backup: the client and the server side. Requests and responses are
+ * peer notes; if one is lost, the request times out.
  *
  * <pre>
- * question   number:8  what:1  backup:8
+ * request    number:8  what:1  backup:8
  *              1 hold     count:4 { partition:4 }
- *              2 go on
+ *              2 resume
  *              3 files    partition:4
  *              4 read     partition:4  file:4  offset:8  length:4
- *              5 release, which has no answer
- * answer     number:8  refused:1, and then why (UTF-8), or
+ *              5 release, which has no response
+ * response   number:8  refused:1, then the reason (UTF-8), or
  *              1 count:4 { partition:4  end:8 }      2 lasted:1
  *              3 count:4 { length:8  name: length:4 and bytes }      4 bytes
  * </pre>
  *
- * <p>Any thread.
+ * <p>Thread-safe.
  */
 final class DistantLogs {
-    /** Subjects of notes. */
+    /** Note subjects. */
     static final int QUESTION = 8;
 
     static final int ANSWER = 9;
@@ -44,7 +45,7 @@ final class DistantLogs {
     private static final int FILES = 3;
     private static final int READ = 4;
     private static final int RELEASE = 5;
-    /** The longest question of fixed length. */
+    /** The size of the longest fixed-length request. */
     private static final int QUESTION_BYTES = 64;
 
     private static final int ANSWER_S = 5;
@@ -54,20 +55,22 @@ final class DistantLogs {
     private final AtomicLong questions = new AtomicLong();
     private final Map<Long, CompletableFuture<ByteBuffer>> unanswered = new ConcurrentHashMap<>();
 
-    /** @param own what this node leads, for the others */
+    /**
+     * @param own the logs that this node leads, served to the other nodes
+     */
     DistantLogs(LogHolder own, Peers peers) {
         this.own = own;
         this.peers = peers;
     }
 
-    /** What another node leads. */
+    /** The logs that another node leads. */
     LogHolder of(int node) {
         return new Distant(this, node);
     }
 
-    // Asking
+    // Client side
 
-    /** Equal for the same node. */
+    /** A record, so that instances for the same node are equal. */
     private record Distant(DistantLogs logs, int node) implements LogHolder {
         private <T> CompletableFuture<T> ask(ByteBuffer question, Function<ByteBuffer, T> answer) {
             return logs.ask(node, question).thenApply(answer);
@@ -137,12 +140,12 @@ final class DistantLogs {
         return answer.orTimeout(ANSWER_S, TimeUnit.SECONDS).whenComplete((said, failure) -> unanswered.remove(number));
     }
 
-    /** Another node has answered. */
+    /** Handles a response from another node. */
     void onAnswer(ByteBuffer text) {
         ByteBuffer in = text.duplicate();
         CompletableFuture<ByteBuffer> asked = unanswered.get(in.getLong());
         if (asked == null) {
-            return; // it was too late
+            return; // the request has timed out
         }
         if (in.get() == 0) {
             asked.complete(in);
@@ -152,12 +155,12 @@ final class DistantLogs {
         }
     }
 
-    // Answering
+    // Server side
 
     /**
-     * Another node asks.
+     * Handles a request from another node.
      *
-     * @throws IllegalArgumentException if it makes no sense
+     * @throws IllegalArgumentException if it is malformed
      */
     void onQuestion(int from, ByteBuffer text) {
         ByteBuffer in = text.duplicate();
@@ -187,7 +190,7 @@ final class DistantLogs {
                 .flip();
     }
 
-    /** With room for the number of the question; empty if there is nothing to say. */
+    /** The response, with space reserved for the request number; empty if the request needs none. */
     private CompletableFuture<ByteBuffer> answer(int what, long backup, ByteBuffer in) {
         return switch (what) {
             case HOLD -> {

@@ -8,34 +8,38 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Knows who belongs here of those that introduce themselves: nodes of this cluster, and whoever wants to be one and belongs to no other. Any thread. */
+/**
+ * Decides from a peer's {@link Hello} whether to accept it: members of this cluster are accepted, and so are new nodes
+ * that belong to no other cluster. Thread-safe.
+ */
 final class Doorkeeper {
-    /** The refusal of a decommissioned node. Every release sends these words, and the node recognizes them. */
+    /** The rejection text for a decommissioned node. It is part of the protocol: the node compares it. */
     static final String HAS_LEFT =
             "it has left the cluster and can be shut down; after a restart it joins as a new node";
 
     private static final String DUPLICATE_ID = "duplicate node.id: ";
-    /** How releases of level 1 word that refusal. */
+    /** Part of the duplicate-ID rejection of level 1 releases. */
     private static final String DUPLICATE_ID_AT_LEVEL_1 = " is at work already, at ";
 
     private final Hello own;
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
     // Guarded by this.
-    /** By the links on which they speak. */
+    /** The accepted peers, by incoming link. */
     private final Map<Object, Hello> inside = new HashMap<>();
 
-    /** @param own how this node introduces itself */
+    /**
+     * @param own this node's handshake at startup
+     */
     Doorkeeper(Hello own) {
         this.own = own;
     }
 
-    /** The cluster's facts are others. */
     void onImage(ClusterImage newer) {
         image = newer;
     }
 
-    /** How this node introduces itself now. */
+    /** This node's current handshake. */
     Hello hello() {
         return new Hello(
                 own.release(),
@@ -49,9 +53,9 @@ final class Doorkeeper {
     }
 
     /**
-     * Lets somebody in, as long as it says the same of itself.
+     * Accepts or rejects a peer. Called for each Hello on a link.
      *
-     * @return why not; empty if it is inside
+     * @return the reason for a rejection; empty if the peer is accepted
      */
     synchronized Optional<String> admit(Object link, Hello other) {
         Optional<String> objection = objection(other);
@@ -63,7 +67,7 @@ final class Doorkeeper {
         return objection;
     }
 
-    /** Whether a node that was let in on a link has been decommissioned since. */
+    /** Whether the node that was accepted on a link has since been decommissioned. */
     boolean hasLeft(Object link, int node) {
         return image.left().containsKey(node)
                 && admitted(link).filter(this::hasLeft).isPresent();
@@ -77,17 +81,17 @@ final class Doorkeeper {
         return Objects.equals(image.left().get(other.node()), other.incarnation());
     }
 
-    /** Its link has ended. */
+    /** Forgets a closed link. */
     synchronized void onGone(Object link) {
         inside.remove(link);
     }
 
-    /** Whether somebody belongs to what became of this node's cluster when an operator let others go on without it. */
+    /** Whether the peer belongs to a cluster that an operator recovered from this node's cluster, without this node. */
     boolean isSuccessor(Hello other) {
         return other.cluster().equals(own.cluster()) && ClusterImage.isSuccessor(other.clusterId(), image.id());
     }
 
-    /** Whether this node is such a successor to somebody. */
+    /** Whether this node's cluster was recovered from the peer's cluster, without the peer. */
     boolean isSuccessorOf(Hello other) {
         return other.cluster().equals(own.cluster()) && ClusterImage.isSuccessor(image.id(), other.clusterId());
     }
@@ -120,8 +124,8 @@ final class Doorkeeper {
     }
 
     /**
-     * Why this node says nothing to whoever has answered where another one is looked for; empty if it is that one, and understands. What is said to the replica of one node must not be
-     * heard by that of another.
+     * Why an outgoing link is unusable; empty if it reached the expected node and that node is compatible. Messages for
+     * one node's replica must never reach another's.
      */
     Optional<String> misfit(int wanted, Hello other) {
         return other.node() == wanted
@@ -130,7 +134,7 @@ final class Doorkeeper {
                         + " responds at that address: check cluster.nodes here, and node.id and cluster.nodes there");
     }
 
-    /** Where a node that speaks to this one says that it is, if that is not where it is looked for. */
+    /** The address that a connected peer advertises, if it differs from the address that this node dials. */
     synchronized Optional<String> elsewhere(int node, String lookedForAt) {
         return inside.values().stream()
                 .filter(known -> known.node() == node)
@@ -139,7 +143,7 @@ final class Doorkeeper {
                 .findFirst();
     }
 
-    /** Why this node and another one do not understand each other, in the same words at both ends; empty if they do. */
+    /** Why this node and a peer are incompatible; empty if they are compatible. Both ends produce the same text. */
     Optional<String> misfit(Hello other) {
         VersionRange ours = own.release().protocol();
         VersionRange theirs = other.release().protocol();
@@ -175,7 +179,7 @@ final class Doorkeeper {
         return "node " + node.node() + " runs " + node.release().product();
     }
 
-    /** The version of frames on a link with a node that fits. */
+    /** The protocol version for a link with a compatible node. */
     int protocolWith(Hello other) {
         return own.release().protocol().common(other.release().protocol()).orElseThrow();
     }
@@ -187,7 +191,7 @@ final class Doorkeeper {
                 .findFirst();
     }
 
-    /** Two processes of one number, both alive: one of them has somebody else's configuration. */
+    /** Detects two live processes with the same node ID. */
     private static Optional<String> twin(Hello other, Hello known) {
         return known.incarnation() == other.incarnation()
                 ? Optional.empty()

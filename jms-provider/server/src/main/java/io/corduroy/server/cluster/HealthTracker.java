@@ -135,7 +135,7 @@ final class HealthTracker {
         return !reachable ? ReplicaState.UNREACHABLE : caughtUp ? ReplicaState.IN_SYNC : ReplicaState.LAGGING;
     }
 
-    /** Whether a node is up and runs an older release, so that only the metadata says something about it. */
+    /** Whether a node is up and runs an older release, so that the metadata is the only source of its state. */
     private static boolean sendsNoStatus(int node, ClusterImage image) {
         Release release = image.releases().byNode().get(node);
         return image.isPresent(node) && release != null && release.levels().newest() < REPORTING_LEVEL;

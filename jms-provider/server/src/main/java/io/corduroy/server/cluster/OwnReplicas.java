@@ -19,7 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The partitions that this node has a replica of: it opens one where the cluster's facts want it, and forgets it when the replica has given itself up. Any thread, unless said otherwise.
+ * The replicas on this node. Opens a replica when the metadata assigns it here, and forgets it once it is deleted.
+ * Thread-safe unless noted.
  */
 final class OwnReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(OwnReplicas.class);
@@ -37,7 +38,7 @@ final class OwnReplicas {
 
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
-    /** Makes a replica of a partition, which is not open yet. */
+    /** Creates a replica without opening it. */
     interface Making {
         ReplicatedPartition make(PartitionRunner runner, Partition known, ReplicaFiles files, Runnable whenGivenUp)
                 throws IOException;
@@ -52,9 +53,9 @@ final class OwnReplicas {
     }
 
     /**
-     * Opens what is on the disk. Blocks, and is called before anything else.
+     * Opens the replicas on the disk. Blocks; call it first.
      *
-     * @param found what this node knew last
+     * @param found the metadata on this node's disk
      */
     void openFound(ClusterImage found) throws IOException {
         for (PartitionRunner runner : runners) {
@@ -70,7 +71,7 @@ final class OwnReplicas {
         }
     }
 
-    /** The cluster's facts are others. */
+    /** Applies new cluster metadata. */
     void onImage(ClusterImage newer) {
         image = newer;
         open.forEach(this::tell);
@@ -97,7 +98,7 @@ final class OwnReplicas {
         }
     }
 
-    /** Opens one that may be new here. The disk may be full at the moment; nobody is there who would start this node again for that. */
+    /** Opens a replica in the background. Retries on I/O errors, so that a full disk does not require a restart. */
     private void openSoon(PartitionRunner runner, Partition known, int failures) {
         disks.background().submit(() -> {
             try {
@@ -130,13 +131,13 @@ final class OwnReplicas {
         replica.open();
         open.put(number, replica);
         opening.remove(number);
-        tell(number, replica); // what has changed meanwhile
+        tell(number, replica); // the metadata may have changed meanwhile
         replica.start();
     }
 
     private void onGivenUp(int number) {
         open.remove(number);
-        openWanted(); // it may be so again
+        openWanted(); // the partition may have been assigned here again
     }
 
     void onMessage(int from, int partition, PeerMessage message) {
@@ -150,7 +151,7 @@ final class OwnReplicas {
         return open.values();
     }
 
-    /** How many of them copy a whole log at the moment. */
+    /** The number of replicas that are copying a whole log. */
     int copying() {
         return (int)
                 open.values().stream().filter(ReplicatedPartition::isCopying).count();

@@ -4,7 +4,7 @@ import io.corduroy.metadata.PartitionCounts;
 import io.corduroy.server.partition.PartitionRunner;
 import java.io.IOException;
 
-/** What a node does when its cluster adds partitions. */
+/** The node's callbacks for added partitions. */
 public interface PartitionHost {
     /** Creates the runner of the next partition. Must not block. */
     PartitionRunner add(int partition);

@@ -32,15 +32,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Partition 0 at work on this node: gives its replica a loop, clocks, the disk and the links, and lets the node report to whoever leads it. */
+/**
+ * Runs this node's replica of the metadata partition: connects it to the event loop, clocks, disk and peer links, and
+ * sends the node's reports to the controller. Owned by the loop unless noted.
+ */
 final class PartitionZero implements MetadataReplica.Outbox {
     static final int NUMBER = 0;
-    /** Subject of a note with a report. */
+    /** Note subject: a node's report. */
     static final int REPORT = 1;
-    /** Subject of a note with a fact that an administrator wants. */
+    /** Note subject: a metadata record that an administrator proposes. */
     static final int PROPOSAL = 3;
 
-    /** The cluster's own facts lie in small files, for there are few. */
+    /** The metadata log is small, so it uses small segments. */
     static final LogConfig LOG_OF_FACTS = LogConfig.durable()
             .withMaxBatchBytes(16 << 10, 1 << 20)
             .withSegmentBytes(4 << 20, 4 << 20)
@@ -49,7 +52,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionZero.class);
     private static final int TICK_MS = 25;
     private static final int TICKS_PER_REPORT = 8;
-    /** Nobody leads for so long only if somebody has to do something. */
+    /** After this long without a leader, the operator is warned. */
     private static final long PATIENCE_NS = 20_000_000_000L;
 
     private static final long SAID_AGAIN_NS = 300_000_000_000L;
@@ -74,7 +77,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
     private @Nullable PartitionLog log;
 
     private List<Integer> view = List.of();
-    /** Of the newest image that was passed on: a reopened replica replays older ones. */
+    /** The position of the newest published image. A reopened replica replays older ones. */
     private long publishedPosition;
 
     private int ticks;
@@ -87,10 +90,10 @@ final class PartitionZero implements MetadataReplica.Outbox {
     /**
      * Opens the log. Blocks on the disk.
      *
-     * @param nodes all, in ascending order
-     * @param placement where the other partitions begin, if this node is the one to say so
-     * @param report what this node says of itself; any thread
-     * @param whenChanged is told each newer image, on the loop
+     * @param nodes all node IDs, in ascending order
+     * @param placement the initial replica assignment, used if this node founds the cluster
+     * @param report supplies this node's report; any thread
+     * @param whenChanged receives each newer image, on the loop
      */
     PartitionZero(
             int node,
@@ -148,7 +151,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
         }
     }
 
-    /** An old program must not guess what newer ones have written, neither at its start nor later. */
+    /** Rejects a cluster level that this release cannot read, at startup and later. */
     private void requireReadable(ClusterImage known, String who) {
         Release own = around.release();
         int level = known.releases().level();
@@ -174,17 +177,17 @@ final class PartitionZero implements MetadataReplica.Outbox {
                 loop.nowNs());
     }
 
-    /** What is known for certain. Before {@link #start} only. */
+    /** The committed metadata. Call only before {@link #start}. */
     ClusterImage image() {
         return replica == null ? ClusterImage.EMPTY : replica.image();
     }
 
-    /** What was found on the disk, committed or not. Before {@link #start} only. */
+    /** The metadata on the disk, committed or not. Call only before {@link #start}. */
     ClusterImage found() {
         return replica == null ? ClusterImage.EMPTY : replica.foundImage();
     }
 
-    /** Begins to take part. */
+    /** Starts the replica's timer. */
     void start() {
         disk.onLoop(this::tick);
     }
@@ -213,7 +216,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
         }
     }
 
-    /** The cluster has removed this process, which therefore hears no leader any more. Any thread. */
+    /** The cluster has removed this process, so no leader contacts it any more. Any thread. */
     void onDecommissioned() {
         disk.onLoop(() -> {
             if (!decommissioned) {
@@ -223,17 +226,17 @@ final class PartitionZero implements MetadataReplica.Outbox {
         });
     }
 
-    /** Who leads partition 0 as far as is known here; {@link ClusterImage#NOBODY} if this node hears nobody. Any thread. */
+    /** The known leader of partition 0, or {@link ClusterImage#NOBODY}. Any thread. */
     int leader() {
         return leader;
     }
 
-    /** Something has changed that this node should report. Any thread. */
+    /** Schedules a report after a change. Any thread. */
     void reportSoon() {
         disk.later(0, () -> {
             if (!reportAsked) {
                 reportAsked = true;
-                disk.later(0, () -> let(this::reportNow)); // one for all that changes in this turn
+                disk.later(0, () -> let(this::reportNow)); // one report for all changes in this loop turn
             }
         });
     }
@@ -244,12 +247,12 @@ final class PartitionZero implements MetadataReplica.Outbox {
             mine.onReport(report.get(), nowMs(), loop.nowNs());
         } else if (leader >= 0) {
             peers.note(leader, REPORT, report.get().encode());
-        } else { // perhaps nobody has heard of this node yet
+        } else { // the other nodes may not know this node yet
             peers.noteAll(REPORT, report.get().encode());
         }
     }
 
-    /** Another node reports; one that has just come does not know to whom. Any thread. */
+    /** Handles a node's report, or forwards it to the leader, which a new node does not know yet. Any thread. */
     void onReport(int from, Report said) {
         disk.onLoop(() -> {
             if (leader != node && leader >= 0 && from == said.node()) {
@@ -260,7 +263,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
         });
     }
 
-    /** An administrator wants something to be a fact; whoever decides is told, if anybody does. Any thread. */
+    /** Proposes a metadata record to the leader; drops it if there is none. Any thread. */
     void propose(Fact fact) {
         disk.onLoop(() -> {
             if (leader == node) {
@@ -271,13 +274,13 @@ final class PartitionZero implements MetadataReplica.Outbox {
         });
     }
 
-    /** Another node passes on what an administrator wants. Any thread. */
+    /** Handles a proposal that another node forwarded. Any thread. */
     void onProposal(ByteBuffer text) {
         Fact fact = Fact.decode(text);
         disk.onLoop(() -> let(mine -> mine.propose(fact, nowMs(), loop.nowNs())));
     }
 
-    /** These nodes are there, the oldest first. Any thread. */
+    /** Handles a new membership view, which lists the oldest node first. Any thread. */
     void onView(List<Integer> nodes) {
         disk.onLoop(() -> {
             view = nodes;
@@ -285,7 +288,7 @@ final class PartitionZero implements MetadataReplica.Outbox {
         });
     }
 
-    /** Another replica says something. Any thread. */
+    /** Handles a message from another replica. Any thread. */
     void onMessage(int from, PeerMessage message) {
         disk.onLoop(() -> {
             if (replica == null) {
@@ -295,12 +298,12 @@ final class PartitionZero implements MetadataReplica.Outbox {
         });
     }
 
-    /** Lets another node lead. Any thread. */
+    /** Transfers leadership to another node. Any thread. */
     void leave() {
         disk.onLoop(() -> let(mine -> mine.leave(nowMs(), loop.nowNs())));
     }
 
-    /** An impossible state stops this partition here, and the others go on as they are. */
+    /** Runs a step on the replica. An exception stops only this partition on this node. */
     private void let(Consumer<MetadataReplica> step) {
         MetadataReplica mine = replica;
         if (failure != null || mine == null) {
@@ -313,19 +316,19 @@ final class PartitionZero implements MetadataReplica.Outbox {
         }
     }
 
-    /** The same for what comes back from the disk: nobody is interested if the replica was replaced meanwhile. */
+    /** Like {@link #let}, for disk completions: ignored if the replica has been replaced meanwhile. */
     private void letSame(@Nullable MetadataReplica asking, Consumer<MetadataReplica> step) {
         if (asking == replica) {
             let(step);
         }
     }
 
-    /** Why this node takes no part in partition 0 any more; empty if it does. On the loop. */
+    /** Why this replica has stopped; empty if it runs. Call on the loop. */
     Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }
 
-    /** Takes no part any more: this node's cluster goes on without it, as an operator has decided. Any thread. */
+    /** Stops the replica because the cluster has excluded this node. Any thread. */
     void standDown(IOException why) {
         disk.onLoop(() -> {
             failure = failure == null ? why : failure;

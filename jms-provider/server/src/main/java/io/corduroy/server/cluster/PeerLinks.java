@@ -32,25 +32,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The links to the other nodes. Each node speaks on the links that it has opened and listens on those of the others, so nobody has to agree on who connects to whom. It speaks when the other
- * one has answered its {@link Hello}: only then it knows which version of the frames both understand.
+ * The links to the other nodes. Each node sends on the links that it opened and receives on those that its peers
+ * opened, so no agreement on who connects is needed. It sends only after the peer has responded to its {@link Hello},
+ * which settles the protocol version.
  *
- * <p>Where nodes are is said by {@code cluster.nodes}; those that it does not name say it themselves when they introduce themselves, and the cluster's facts remember it.
+ * <p>Addresses come from {@code cluster.nodes}. Other nodes advertise theirs in the handshake, and the metadata records
+ * them.
  *
- * <p>What cannot be sent is dropped: replicas say everything again. Any thread may send.
+ * <p>A frame that cannot be sent is dropped; replicas retransmit. Any thread may send.
  */
 final class PeerLinks implements Peers {
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
     private static final int RETRY_MS = 200;
-    /** Both ends say something this often. */
+    /** The heartbeat interval of both ends. */
     private static final int ALIVE_MS = 500;
-    /** After so long without a word a link is made anew: the system would go on trying it after a cut, in pauses as long as the cut was. */
+    /**
+     * A link that is silent for this long is reconnected. After a network partition, TCP's retransmission backoff would
+     * otherwise last about as long as the partition did.
+     */
     private static final int SILENCE_MS = 2_000;
 
-    private static final int DISTRUST_RETRY_MS = 2_000; // mostly somebody has to change a setting first
-    /** After so many attempts to reach a node that speaks to this one, it is no matter of who was started first. */
+    private static final int DISTRUST_RETRY_MS = 2_000; // a rejection usually needs a configuration change
+    /** After this many failed attempts to reach a peer that has connected here, start order cannot be the cause. */
     private static final int MISSES = 10;
-    /** So many refusals in a row outlast the links of a crashed predecessor, which end after {@link #SILENCE_MS}. */
+    /**
+     * This many rejections in a row outlast the links of a crashed predecessor, which end after {@link #SILENCE_MS}.
+     */
     private static final int DUPLICATE_REFUSALS = 3;
 
     private final int self;
@@ -59,7 +66,7 @@ final class PeerLinks implements Peers {
     private final TcpTransport<PeerFrame> transport;
     private final Loops loops;
     private final ListenAddress own;
-    /** Whose address the configuration says. */
+    /** The nodes whose address is configured. */
     private final Set<Integer> configured;
 
     private final Map<Integer, Outgoing> outgoing = new ConcurrentHashMap<>();
@@ -110,7 +117,7 @@ final class PeerLinks implements Peers {
         });
     }
 
-    /** A node is there, or somewhere else than before. */
+    /** Connects to a new node, or to the new address of a known one. */
     private void meet(int node, ListenAddress address) {
         Outgoing known = outgoing.get(node);
         boolean isNews = known == null || (!configured.contains(node) && !known.address.equals(address));
@@ -196,7 +203,7 @@ final class PeerLinks implements Peers {
         }
     }
 
-    /** We speak on it. */
+    /** The link on which this node sends to one peer. */
     private final class Outgoing implements LinkHandler<PeerFrame> {
         private final int node;
         private final ListenAddress address;
@@ -204,7 +211,7 @@ final class PeerLinks implements Peers {
         private volatile @Nullable Link<PeerFrame> open;
         private volatile boolean ended;
         private volatile String refusal = "";
-        /** Attempts to reach it that failed since it speaks to this node from elsewhere. Owned by the loop. */
+        /** Failed connection attempts while the peer advertises another address. Owned by the loop. */
         private int misses;
 
         private int duplicateRefusals;
@@ -222,7 +229,7 @@ final class PeerLinks implements Peers {
             }
         }
 
-        /** For ever. */
+        /** Closes the link and stops reconnecting. */
         void end() {
             ended = true;
             Link<PeerFrame> link = open;
@@ -256,7 +263,7 @@ final class PeerLinks implements Peers {
         private void onRefused(String why) {
             if (why.equals(Doorkeeper.HAS_LEFT)) {
                 listener.onDecommissioned();
-            } else if (!why.equals(refusal) && !why.equals(lastObjection)) { // both nodes try again and again
+            } else if (!why.equals(refusal) && !why.equals(lastObjection)) { // both nodes retry; log it once
                 LOG.error("node {} at {} rejects this node: {}", node, address, why);
             }
             refusal = why;
@@ -269,7 +276,7 @@ final class PeerLinks implements Peers {
             }
         }
 
-        /** It lets this node in, or has not objected for a while. */
+        /** Handles the peer's Hello: its acceptance of this node, or a heartbeat. */
         private void onAnswer(Link<PeerFrame> link, Hello other) {
             Optional<String> misfit = doorkeeper.misfit(node, other);
             if (ended || misfit.isPresent()) {
@@ -290,7 +297,9 @@ final class PeerLinks implements Peers {
             }
         }
 
-        /** Who speaks to this node and cannot be answered looks present, and gets no copies. */
+        /**
+         * Reports a peer that can connect here but cannot be reached: it appears online, yet replication to it fails.
+         */
         private void onMissed(CloseReason reason) {
             Optional<String> elsewhere = doorkeeper.elsewhere(node, address.toString());
             misses = elsewhere.isPresent() ? misses + 1 : 0;
@@ -331,13 +340,13 @@ final class PeerLinks implements Peers {
                 try {
                     loop.schedule(distrust ? DISTRUST_RETRY_MS : RETRY_MS, this::connect);
                 } catch (RejectedExecutionException e) {
-                    LOG.debug("node {}: the loop has stopped", node, e); // so has this node
+                    LOG.debug("node {}: the loop has stopped", node, e); // the node is stopping
                 }
             }
         }
     }
 
-    /** The other one speaks on it. */
+    /** A link on which a peer sends to this node. */
     private final class Incoming implements LinkHandler<PeerFrame> {
         private int node = -1;
 
@@ -351,7 +360,7 @@ final class PeerLinks implements Peers {
             } else if (frame instanceof Said said && node >= 0) {
                 listener.onMessage(node, said.partition(), said.message());
             } else if (frame instanceof Note note && node >= 0) {
-                if (doorkeeper.hasLeft(this, node)) { // the metadata no longer reaches it, so only this tells it
+                if (doorkeeper.hasLeft(this, node)) { // it gets no more metadata, so it must be told here
                     link.closeAfter(new Refused(Doorkeeper.HAS_LEFT), Doorkeeper.HAS_LEFT);
                 } else {
                     onNote(link, note);
@@ -361,18 +370,18 @@ final class PeerLinks implements Peers {
             }
         }
 
-        /** It comes, or is still there. */
+        /** Handles the handshake, or a heartbeat. */
         private void onHello(Link<PeerFrame> link, Hello other) {
             Optional<String> objection = doorkeeper.admit(this, other);
             hearOfSuccessor(other);
             if (doorkeeper.isSuccessorOf(other)) {
-                link.send(doorkeeper.hello()); // by which it learns that it was left behind
+                link.send(doorkeeper.hello()); // tells the peer that the cluster was recovered without it
             }
             if (objection.isPresent()) {
                 String why = objection.get();
                 Outgoing back = outgoing.get(other.node());
                 boolean isKnown = why.equals(lastObjection) || (back != null && why.equals(back.refusal));
-                if (!isKnown && !why.equals(Doorkeeper.HAS_LEFT)) { // it tries again and again
+                if (!isKnown && !why.equals(Doorkeeper.HAS_LEFT)) { // the peer retries, so log each reason once
                     LOG.warn("rejected node {} from {}: {}", other.node(), link.peer(), why);
                 }
                 lastObjection = why;

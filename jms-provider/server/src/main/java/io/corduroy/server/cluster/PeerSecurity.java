@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What keeps strangers away from the links between nodes: certificates, a secret, both, or nothing. */
+/** Configures the authentication of peer links: TLS certificates, a shared secret, both or neither. */
 final class PeerSecurity {
     private static final Logger LOG = LoggerFactory.getLogger(PeerSecurity.class);
     private static final int LEAST_SECRET_LENGTH = 16;
@@ -36,7 +36,7 @@ final class PeerSecurity {
             links = links.withTls(tls(config));
         }
         if (!secret.isEmpty()) {
-            if (secret.length() < LEAST_SECRET_LENGTH) { // who listens in a node's place could try until it fits
+            if (secret.length() < LEAST_SECRET_LENGTH) { // an impostor could guess a short one offline
                 throw new ConfigException("cluster.secret has " + secret.length() + " characters, and needs "
                         + LEAST_SECRET_LENGTH + ": generate one with \"openssl rand -hex 32\"");
             }
@@ -54,7 +54,7 @@ final class PeerSecurity {
         return links;
     }
 
-    /** Names are not compared: nodes move, and whoever can get a certificate from the cluster's own authority is a node. */
+    /** Host names are not verified: nodes move, and any certificate from the cluster's CA identifies a node. */
     private static TlsOptions tls(NodeConfig config) {
         Material identity = Settings.CLUSTER_TLS.identity(config);
         Material trusted = config.get(Settings.CLUSTER_TLS.trusted())

@@ -5,49 +5,53 @@ import io.corduroy.replication.PeerMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The other nodes, as this one speaks to them. What cannot be sent is dropped: replicas say everything again. Any thread may send. */
+/**
+ * The transport to the other nodes. A message that cannot be sent is dropped; replicas retransmit. Any thread may send.
+ */
 public interface Peers extends AutoCloseable {
 
-    /** Lets the others in, and connects to them; before that nothing is heard and nothing sent. */
+    /** Starts to accept peers and connects to them. Nothing is sent or received before. */
     void listen() throws IOException;
 
-    /** The cluster's facts are others: nodes may have come, or left. */
+    /** Applies new cluster metadata, in which nodes may have joined or left. */
     void onImage(ClusterImage image);
 
-    /** Connects to nodes that nobody else has named. */
+    /** Connects to the nodes of the image that are not known yet. */
     void meetAll(ClusterImage image);
 
-    /** Says something to the replica of a partition. */
+    /** Sends a replication message to a node's replica of a partition. */
     void send(int node, int partition, PeerMessage message);
 
-    /** The same for what no replica says. */
+    /** Sends a note: a message outside the replication protocol, whose subject gives its type. */
     void note(int node, int subject, ByteBuffer text);
 
-    /** The same to everybody. */
+    /** Sends a note to all other nodes. */
     void noteAll(int subject, ByteBuffer text);
 
     @Override
     void close();
 
-    /** Hears what other nodes say, on a loop. */
+    /** Receives messages from other nodes, on an event loop. */
     interface Listener {
-        /** A replica says something to the one here. */
+        /** Receives a replication message for a local replica. */
         void onMessage(int from, int partition, PeerMessage message);
 
         /**
-         * Hears what no replica said.
+         * Receives a note.
          *
-         * @throws IllegalArgumentException if the text makes no sense: the link ends
+         * @throws IllegalArgumentException if it is malformed, which closes the link
          */
         void onNote(int from, int subject, ByteBuffer text);
 
-        /** The cluster goes on without this node, as an operator has decided; another node says so. Said more than once. */
+        /** A peer reports that an operator recovered the cluster without this node. May be called repeatedly. */
         default void onLeftBehind(int by) {}
 
-        /** Another node says that this process has left the cluster. Said more than once. */
+        /** A peer reports that this process has left the cluster. May be called repeatedly. */
         default void onDecommissioned() {}
 
-        /** The other nodes keep rejecting this process because another one runs with its node id. It connects no more. */
+        /**
+         * The other nodes keep rejecting this process because another one runs with its node id. It stops reconnecting.
+         */
         default void onDuplicateId(String refusal) {}
     }
 }

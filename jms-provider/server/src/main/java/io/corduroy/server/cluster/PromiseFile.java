@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 
 /**
- * The newest promise of a replica, in a file of 28 bytes: disk (8), epoch (8), to (8), CRC32C of them (4). It is replaced in one step, so there is always one that is whole. It lies
- * beside the log, so that both are lost together.
+ * A replica's latest vote, in a file of 28 bytes: disk ID (8), epoch (8), voted-for (8), CRC32C (4). The file is
+ * replaced atomically. It is in the log's directory, so that both are lost together.
  */
 final class PromiseFile {
     static final String NAME = "promise";
@@ -26,13 +26,15 @@ final class PromiseFile {
         }
     }
 
-    /** @param newIdentity names a disk that has none */
+    /**
+     * @param newIdentity supplies the ID of a new disk
+     */
     PromiseFile(Storage storage, LongSupplier newIdentity) {
         this.storage = storage;
         this.newIdentity = newIdentity;
     }
 
-    /** What was saved last; on a disk without a promise, the first one. */
+    /** Reads the saved vote, or creates the initial one on a new disk. */
     Promise read() throws IOException {
         if (!storage.list().contains(NAME)) {
             Promise first = Promise.first(newIdentity.getAsLong());
@@ -50,7 +52,7 @@ final class PromiseFile {
         }
     }
 
-    /** Replaces it; on return it is on the device. */
+    /** Replaces the vote and fsyncs it. */
     void save(Promise promise) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES)
                 .putLong(promise.disk())

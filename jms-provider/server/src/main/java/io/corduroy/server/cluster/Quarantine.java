@@ -21,12 +21,12 @@ final class Quarantine {
         this.directory = directory;
     }
 
-    /** Decides that the replica is set aside; {@link #resume} does it. The log must be closed. */
+    /** Marks the replica for quarantine; {@link #resume} moves the files. The log must be closed. */
     void begin() throws IOException {
         directory.rename(PromiseFile.NAME, MARKER);
     }
 
-    /** Completes what was begun, also after a crash. Call it before the replica is opened. */
+    /** Completes a pending quarantine, also after a crash. Call it before the replica is opened. */
     void resume() throws IOException {
         List<String> names = directory.list();
         if (!names.contains(MARKER)) {

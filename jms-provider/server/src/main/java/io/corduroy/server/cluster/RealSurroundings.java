@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A process on a network: TCP to the other nodes, and JGroups' eye on them. */
+/** The production environment: TCP links to the other nodes, and JGroups for failure detection. */
 final class RealSurroundings implements Surroundings {
     private static final int FRAME_OVERHEAD_BYTES = 1 << 20;
     private static final int LONGEST_BATCH_BYTES = 32 << 20;
@@ -76,7 +76,7 @@ final class RealSurroundings implements Surroundings {
     private LinkOptions secured(int node, Map<Integer, ListenAddress> nodes) {
         LinkOptions known = secured;
         if (known == null) {
-            known = PeerSecurity.links(config, bindAddress(node, nodes)); // and warns, once
+            known = PeerSecurity.links(config, bindAddress(node, nodes)); // cached, so that it warns only once
             secured = known;
         }
         return known;

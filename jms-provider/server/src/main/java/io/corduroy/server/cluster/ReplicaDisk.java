@@ -15,22 +15,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What replicas want of the disk, done by its threads and answered on the partition's loop. */
+/** Runs a replica's I/O on the disk threads and reports the results on the partition's loop. */
 final class ReplicaDisk {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaDisk.class);
-    /** How long a full disk is left alone. */
+    /** The retry interval while the disk is full. */
     private static final int FULL_RETRY_MS = 1_000;
 
     private final int partition;
     private final PromiseFile promises;
     private final DiskThreads disks;
     private final Loop loop;
-    /** That was to be saved. */
+    /** The latest vote to be saved. */
     private volatile @Nullable Promise newest;
-    /** Whether that waits for room. Owned by the flush thread. */
+    /** Whether that vote waits for disk space. Owned by the flush thread. */
     private boolean full;
 
-    /** @param newIdentity names a disk that has no promise yet */
+    /**
+     * @param newIdentity supplies the ID of a disk without a vote file
+     */
     ReplicaDisk(int partition, Storage promises, LongSupplier newIdentity, DiskThreads disks, Loop loop) {
         this.partition = partition;
         this.promises = new PromiseFile(promises, newIdentity);
@@ -38,15 +40,16 @@ final class ReplicaDisk {
         this.loop = loop;
     }
 
-    /** The promise that was saved last. Blocks. */
+    /** Reads the saved vote. Blocks. */
     Promise promise() throws IOException {
         return promises.read();
     }
 
     /**
-     * Saves a promise, after all that was asked for before. If the disk is full, that is done when there is room; until then the replica keeps silent, as if this node were away.
+     * Saves a vote, after all earlier flush tasks. On a full disk it retries, and the replica stays silent meanwhile,
+     * as if the node were offline.
      *
-     * @param saved is not told if a newer promise was to be saved meanwhile: that stands for both
+     * @param saved not called if a newer vote supersedes this one first
      */
     void save(Promise promise, Runnable saved, Consumer<IOException> failed) {
         newest = promise;
@@ -60,7 +63,7 @@ final class ReplicaDisk {
 
     private void trySave(Promise promise, Runnable saved, Consumer<IOException> failed) {
         if (!promise.equals(newest)) {
-            return; // nothing may take the place of a newer one
+            return; // superseded; must not overwrite the newer vote
         }
         try {
             promises.save(promise);
@@ -81,7 +84,7 @@ final class ReplicaDisk {
         }
     }
 
-    /** Runs a read and tells the log, then whoever wanted it. */
+    /** Runs a read, then passes the caller an action that gives the result to the log. */
     void read(PartitionLog log, ReadTask task, Consumer<Damage> damaged, Consumer<Runnable> then) {
         disks.read().submit(() -> {
             try {
@@ -118,7 +121,7 @@ final class ReplicaDisk {
         return loop.nowNs();
     }
 
-    /** Runs a task on the loop: at once if this is it, never if it has stopped. */
+    /** Runs a task on the loop: directly if called there, and not at all if the loop has stopped. */
     void onLoop(Runnable task) {
         if (loop.inLoop()) {
             task.run();
@@ -131,7 +134,7 @@ final class ReplicaDisk {
         }
     }
 
-    /** Runs a task on the loop after a while. */
+    /** Runs a task on the loop after a delay. */
     void later(int delayMs, Runnable task) {
         try {
             loop.schedule(delayMs, task);

@@ -4,9 +4,9 @@ import io.corduroy.log.storage.Storage;
 import java.io.IOException;
 import java.util.List;
 
-/** The files of one replica: its log with the promise beside it, and the log of messages that need not be kept. Blocks on the disk. */
+/** The files of one replica: its log, its vote file and its transient log. Blocks on the disk. */
 final class ReplicaFiles {
-    /** The promise's name from when on the rest is of no use: part of a log without its promise would be taken for a damaged one. */
+    /** The vote file's name during deletion. Without this marker, a partly deleted log would look damaged. */
     private static final String GIVEN_UP = "given-up";
 
     private final Storage durable;
@@ -21,7 +21,7 @@ final class ReplicaFiles {
         return durable;
     }
 
-    /** Whether there is a replica on the disk; what is left of one that was given up goes first. */
+    /** Whether a replica is on the disk. Completes an interrupted deletion first. */
     boolean exist() throws IOException {
         if (durable.list().contains(GIVEN_UP)) {
             delete();
@@ -30,8 +30,8 @@ final class ReplicaFiles {
     }
 
     /**
-     * Deletes everything, and with the promise the replica's identity: should one be placed here again, it is another one. May be called again
-     * after it has failed.
+     * Deletes all files, including the vote file with the replica's identity, so that a later replica here is a new
+     * one. Can be retried after a failure.
      */
     void giveUp() throws IOException {
         if (durable.list().contains(PromiseFile.NAME)) {

@@ -53,7 +53,7 @@ final class ReplicaRepair {
         /** Opens the replica again after the disk has done all pending work; with empty files if {@code rebuild}. */
         void reopen(boolean rebuild);
 
-        /** The replica cannot be opened, and has long waited in vain for the others. Repeated while that lasts. */
+        /** Called repeatedly while the replica cannot be opened and has timed out waiting for the others. */
         default void onIsolated() {}
 
         void fail(IOException cause);
@@ -161,7 +161,7 @@ final class ReplicaRepair {
         }
     }
 
-    /** Time passes; {@code stopped} says whether the partition has failed for good. */
+    /** Advances the timers; {@code stopped} is set if the partition has failed permanently. */
     void onTick(boolean stopped) {
         long nowNs = disk.nowNs();
         if (stopped) {

@@ -22,10 +22,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The replicas on a node's disk while no server uses it. All methods block on the disk, and open logs as a start does: what a crash left torn at an end is cut.
+ * Offline operations on the replicas in a stopped node's directory. All methods block on the disk and open logs as a
+ * startup does, which truncates a torn tail.
  */
 public final class ReplicasAtRest {
-    /** So many reigns may have begun without this node. Their numbers are left out: batches of two leaders never have the same one. */
+    /** Epochs to skip, since other leaders may have used them without this node. Two leaders must never share one. */
     private static final long SKIPPED_EPOCHS = 1_000;
 
     private final Storage storage;
@@ -34,30 +35,30 @@ public final class ReplicasAtRest {
     private final LogConfig config;
 
     /**
-     * What is here of a partition.
+     * The local replica of a partition.
      *
-     * @param endPosition where it ends; 0 if there is nothing
-     * @param epoch of the last leader who wrote something of it
-     * @param lastTimestampMs of the last batch, in milliseconds since 1970; 0 if that is not known
-     * @param voters who had copies that counted, as far as is known here; empty if no cluster ever had it
+     * @param endPosition the log's end; 0 if it is empty
+     * @param epoch the epoch of the last batch
+     * @param lastTimestampMs of the last batch, in milliseconds since 1970; 0 if unknown
+     * @param voters the last known voting replicas; empty if the log was never in a cluster
      */
     public record Copy(int partition, long endPosition, long epoch, long lastTimestampMs, List<Integer> voters) {
-        /** Whoever is last has everything that is known to be confirmed: it would be elected before the others (Raft §5.4.1). */
+        /** Orders replicas as an election does (Raft §5.4.1). The greatest has all records known to be committed. */
         public static final Comparator<Copy> BY_CONTENT =
                 Comparator.comparingLong(Copy::epoch).thenComparingLong(Copy::endPosition);
     }
 
     /**
-     * Looks at nothing yet.
+     * Does not access the disk.
      *
      * @param storage the node's directory
-     * @param partitions how many it has besides partition 0
+     * @param partitions the number of partitions, excluding partition 0
      */
     public ReplicasAtRest(Storage storage, int node, int partitions, LogConfig config) {
         this(storage, node, () -> PartitionCounts.of(partitions), config);
     }
 
-    /** The same for a node whose partition counts may grow. */
+    /** For a node whose partition counts may grow. */
     public ReplicasAtRest(Storage storage, int node, Supplier<PartitionCounts> counts, LogConfig config) {
         this.storage = storage;
         this.node = node;
@@ -65,12 +66,12 @@ public final class ReplicasAtRest {
         this.config = config;
     }
 
-    /** Whether this node has ever taken part in a cluster with this disk. */
+    /** Whether this directory has been part of a cluster. */
     public boolean areOfCluster() throws IOException {
         return files(PartitionZero.NUMBER).exist();
     }
 
-    /** Whether there is anything. */
+    /** Whether any data partition has files. */
     public boolean areAny() throws IOException {
         for (int partition = 1; partition <= counts.get().created(); partition++) {
             if (!files(partition).promises().list().isEmpty()) {
@@ -84,7 +85,7 @@ public final class ReplicasAtRest {
         return new ReplicaFiles(storage, partition);
     }
 
-    /** The number of the cluster that this node knew last, see {@link ClusterImage#id}; 0 if none. */
+    /** The last known cluster ID, see {@link ClusterImage#id}; 0 if none. */
     public long clusterId() throws IOException {
         return metadata().id();
     }
@@ -109,7 +110,7 @@ public final class ReplicasAtRest {
                 files(partition).promises(), partition == PartitionZero.NUMBER ? PartitionZero.LOG_OF_FACTS : config);
     }
 
-    /** What there is, partition by partition. */
+    /** Describes the local replica of each data partition. */
     public List<Copy> look() throws IOException {
         List<Copy> copies = new ArrayList<>();
         for (int partition = 1; partition <= counts.get().created(); partition++) {
@@ -137,8 +138,8 @@ public final class ReplicasAtRest {
     }
 
     /**
-     * Takes over copies from the disks of other nodes, where they have more of a partition, the cluster's own facts included. Each is replaced in one step, so this can be done again if it is interrupted; theirs stay as they
-     * are.
+     * Replaces each local replica, including the metadata, by the most up-to-date one on other nodes' disks. Each
+     * replacement is atomic, so an interrupted call can be repeated. The sources are kept.
      */
     public void takeBest(List<ReplicasAtRest> others) throws IOException {
         for (int partition = PartitionZero.NUMBER; partition <= counts.get().created(); partition++) {
@@ -160,7 +161,7 @@ public final class ReplicasAtRest {
     private void copy(int partition, Storage to) throws IOException {
         OpenedLog opened = open(partition);
         opened.restore(entry -> {});
-        opened.replay(batch -> {}); // committed or not, it counts from now on
+        opened.replay(batch -> {}); // uncommitted records are kept too
         LogCopy all = Objects.requireNonNull(opened.log().copy(), "too many copies of an offline log are in progress");
         ReceivedCopy received = ReceivedCopy.of(all, to);
         opened.log().close();
@@ -168,9 +169,10 @@ public final class ReplicasAtRest {
     }
 
     /**
-     * Lets this node be the whole cluster, with what it has: one that begins, or what is left of one. If this fails or is interrupted, do it again before anything else is done with the directory.
+     * Makes this node the only member of a new or recovered cluster, with its local data. After a failure or
+     * interruption, repeat the call before any other use of the directory.
      *
-     * @param newIdentity random names, above 0
+     * @param newIdentity supplies random positive IDs
      */
     public void claim(LongSupplier newIdentity) throws IOException {
         for (int partition = 1; partition <= counts.get().created(); partition++) {
@@ -200,7 +202,7 @@ public final class ReplicasAtRest {
         opened.log().close();
     }
 
-    /** Lets the replicas of messages be others: whoever counted on what they had does not any more, until they have everything. */
+    /** Gives the data replicas new disk IDs, so that leaders do not count them until they have caught up. */
     public void renewDisks(LongSupplier newIdentity) throws IOException {
         for (int partition = 1; partition <= counts.get().created(); partition++) {
             if (files(partition).exist()) {
@@ -211,7 +213,7 @@ public final class ReplicasAtRest {
         }
     }
 
-    /** Forces whatever the system has not written yet. */
+    /** Fsyncs all files of the data partitions. */
     public void forceAll() throws IOException {
         for (int partition = 1; partition <= counts.get().created(); partition++) {
             Storage directory = files(partition).promises();
@@ -224,7 +226,7 @@ public final class ReplicasAtRest {
         }
     }
 
-    /** Lets this node take part in no cluster any more; what it has stays, and is all there is to a node alone. */
+    /** Makes the directory standalone: deletes the vote files and keeps the logs. */
     public void forgetCluster() throws IOException {
         for (int partition = 0; partition <= counts.get().created(); partition++) {
             Storage directory = files(partition).promises();

@@ -37,24 +37,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One partition of a node among others: its replica, and the engine that follows or leads as the replica says.
+ * One partition on a cluster node: its Raft replica, and the engine that follows or leads with it.
  *
  * <pre>
  *   OPENING --opened--> FOLLOWING --elected, and everything applied--> LEADING
  *      ^                                                                 |
- *      '------------------- another one leads, or may --------------------'
+ *      '------------------- leadership is or may be lost ----------------'
  *
- *   FOLLOWING --the copy is elsewhere, as the cluster's facts and the log say--> GIVEN_UP
+ *   FOLLOWING --metadata and log agree that the replica has moved--> GIVEN_UP
  * </pre>
  *
- * <p>What a leader knows beside its log, consumers and NON_PERSISTENT messages above all, is void when it leads no more. So the partition is opened again then, as after a restart,
- * and follows.
+ * <p>A leader's unlogged state, such as consumers and NON_PERSISTENT messages, is invalid once it loses leadership.
+ * The partition is then reopened as a follower, as after a restart. Owned by the partition's loop unless noted.
  */
 final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSide {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPartition.class);
     private static final int DELETE_AGAIN_MS = 1_000;
     private static final int TICK_MS = 25;
-    /** After a failed read other replicas get the first chance to lead, for so long. */
+    /** After a failed read, this replica does not stand for election for this long. */
     private static final long STAND_BACK_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final int number;
@@ -78,12 +78,12 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     private @Nullable PartitionLog log;
     private LogHistory history;
     private volatile Partition known;
-    /** Whether that is a fact, and not only what was found on the disk. */
+    /** Whether {@link #known} is committed metadata, rather than what was found on the disk. */
     private boolean isCertain;
 
     private Copies copies = Copies.UNKNOWN;
     private boolean givenUp;
-    /** Whether the newest checkpoint is that of a node alone. */
+    /** Whether the newest checkpoint was written by a standalone node. */
     private boolean wasAlone;
 
     private long nominatedEpoch;
@@ -100,18 +100,18 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     private volatile boolean isCopying;
     private final AtomicInteger level = new AtomicInteger(ClusterLevel.L1);
 
-    /** Opens a partition's logs and makes an engine for them. */
+    /** Opens a partition's logs and creates its engine. */
     interface Opening {
         Cluster.Opened open(PartitionRunner runner, Replication replication) throws IOException;
     }
 
     /**
-     * Makes one that is not open yet.
+     * Creates a replica without opening it.
      *
-     * @param known what the cluster's facts say of the partition
-     * @param copying how many replicas of this node copy whole logs at the moment
-     * @param whenChanged is run when {@link #report()} is another one, on the partition's loop
-     * @param whenGivenUp is run when nothing is left of it, on a thread that may block
+     * @param known the partition's metadata
+     * @param copying the number of this node's replicas that are copying whole logs
+     * @param whenChanged runs on the partition's loop when {@link #report()} changes
+     * @param whenGivenUp runs after the replica is deleted, on a thread that may block
      */
     ReplicatedPartition(
             int node,
@@ -171,7 +171,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         Promise promise = disk.promise();
         Cluster.Opened opened = opening.open(runner, this);
         PartitionLog openedLog = opened.log().log();
-        // A checkpoint that keeps no history is that of a node alone, which has founded this cluster since.
+        // A checkpoint without replication history was written by a standalone node that later founded this cluster.
         LogHistory[] found = {LogHistory.behind(openedLog.appliedPosition(), openedLog.appliedEpoch(), first)};
         boolean[] isKept = {openedLog.appliedPosition() == 0};
         opened.engine()
@@ -199,7 +199,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         });
     }
 
-    /** Begins to take part in elections. */
+    /** Starts to take part in elections. */
     void start() {
         monitor.register(number, repair);
         disk.onLoop(this::tick);
@@ -233,7 +233,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         }
     }
 
-    /** Who has copies by now, if this node knows it for certain: while that changes, nobody does. */
+    /** On the leader, reports the committed membership; it is unknown while a change is uncommitted. */
     private void count(Replica mine) {
         if (!leading) {
             return;
@@ -247,9 +247,9 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         }
     }
 
-    // Giving it up
+    // Deleting the replica
 
-    /** Whether nobody counts on this copy: the cluster's facts say so, and this log knows of nothing newer. */
+    /** Whether the metadata says that this replica is no longer needed, and its log has no newer membership. */
     private boolean isElsewhere(Replica mine) {
         return isCertain
                 && !mine.isLeading()
@@ -272,7 +272,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         disks.whenDone(() -> delete(old, true));
     }
 
-    /** Until that is done this node cannot have the partition again, and somebody may want that. */
+    /** Retries until it succeeds, because the partition cannot be assigned to this node again before. */
     private void delete(@Nullable PartitionLog old, boolean first) {
         try {
             if (old != null) {
@@ -294,8 +294,8 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     }
 
     /**
-     * Lets the replica do something, if there is one at the moment, and the engine see the end of the turn. If it leads no more after that, the engine is gone at once: the next thing in
-     * this turn may be a client's command, and nothing can be appended any more.
+     * Runs a step on the replica, if it is open, and ends the engine's turn. If the step loses leadership, the engine
+     * is dropped at once: a client command could follow in this turn, and nothing may be appended.
      */
     private void let(Step step) {
         Replica mine = replica;
@@ -310,9 +310,9 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
     }
 
     /**
-     * Lets another node lead, so that clients need not wait until this one is missed. Any thread.
+     * Transfers leadership, so that clients need not wait for failure detection. Any thread.
      *
-     * @return completed when this node does not lead the partition, which may be never if nobody else is there
+     * @return completes when this node is not the leader; never, if no other replica is available
      */
     CompletableFuture<Void> leave() {
         CompletableFuture<Void> left = new CompletableFuture<>();
@@ -328,9 +328,9 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         return left;
     }
 
-    // What the world says
+    // Events from the cluster
 
-    /** The cluster's facts are others: it may be a node's turn to lead, or copies are to go elsewhere. Any thread. */
+    /** Applies new metadata, which may nominate a leader or reassign the replicas. Any thread. */
     void onImage(Partition newer) {
         disk.onLoop(() -> {
             known = newer;
@@ -362,14 +362,14 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         }
     }
 
-    /** An empty replica asks only the initial voters, and must not start again a partition that other nodes hold. */
+    /** An empty replica asks only the initial voters, and must not recreate a partition that other nodes hold. */
     private boolean mayStand(Replica mine) {
         boolean existsElsewhere = repair.isRebuilding()
                 || !known.founders().containsAll(known.copies().voters());
         return (mine.isInitialized() || !existsElsewhere) && nowNs() - standBackUntilNs >= 0;
     }
 
-    /** Another replica says something. Any thread. */
+    /** Handles a message from another replica. Any thread. */
     void onMessage(int from, PeerMessage message) {
         disk.onLoop(() -> {
             if (replica == null) {
@@ -379,7 +379,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         });
     }
 
-    // What the engine and its log do
+    // Events from the engine and its log
 
     @Override
     public void onTurnEnding(PartitionEngine engine) {
@@ -409,7 +409,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         return identity.isPresent();
     }
 
-    /** Lets the engine be what the replica has become. */
+    /** Makes the engine follow the replica's role and commit position. */
     private void settle(PartitionEngine engine, Replica mine) {
         if (!leading) {
             if (mine.isServing(nowNs()) && engine.isFolded()) {
@@ -417,7 +417,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
                 LOG.info("partition {}: this node leads, epoch {}", number, mine.epoch());
                 engine.lead(around.newIdentity(), around.nowMs());
                 if (wasAlone) {
-                    engine.checkpoint(); // whoever copies the log finds there who has it now
+                    engine.checkpoint(); // so that a copy of the log includes the current membership
                     wasAlone = false;
                 }
                 engine.whenDone(() -> {
@@ -463,7 +463,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         return log == null ? 0 : log.appliedPosition();
     }
 
-    /** This node leads no more: everything is opened again, after what the disk still does. */
+    /** After losing leadership, reopens the partition once pending disk work is done. */
     private void resign(Replica former) {
         LOG.info("partition {}: this node is no longer the leader", number);
         int next = former.leader(nowNs());
@@ -529,7 +529,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
         }
     }
 
-    /** Opens what is on the disk, or has come from another node, when the disk has done all that was asked of it. */
+    /** Reopens the local log, or installs a received copy, once pending disk work is done. */
     private void openAgain(Optional<ReceivedCopy> instead, boolean rebuild) {
         PartitionLog old = log;
         disks.whenDone(() -> {
@@ -629,7 +629,7 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     @Override
     public void onBetter(int who) {
-        if (better == ClusterImage.NOBODY) { // several may have more, and say so as often as they are asked
+        if (better == ClusterImage.NOBODY) { // several replicas may be ahead, and each says so on every request
             LOG.info("partition {}: node {} is a better candidate for leader", number, who);
             better = who;
         }
@@ -663,12 +663,12 @@ final class ReplicatedPartition implements ReplicaOutbox, Replication, ReplicaSi
 
     // For the node
 
-    /** Whether it takes over the whole log of another node. Any thread. */
+    /** Whether the replica is copying another node's whole log. Any thread. */
     boolean isCopying() {
         return isCopying;
     }
 
-    /** What this node says of the partition. Any thread. */
+    /** This node's report on the partition. Any thread. */
     OfReplica report() {
         return runner.failure().isEmpty()
                 ? report

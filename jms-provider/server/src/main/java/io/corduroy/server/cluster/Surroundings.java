@@ -11,30 +11,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** What a node of a cluster has around it besides disks and loops: the wall clock, chance, the other nodes, and room for what they know. A simulation has others. */
+/**
+ * A cluster node's environment apart from disks and event loops: wall clock, randomness, peer links, failure detection
+ * and the metadata log's configuration. The simulator replaces it.
+ */
 public interface Surroundings {
 
     /**
-     * Of a process on a network.
+     * The production environment.
      *
-     * @param release what the node says that it runs
+     * @param release the release that the node advertises
      */
     static Surroundings real(NodeConfig config, Loops loops, Release release) {
         return new RealSurroundings(config, loops, release);
     }
 
-    /** What this node runs, and so what others may say to it and let it read. */
+    /** This node's release, which determines the protocol versions and cluster levels it supports. */
     default Release release() {
         return Release.present("development");
     }
 
-    /** Milliseconds since 1970; only written down, never compared with another node's. */
+    /** Milliseconds since 1970; only recorded, never compared with another node's clock. */
     long nowMs();
 
-    /** A random name for something that has to be told from everything else; above 0. */
+    /** A random positive ID. */
     long newIdentity();
 
-    /** How large the files are in which the cluster's own facts lie: small, for there are few. */
+    /** The configuration of the metadata log. */
     default LogConfig logOfFacts() {
         return PartitionZero.LOG_OF_FACTS;
     }
@@ -42,18 +45,18 @@ public interface Surroundings {
     /**
      * The links to the other nodes.
      *
-     * @param nodes where everybody listens, this node included
+     * @param nodes the listen addresses of all nodes, including this one
      */
     Peers peers(Hello hello, Map<Integer, ListenAddress> nodes, Peers.Listener listener) throws IOException;
 
     /**
-     * Begins to watch who is there.
+     * Starts failure detection.
      *
-     * @param onView is told each change, the oldest node first; on any thread
+     * @param onView receives each membership view, oldest node first, on any thread
      */
     Watch watch(int node, Map<Integer, ListenAddress> nodes, Consumer<List<Integer>> onView) throws IOException;
 
-    /** Watches until it is closed. */
+    /** A running failure detector. */
     interface Watch extends AutoCloseable {
         @Override
         void close();

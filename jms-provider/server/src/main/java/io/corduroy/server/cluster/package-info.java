@@ -1,5 +1,5 @@
 /**
- * A node among others: links between them, a replica of each partition, and whose turn it is to lead.
+ * The cluster side of a node: peer links, partition replicas, leadership changes and repair.
  *
  * <p>Internal; not a supported API.
  */

@@ -58,7 +58,7 @@ class OwnReplicasTest {
         public void close() {}
     }
 
-    /** The cluster wants this node to have a copy, and nobody would start the node again because its disk was full at that moment. */
+    /** A full disk while a new replica is created must not require a restart. */
     @Test
     void triesAgainWhenACopyCannotBeBegun() {
         SimulatedDisk disk = new SimulatedDisk(1);

@@ -34,7 +34,7 @@ class PeerLinksTest {
 
     private final Loops loops = Loops.start("peers", 1);
 
-    /** Answers as one node whoever calls, and tells what it hears then. */
+    /** Responds to any Hello as a given node, and reports what it receives next. */
     private static final class Answering implements LinkHandler<PeerFrame> {
         private final int node;
         private final CompletableFuture<String> outcome;
@@ -74,7 +74,7 @@ class PeerLinksTest {
         public void onNote(int from, int subject, ByteBuffer text) {}
     }
 
-    /** Node 1 speaks to node 3, and somebody is there who says to be a certain node. */
+    /** Node 1 connects to node 3's address, where a peer with the given node ID responds. */
     private String speakTo3Where(int answering) throws Exception {
         CompletableFuture<String> outcome = new CompletableFuture<>();
         LinkOptions options = LinkOptions.defaults();

@@ -33,7 +33,7 @@ class ReplicaFilesTest {
         assertThat(node.directory("transient-3").list()).isEmpty();
     }
 
-    /** Half a log with its promise would be opened and found damaged. */
+    /** A partly deleted log with its vote file would be opened and found damaged. */
     @Test
     void aStartFinishesWhatADeathInterrupted() throws IOException {
         Storage node = withReplica(new SimulatedDisk(2));
