@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** Runs one administrative verb with what was typed. */
+/** Runs one administrative verb with the command-line arguments. */
 final class AdminCall implements Callable<Integer> {
 
     static final Set<String> READ_ONLY =
@@ -30,7 +30,7 @@ final class AdminCall implements Callable<Integer> {
     final ConnectionOptions server = new ConnectionOptions();
     final OutputOption output = new OutputOption();
 
-    @SuppressWarnings("NullAway.Init") // set by who makes the command of it
+    @SuppressWarnings("NullAway.Init") // set by AdminCommands
     CommandSpec spec;
 
     private final AdminVerb verb;
@@ -71,7 +71,7 @@ final class AdminCall implements Callable<Integer> {
                             + "; see \"corduroy transaction list\"");
         }
         if (verb.destinationArgument().isEmpty() && verb != AdminVerb.MESSAGE_TRACE) {
-            // the rows of several partitions, each sorted and limited by itself
+            // each partition has sorted and limited only its own rows
             String first = verb.columns().get(0);
             rows.sort(Comparator.comparing(row -> row.getOrDefault(first, "")));
             String limit = arguments.get(AdminArgument.LIMIT.key());
@@ -98,7 +98,7 @@ final class AdminCall implements Callable<Integer> {
         output.print(columns, shown, spec);
     }
 
-    /** Only what was typed: what was not has the broker's default. */
+    /** Only the arguments that were given, so that the broker's defaults apply to the others. */
     private Map<String, String> arguments() {
         Map<String, String> arguments = new LinkedHashMap<>(fixed);
         for (int i = 0; i < verb.required().size(); i++) {

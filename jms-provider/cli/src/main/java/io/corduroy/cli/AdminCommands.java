@@ -13,8 +13,8 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Makes a command of each administrative verb that the protocol lists: {@code queue.create} becomes {@code corduroy queue
- * create NAME --max-deliveries 3}. What a verb needs is positional, what it can have is an option.
+ * Derives a command from each administrative verb: {@code queue.create} becomes {@code corduroy queue create NAME
+ * --max-deliveries 3}. Required arguments are positional, optional ones are options.
  */
 final class AdminCommands {
 
@@ -114,9 +114,9 @@ final class AdminCommands {
         return made;
     }
 
-    /** What a group does without a command. */
+    /** Reports that a group was run without a subcommand. */
     private static final class MissingCommand implements Runnable {
-        @SuppressWarnings("NullAway.Init") // set by who makes the group of it
+        @SuppressWarnings("NullAway.Init") // set by group()
         private CommandSpec group;
 
         @Override

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code corduroy cluster}: several servers that keep copies of each other's partitions. */
+/** {@code corduroy cluster}. */
 @Command(
         name = "cluster",
         description = "Inspect, resize and recover a cluster.",
@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 final class ClusterCommand implements Runnable {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override
@@ -46,7 +46,7 @@ final class ClusterCommand implements Runnable {
     static final class Demo implements Callable<Integer> {
 
         @Spec
-        @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+        @SuppressWarnings("NullAway.Init") // set by picocli
         private CommandSpec spec;
 
         @Option(

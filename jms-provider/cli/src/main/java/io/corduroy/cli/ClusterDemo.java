@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A sender and a receiver that know nothing of a cluster, while its leaders are killed. */
+/** The failover demo: a plain JMS producer and consumer run while leaders are killed. */
 final class ClusterDemo {
     private static final String QUEUE = "demo";
     private static final long DRAIN_S = 20;

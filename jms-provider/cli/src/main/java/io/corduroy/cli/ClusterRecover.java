@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code corduroy cluster recover}: what no majority is left to decide. */
+/** {@code corduroy cluster recover}: offline recovery after the loss of a quorum. */
 @Command(
         name = "recover",
         description = {
@@ -48,7 +48,7 @@ final class ClusterRecover implements Callable<Integer> {
             List.of("partition", "epoch", "end", "last", "copies", "directory", "taken");
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Mixin
@@ -69,7 +69,7 @@ final class ClusterRecover implements Callable<Integer> {
     @Option(names = "--alone", description = "Recover as a standalone server.")
     private boolean alone;
 
-    /** A copy, and whose it is. */
+    /** A replica and the directory that holds it. */
     private record Found(NodeAtRest node, Copy copy) {}
 
     @Override
@@ -101,7 +101,7 @@ final class ClusterRecover implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** All copies, partition by partition, the best of each first. */
+    /** The replicas of each partition, the most up-to-date first. */
     private static List<List<Found>> look(List<NodeAtRest> nodes) throws IOException {
         Map<Integer, List<Found>> partitions = new TreeMap<>();
         for (NodeAtRest node : nodes) {
@@ -152,7 +152,7 @@ final class ClusterRecover implements Callable<Integer> {
         return nodes.stream().map(String::valueOf).collect(Collectors.joining(" "));
     }
 
-    /** What may be lost. */
+    /** Prints what recovery from this replica may lose. */
     private static void explain(Found found, PrintWriter err) {
         Copy copy = found.copy();
         boolean hadVote = copy.voters().contains(found.node().node());
@@ -170,7 +170,7 @@ final class ClusterRecover implements Callable<Integer> {
         }
     }
 
-    /** Whoever is in a hurry may have forgotten a disk that has more. */
+    /** Names the voters whose directories were not given, since they may have newer data. */
     private static void askForOthers(List<NodeAtRest> nodes, List<Found> best, PrintWriter err) {
         TreeSet<Integer> missing = new TreeSet<>();
         best.forEach(found -> missing.addAll(found.copy().voters()));

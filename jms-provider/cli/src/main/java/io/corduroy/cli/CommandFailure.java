@@ -1,6 +1,6 @@
 package io.corduroy.cli;
 
-/** Ends a command with a message for the person at the terminal and an exit status. */
+/** Ends a command with an error message and an exit status. */
 final class CommandFailure extends RuntimeException {
 
     private final int exitCode;

@@ -11,19 +11,19 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * Where the configuration of a command comes from, beside the environment.
+ * The command-line sources of a node's configuration.
  *
- * @param file of {@code --config}
- * @param data of {@code --data}
- * @param listen of {@code --listen}
- * @param assignments of {@code --set}
+ * @param file from {@code --config}
+ * @param data from {@code --data}
+ * @param listen from {@code --listen}
+ * @param assignments from {@code --set}
  */
 record ConfigSources(Optional<Path> file, Optional<String> data, Optional<String> listen, List<String> assignments) {
 
     /**
-     * Reads everything in its order: file, environment, then the command line.
+     * Reads the file, the environment and the command line; later ones win.
      *
-     * @throws ConfigException if something is unknown or out of range
+     * @throws ConfigException if a setting is unknown or out of range
      */
     NodeConfig read() {
         NodeConfig config = file.map(ConfigSources::readFile)

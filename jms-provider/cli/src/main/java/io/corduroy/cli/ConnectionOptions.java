@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** Which server, and as whom. */
+/** The options for the server's URL and the credentials. */
 final class ConnectionOptions {
 
     private static final String DEFAULT_URL = "corduroy://127.0.0.1:9750";
@@ -74,7 +74,7 @@ final class ConnectionOptions {
         int run(AdminConnection connection) throws JMSException;
     }
 
-    /** Connects, works, and turns what JMS says into exit statuses. */
+    /** Connects, runs the work, and maps JMS exceptions to exit statuses. */
     int run(Work work) {
         try (AdminConnection connection = connect()) {
             return work.run(connection);
@@ -120,7 +120,7 @@ final class ConnectionOptions {
         };
     }
 
-    /** By the protocol's error code, which every exception of the client carries. */
+    /** Maps the protocol's error code, which every client exception carries. */
     private static int exitCode(JMSException e) {
         if (String.valueOf(e.getMessage()).endsWith(BACKUP_EXISTS)) {
             return ExitCode.CONFLICT;

@@ -30,7 +30,6 @@ record DestinationArgument(DestinationName name) {
         return session.createQueue(name.name());
     }
 
-    /** Reads one from the command line. */
     static final class Converter implements ITypeConverter<DestinationArgument> {
         @Override
         public DestinationArgument convert(String text) {

@@ -7,12 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the JDK has no call for. */
+/** File tree operations that the JDK lacks. */
 final class Directories {
 
     private Directories() {}
 
-    /** Deletes a directory with all that is in it. */
+    /** Deletes a directory recursively. */
     static void delete(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();

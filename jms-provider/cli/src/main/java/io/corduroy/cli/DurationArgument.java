@@ -5,7 +5,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * A time as typed: {@code 250ms}, {@code 10s}, {@code 5m}.
+ * A duration argument: {@code 250ms}, {@code 10s}, {@code 5m}.
  *
  * @param ms in milliseconds
  */
@@ -13,7 +13,6 @@ record DurationArgument(long ms) {
 
     static final DurationArgument ZERO = new DurationArgument(0);
 
-    /** Reads one from the command line. */
     static final class Converter implements ITypeConverter<DurationArgument> {
         @Override
         public DurationArgument convert(String text) {

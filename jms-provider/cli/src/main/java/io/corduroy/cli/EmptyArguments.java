@@ -10,7 +10,7 @@ import picocli.CommandLine.ParseResult;
 /** Refuses the empty argument that an unset shell variable leaves, before it can select everything or a default. */
 final class EmptyArguments {
 
-    /** Empty is a value of its own for these. */
+    /** Options for which the empty string is a valid value. */
     private static final Set<String> MAY_BE_EMPTY = Set.of(
             "--text",
             "--type",

@@ -5,7 +5,7 @@ import io.corduroy.log.LaterFormatException;
 import io.corduroy.log.storage.DirectoryLockedException;
 import java.util.OptionalInt;
 
-/** What the command's exit status means; documented in its help, so scripts may rely on it. */
+/** The exit statuses. The help documents them, so scripts may rely on them. */
 final class ExitCode {
 
     static final int OK = 0;

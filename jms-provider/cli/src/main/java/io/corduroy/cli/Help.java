@@ -9,12 +9,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code corduroy help queue create}: as {@code corduroy queue create --help}; picocli's own knows one word only. */
+/** {@code corduroy help queue create}. Picocli's built-in help command accepts only one word. */
 @Command(name = "help", description = "Show help for a command: corduroy help queue create.", helpCommand = true)
 final class Help implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "The command and its subcommand.")

@@ -19,7 +19,7 @@ final class Json {
     /** The column whose cell is a JSON object already. */
     static final String PROPERTY_MAP = "property-map";
 
-    // Up to 15 digits: what every reader keeps exactly, also one that has nothing but doubles.
+    // Up to 15 digits, which readers that parse numbers as doubles keep exactly.
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,14})(\\.\\d{1,6})?");
 
     /** Cells that are text even if they look like a number: a queue may be called 42. */

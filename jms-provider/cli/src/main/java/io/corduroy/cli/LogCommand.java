@@ -23,7 +23,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code corduroy log}: looks into a data directory without a server, and without changing anything. */
+/** {@code corduroy log}: inspects a data directory offline and read-only. */
 @Command(
         name = "log",
         description = "Inspect a data directory offline, read-only.",
@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
 final class LogCommand implements Runnable {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override
@@ -153,7 +153,7 @@ final class LogCommand implements Runnable {
         row.put("checkpoints", String.valueOf(statistics.checkpointFiles()));
         row.put("batches", String.valueOf(statistics.batches()));
         row.put("records", String.valueOf(statistics.records()));
-        // Who is live only the state machine knows: as of the newest checkpoint, nothing is said without one.
+        // Only the state machine knows which records are live, so this count needs a checkpoint.
         row.put(
                 "live-at-checkpoint",
                 statistics.checkpointFiles() == 0 ? "" : String.valueOf(statistics.liveRecords()));

@@ -13,11 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 
 /**
- * Sets up logging: one readable line per event on standard error, since standard output belongs to results. The level is that of
- * the environment variable {@code CORDUROY_LOG}, otherwise info. A file of Logback's goes before it, named with {@code
- * -Dlogback.configurationFile=FILE} or found on the class path.
+ * Sets up logging to standard error, one line per event, since standard output carries results. The level comes from
+ * {@code CORDUROY_LOG} and defaults to info. A Logback file, named by {@code -Dlogback.configurationFile=FILE} or on
+ * the class path, takes precedence.
  *
- * <p>Code and not such a file itself, since reading one takes a fifth of the time in which a server starts.
+ * <p>This is code because parsing such a file takes a fifth of the server's startup time.
  */
 public final class LogToConsole extends ContextAwareBase implements Configurator {
 

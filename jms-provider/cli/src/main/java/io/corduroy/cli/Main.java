@@ -62,7 +62,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Main implements Runnable {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     /**
@@ -134,7 +134,7 @@ public final class Main implements Runnable {
         err.println("corduroy: " + Printable.lines(UrlText.withoutPasswordsInText(shown)));
     }
 
-    /** A line on what is wrong, one on what may have been meant, one on where to read on: a page of help would hide them. */
+    /** Prints the usage error, a suggestion and a pointer to the help. The full help would hide the error. */
     private static int misunderstood(ParameterException wrong, List<String> typed) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
@@ -158,10 +158,10 @@ public final class Main implements Runnable {
         if (status.isPresent()) {
             return status.getAsInt();
         }
-        throw failure; // picocli prints the stack trace, which is what somebody will need
+        throw failure; // unexpected, so picocli prints the stack trace
     }
 
-    /** Says what is wrong; empty if that is for a developer to find out. */
+    /** Prints an expected failure and returns its exit status; empty for any other. */
     private static OptionalInt statusOf(Exception failure, List<String> typed, PrintWriter err) {
         if (failure instanceof CommandFailure expected) {
             printError(String.valueOf(expected.getMessage()), typed, err);
@@ -178,7 +178,7 @@ public final class Main implements Runnable {
         return OptionalInt.empty();
     }
 
-    /** Tells the version from the jar's manifest. */
+    /** Reads the version from the jar's manifest. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {

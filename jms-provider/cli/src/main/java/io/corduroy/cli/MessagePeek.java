@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 final class MessagePeek implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Mixin
@@ -93,7 +93,7 @@ final class MessagePeek implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Ends with the session. */
+    /** Opens a browser, which closes with the session. */
     private Enumeration<?> look(AdminConnection connection, Session session) throws JMSException {
         return retained
                 ? connection.browseRetained(session, destination.in(session), selector.orElse(""))

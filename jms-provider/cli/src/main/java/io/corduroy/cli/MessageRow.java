@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A message as a row: headers that are set, properties, and the body as far as it is text. */
+/** Formats a message as a row: headers, properties and a text preview of the body. */
 final class MessageRow {
 
     static final List<String> COLUMNS = List.of(
@@ -54,7 +54,7 @@ final class MessageRow {
         return row;
     }
 
-    /** The same with the properties also as an object, which a program can read whatever their values contain. */
+    /** Like {@link #headers}, with the properties also as a JSON object that programs can parse. */
     static Map<String, String> jsonHeaders(Message message) throws JMSException {
         Map<String, String> row = headers(message);
         row.put(Json.PROPERTY_MAP, Json.typedObject(propertyValues(message)));

@@ -45,7 +45,7 @@ final class MessageSend implements Callable<Integer> {
     private static final long READ_WHOLE_BYTES = 1 << 20;
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Mixin
@@ -62,7 +62,7 @@ final class MessageSend implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // required
     private Body body;
 
-    /** What is sent. */
+    /** The mutually exclusive sources of the body. */
     static final class Body {
         @Option(names = "--text", paramLabel = "TEXT", description = "Send a TextMessage.")
         private Optional<String> text = Optional.empty();

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
-/** Waits until copies are where they should be, and says on standard error how far they are. The cluster goes on without it: it may be interrupted. */
+/** Waits for replica reassignments and prints their progress on standard error. Interrupting it does not stop them. */
 final class MovesWatch {
-    /** What takes longer than its decision. */
+    /** Verbs whose work continues after their response. */
     private static final Set<AdminVerb> LASTING = Set.of(
             AdminVerb.CLUSTER_MOVE,
             AdminVerb.CLUSTER_REBALANCE,
@@ -39,7 +39,9 @@ final class MovesWatch {
         return LASTING.contains(verb);
     }
 
-    /** @throws JMSException if no node can say anything for long */
+    /**
+     * @throws JMSException if no node responds for 30 seconds
+     */
     void await() throws JMSException {
         long heardNs = System.nanoTime();
         while (true) {
@@ -51,7 +53,7 @@ final class MovesWatch {
                 heardNs = System.nanoTime();
                 say(moves);
             } catch (JMSException e) {
-                // The node that was asked may be the one that leaves.
+                // The queried node may be the one that is leaving.
                 if (System.nanoTime() - heardNs > PATIENCE_NS
                         || Thread.currentThread().isInterrupted()) {
                     throw e;

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Prints rows for people or for programs. */
 enum Output {
-    /** Columns with a head, numbers to the right; a single row of many columns is printed downwards. */
+    /** A table with a header and right-aligned numbers. A single wide row is printed vertically. */
     table {
         @Override
         void print(List<String> columns, List<Map<String, String>> rows, PrintWriter out) {
@@ -43,7 +43,7 @@ enum Output {
             }
         }
 
-        /** A row that no terminal is wide enough for: a line for each cell. */
+        /** Prints one line per cell. */
         private void printDown(Map<String, Integer> columns, Map<String, String> row, PrintWriter out) {
             int width = columns.keySet().stream().mapToInt(String::length).max().orElse(0);
             columns.keySet().forEach(column -> {
@@ -69,7 +69,7 @@ enum Output {
         }
     },
 
-    /** An array with one object per row and line; cells that are numbers or flags are such. */
+    /** An array with one object per line. Numbers and booleans are unquoted. */
     json {
         @Override
         void print(List<String> columns, List<Map<String, String>> rows, PrintWriter out) {

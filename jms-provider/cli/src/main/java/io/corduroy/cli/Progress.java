@@ -3,7 +3,7 @@ package io.corduroy.cli;
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
 
-/** Says on standard error how far a long command has come: after two seconds, then every second; short ones stay silent. */
+/** Prints a command's progress on standard error: after two seconds, then every second. */
 final class Progress {
 
     private static final long FIRST_NS = TimeUnit.SECONDS.toNanos(2);
@@ -23,7 +23,7 @@ final class Progress {
         this.unit = unit;
     }
 
-    /** Counts; returns how many there are now. */
+    /** Adds to the count and returns the total. */
     long add(long count) {
         done += count;
         long nowNs = System.nanoTime();
@@ -39,7 +39,7 @@ final class Progress {
         return done;
     }
 
-    /** The last word, if there was a first. */
+    /** Prints the final count if any progress was printed. */
     void end() {
         if (spoke) {
             say(System.nanoTime());

@@ -14,7 +14,6 @@ record PropertyArgument(String name, Object value) {
 
     static final String TYPES = "string, boolean, byte, short, int, long, float, double";
 
-    /** Reads one from the command line. */
     static final class Converter implements ITypeConverter<PropertyArgument> {
         @Override
         public PropertyArgument convert(String text) {

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** A record of a log as a row: where it is, what kind of fact, and of messages and pieces the fields that say which. */
+/** Formats a log record as a row: its position, its type, and the identifying fields of messages and chunks. */
 final class RecordPrinter {
 
     private static final Map<Integer, String> NAMES = names();
@@ -42,7 +42,7 @@ final class RecordPrinter {
         return row;
     }
 
-    /** Of what was relocated, also which kind of record it is. */
+    /** Adds the fields of a message or chunk, also if it was relocated. */
     private void add(Map<String, String> row, int type, ByteBuffer record, long baseTimestampMs) {
         if (type == RecordType.MESSAGE) {
             addMessage(row, record, baseTimestampMs);
@@ -82,7 +82,7 @@ final class RecordPrinter {
         row.put("message-bytes", String.valueOf(message.message().remaining()));
     }
 
-    /** The names of all kinds that the broker knows, so that a new one needs no second list. */
+    /** Finds the record type names by reflection, so that a new type needs no second list. */
     private static Map<Integer, String> names() {
         Map<Integer, String> names = new HashMap<>();
         for (Field field : RecordType.class.getFields()) {

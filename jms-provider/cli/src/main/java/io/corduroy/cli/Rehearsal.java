@@ -9,17 +9,17 @@ import java.util.List;
 import picocli.CommandLine;
 
 /**
- * Does once what a server and its first clients do, and ends: a virtual machine that watches it knows afterwards which classes a start needs.
- * See {@link ServerArchive}.
+ * A training run for class data sharing: starts a server, runs a few client commands and exits. See
+ * {@link ServerArchive}.
  */
 final class Rehearsal {
 
     private Rehearsal() {}
 
     /**
-     * Runs it.
+     * Runs the training.
      *
-     * @param arguments an empty directory, which is filled
+     * @param arguments an empty data directory
      */
     public static void main(String[] arguments) throws IOException {
         List<String> start = List.of("server", "start", "--data", arguments[0], "--listen", "127.0.0.1:0");
@@ -41,7 +41,7 @@ final class Rehearsal {
         }
     }
 
-    /** The command line that runs it, watched. */
+    /** The command line that runs it and writes the archive. */
     static List<String> watched(Path java, Path jar, Path archive, Path data) {
         return List.of(
                 java.toString(),

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The data directory of a server that does not run, for commands about it. */
+/** The options that name a stopped server's data directory, for offline commands. */
 final class RestingDirectory {
 
     @Option(names = "--data", paramLabel = "DIR", description = "The server's data directory (node.data).")
@@ -23,22 +23,22 @@ final class RestingDirectory {
     @Option(names = "--config", paramLabel = "FILE", description = "The server's configuration file, if it has one.")
     private Optional<Path> file = Optional.empty();
 
-    /** What is done with it. */
+    /** An operation on one directory. */
     interface Step {
         void run(NodeAtRest node) throws IOException;
     }
 
-    /** What is done with several, that of {@code --data} first. */
+    /** An operation on several directories, that of {@code --data} first. */
     interface Steps {
         void run(List<NodeAtRest> nodes) throws IOException;
     }
 
-    /** Takes it, and gives it back. */
+    /** Locks the directory while the step runs. */
     void with(Step step) {
         with(List.of(), nodes -> step.run(nodes.get(0)));
     }
 
-    /** Takes others as well. */
+    /** Also locks the other directories. */
     void with(List<String> others, Steps steps) {
         NodeConfig config = new ConfigSources(file, data, Optional.empty(), List.of()).read();
         try (NodeAtRest node = open(config)) {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code corduroy server archive}: writes down the classes of a start for the virtual machine that runs this. */
+/** {@code corduroy server archive}: writes a class data sharing archive for the current JVM. */
 @Command(
         name = "archive",
         description =
@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 final class ServerArchive implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override
@@ -40,7 +40,7 @@ final class ServerArchive implements Callable<Integer> {
             if (process.waitFor() != 0 || !Files.exists(made)) {
                 throw new CommandFailure(ExitCode.FAILED, "the JVM did not create an archive; its output:\n" + said);
             }
-            // At once, so that a server that starts just now sees the old file or the new one.
+            // Atomically, so that a starting server sees either the old file or the new one.
             Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Directories.delete(work);

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code corduroy server}: runs a node, and prints how it may be configured. */
+/** {@code corduroy server}. */
 @Command(
         name = "server",
         description = "Run a server, or print its configuration.",
@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 final class ServerCommand implements Runnable {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override
@@ -30,7 +30,7 @@ final class ServerCommand implements Runnable {
                 spec.commandLine(), "a command is missing: start, config, archive or mark-restored");
     }
 
-    /** Where a configuration comes from; the same options for both commands. */
+    /** The configuration options of {@code server start} and {@code server config}. */
     static final class ConfigOptions {
 
         @Option(
@@ -75,7 +75,7 @@ final class ServerCommand implements Runnable {
     static final class Config implements Runnable {
 
         @Spec
-        @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+        @SuppressWarnings("NullAway.Init") // set by picocli
         private CommandSpec spec;
 
         @Mixin

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
 final class ServerMarkRestored implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Mixin

@@ -18,24 +18,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Runs a node until the process is told to end.
+ * Runs a node until the process is terminated.
  *
- * @param sources of its configuration
+ * @param sources the sources of its configuration
  * @param inMemory whether it has no data directory
  */
 record ServerRun(ConfigSources sources, boolean inMemory) {
 
     private static final String IN_MEMORY = "--in-memory";
-    /** Begins another option, or something that picocli reads in a way of its own. */
+    /** First characters of another option, or of a value that picocli treats specially. */
     private static final String NOT_PLAIN = "-@\"'";
 
     private static final List<String> ONCE = List.of("--config", "--data", "--listen");
 
     /**
-     * Understands the plain way to start a server. To make the model of all commands, in which everything else is understood, takes
-     * longer than to start the node.
+     * Parses a plain {@code server start} without picocli, whose command model takes longer to build than the node
+     * takes to start.
      *
-     * @return empty if anything is unusual: a question for help, another way to write an option, a mistake
+     * @return empty for anything else, such as a help request, another option syntax or an error
      */
     static Optional<ServerRun> ofPlain(List<String> arguments) {
         if (arguments.size() < 2 || !arguments.subList(0, 2).equals(List.of("server", "start"))) {
@@ -67,11 +67,11 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
     }
 
     /**
-     * Does not return while the node works.
+     * Runs the node and blocks while it works.
      *
-     * @param out is told the URL when the node can be connected to
-     * @throws CommandFailure if it cannot start, or works no more
-     * @throws io.corduroy.server.config.ConfigException if something is unknown or out of range
+     * @param out receives the URL once the node accepts connections
+     * @throws CommandFailure if it cannot start, or all partitions fail
+     * @throws io.corduroy.server.config.ConfigException if a setting is unknown or out of range
      */
     int run(PrintWriter out) {
         NodeConfig config = sources.read();
@@ -86,7 +86,7 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
         Node node = start(config);
         String url = listen(node);
         AtomicInteger status = new AtomicInteger(ExitCode.OK);
-        // Ends the process with the status of a clean end, which the virtual machine would not give after a signal.
+        // Halts explicitly, because after a signal the JVM would not exit with status 0.
         Thread closing = new Thread(
                 () -> {
                     node.close();
@@ -101,7 +101,7 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
         throw new CommandFailure(ExitCode.FAILED, whyStopped(failure), failure);
     }
 
-    /** What the operator is told when the last partition has failed. */
+    /** The error message after the last partition has failed. */
     static String whyStopped(Throwable failure) {
         if (failure instanceof NodeExcludedException) {
             return "this node has stopped: " + failure.getMessage()
@@ -144,8 +144,7 @@ record ServerRun(ConfigSources sources, boolean inMemory) {
             return "no permission for " + denied.getFile()
                     + ": the data directory has to belong to the user who runs the server";
         }
-        String message =
-                failure.getMessage(); // those of the virtual machine's own exceptions may be no more than a file's name
+        String message = failure.getMessage(); // the JDK's subclasses may give only a file name as their message
         return failure.getClass() == IOException.class && message != null ? message : failure.toString();
     }
 

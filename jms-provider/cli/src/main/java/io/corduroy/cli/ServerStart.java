@@ -7,7 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code corduroy server start}, as it is explained and checked; {@link ServerRun} does it. */
+/** The options and help of {@code corduroy server start}; {@link ServerRun} executes it. */
 @Command(
         name = "start",
         description =
@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 final class ServerStart implements Callable<Integer> {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Mixin

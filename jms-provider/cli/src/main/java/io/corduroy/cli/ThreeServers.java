@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Three servers in processes of their own on loopback, started as an operator would, that form a cluster. They end with this process. */
+/** A local cluster of three server processes on loopback. They end with this process. */
 final class ThreeServers implements AutoCloseable {
     private static final int COUNT = 3;
     private static final long READY_TIMEOUT_S = 60;
     private static final int PARTITIONS = 6;
     private static final Pattern LEADS = Pattern.compile("partition (\\d+): this node leads, epoch (\\d+)");
-    /** Nodes use the port that they are told, and the next one. */
+    /** A node uses its configured peer port and the next one. */
     private static final int PEER_PORTS = 2;
 
     private final Path directory;
@@ -74,13 +74,13 @@ final class ThreeServers implements AutoCloseable {
         return directory.resolve("node-" + node + ".log");
     }
 
-    /** What clients connect to. */
+    /** The client URL. */
     String url() {
         return "corduroy://"
                 + clientPorts.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
     }
 
-    /** Waits until one of them leads the partition of a queue; returns which. */
+    /** Waits until the partition of a queue has a leader, and returns its node ID. */
     int awaitLeader(String queue) throws IOException {
         int partition = MetadataImage.partitionOf(new DestinationName(DestinationName.Kind.QUEUE, queue), PARTITIONS);
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_TIMEOUT_S);
@@ -102,7 +102,7 @@ final class ThreeServers implements AutoCloseable {
         }
     }
 
-    /** Which began the latest epoch; 0 if none has. */
+    /** The node that led the latest epoch; 0 if none. */
     private int leader(int partition) throws IOException {
         int leader = 0;
         long latest = 0;

@@ -24,7 +24,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code corduroy user}: edits the file of users, on the machine where it lies. */
+/** {@code corduroy user}: edits a local users file. */
 @Command(
         name = "user",
         description = "Manage the users file (login.users). Changes apply without a restart.",
@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
 final class UserCommand implements Runnable {
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+    @SuppressWarnings("NullAway.Init") // set by picocli
     private CommandSpec spec;
 
     @Override
@@ -53,7 +53,7 @@ final class UserCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "a command is missing: add, password, remove or list");
     }
 
-    /** Which file. */
+    /** The options that locate the users file. */
     static final class UsersFile {
 
         @Option(names = "--users", paramLabel = "FILE", description = "Users file. Default: $CORDUROY_LOGIN_USERS.")
@@ -114,7 +114,7 @@ final class UserCommand implements Runnable {
         }
     }
 
-    /** Where the password comes from. */
+    /** The options that supply the password. */
     static final class NewPassword {
 
         @Option(
@@ -159,14 +159,14 @@ final class UserCommand implements Runnable {
     abstract static class OfUser implements Runnable {
 
         @Spec
-        @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+        @SuppressWarnings("NullAway.Init") // set by picocli
         CommandSpec spec;
 
         @Mixin
         final UsersFile file = new UsersFile();
 
         @Parameters(paramLabel = "NAME", description = "The user's name.")
-        @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+        @SuppressWarnings("NullAway.Init") // set by picocli
         String name;
     }
 
@@ -240,7 +240,7 @@ final class UserCommand implements Runnable {
     static final class ListNames implements Runnable {
 
         @Spec
-        @SuppressWarnings("NullAway.Init") // picocli sets it before it calls anything
+        @SuppressWarnings("NullAway.Init") // set by picocli
         private CommandSpec spec;
 
         @Mixin

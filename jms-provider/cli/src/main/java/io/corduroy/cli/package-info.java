@@ -1,5 +1,5 @@
 /**
- * The {@code corduroy} command: starts a server, administers one, moves messages and looks into logs.
+ * The {@code corduroy} command: starts and administers servers, moves messages and inspects logs.
  *
  * <p>Internal; not a supported API.
  */

@@ -80,7 +80,7 @@ class ClusterAtRestTest {
         return node;
     }
 
-    /** Waits until each partition has been led: only all together elect its first leader, so nobody may go before. */
+    /** Waits until each partition has had a leader. The first election needs all replicas, so none may stop before. */
     private void startAll() throws IOException {
         for (int node = 1; node <= COUNT; node++) {
             start(amongOthers(node));
@@ -101,7 +101,7 @@ class ClusterAtRestTest {
         }
     }
 
-    /** Runs a command that asks whoever runs. */
+    /** Runs a command against the running nodes. */
     private CommandRun ask(String... words) {
         List<String> command = new ArrayList<>(List.of(words));
         command.add("--url");
@@ -162,7 +162,7 @@ class ClusterAtRestTest {
                 .hasMessageContaining("cluster.nodes");
 
         start(amongOthers(1));
-        send("left", 10); // before anybody else is there
+        send("left", 10); // before the other nodes start
         start(amongOthers(2));
         start(amongOthers(3));
         join(2);

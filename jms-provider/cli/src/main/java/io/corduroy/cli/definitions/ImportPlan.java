@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** Decides what brings a server up to a file. No change removes a destination, a subscription, a rule or stored messages. */
+/**
+ * Computes the changes that make a server match a file. No change removes a destination, subscription, rule or stored
+ * message.
+ */
 public final class ImportPlan {
     private final Map<List<String>, Definition> existing = new HashMap<>();
     private final Set<List<String>> rules = new HashSet<>();

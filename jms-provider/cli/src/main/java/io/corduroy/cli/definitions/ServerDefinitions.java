@@ -30,7 +30,7 @@ public final class ServerDefinitions {
         this.wanted = wanted;
     }
 
-    /** Everything that an import can create. A wildcard topic comes into being only with a subscription. */
+    /** Everything that an import can create. A wildcard topic is created only by a subscription. */
     public static Definitions export(AdminConnection connection, boolean withAccessRules) throws JMSException {
         Definitions all = new ServerDefinitions(connection, identity -> true).read(withAccessRules);
         Set<String> subscribed = all.in(Section.SUBSCRIPTIONS).stream()
@@ -45,7 +45,7 @@ public final class ServerDefinitions {
                 all.enforced);
     }
 
-    /** What the server has of the things that a file defines or refers to. */
+    /** The server's definitions of the objects that a file defines or refers to. */
     public static Definitions matching(AdminConnection connection, Definitions file) throws JMSException {
         Set<List<String>> named = file.entries.stream()
                 .flatMap(entry -> List.of(entry.identity(), Definition.topicIdentity(entry.get("topic"))).stream())

@@ -1,4 +1,4 @@
-/** Internal: destinations, subscriptions and access rules as one file, and the changes that bring a server up to that file. */
+/** Internal: destinations, subscriptions and access rules as one file, and the changes that make a server match it. */
 @NullMarked
 package io.corduroy.cli.definitions;
 
