@@ -17,11 +17,11 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Corduroy server in a child process on a fixed loopback port, or an address elsewhere, started with this build's classes by the command
- * that an operator types. {@link #kill()} is {@code kill -9}; a started process is killed when this VM ends.
- * A server that exits by itself after it was ready fails the running test.
+ * A Corduroy server in a child process, started with this build's classes and the ordinary command line. It listens on
+ * a fixed loopback port or a given address. {@link #kill()} is {@code kill -9}; the process is also killed when this
+ * JVM exits. A server that exits by itself after it was ready fails the running test.
  *
- * <p>Use from one thread at a time.
+ * <p>Not thread-safe.
  */
 public final class BrokerProcess implements AutoCloseable {
 
@@ -44,7 +44,7 @@ public final class BrokerProcess implements AutoCloseable {
     /**
      * Prepares a server without starting it.
      *
-     * @param dataDirectory where its logs live; created if missing
+     * @param dataDirectory the data directory; created if missing
      * @param jvmOptions such as {@code -Xmx256m}
      * @param serverOptions further options of {@code server start}
      */
@@ -53,7 +53,7 @@ public final class BrokerProcess implements AutoCloseable {
     }
 
     /**
-     * Prepares another program than the server that operators start; it understands the same command line.
+     * Prepares a different main class that accepts the server's command line.
      *
      * @param mainClass on this VM's class path
      * @param dataDirectory as above
@@ -68,7 +68,7 @@ public final class BrokerProcess implements AutoCloseable {
     /**
      * Prepares a server somewhere else on this machine, such as in a network namespace.
      *
-     * @param enter what is written before a command so that it runs there; empty for here
+     * @param enter a command prefix that enters the namespace; empty for none
      * @param address host:port that clients connect to
      * @param dataDirectory as above
      * @param jvmOptions as above
@@ -118,7 +118,7 @@ public final class BrokerProcess implements AutoCloseable {
     }
 
     /**
-     * Where the server's output of all its starts is kept.
+     * The server's output from all its starts.
      *
      * @return a file beside the data directory
      */
@@ -127,9 +127,9 @@ public final class BrokerProcess implements AutoCloseable {
     }
 
     /**
-     * Whether the process is there.
+     * Whether the process is alive.
      *
-     * @return false before it is started, and when it has ended for whatever reason
+     * @return false before the start and after any exit
      */
     public boolean isRunning() {
         return process != null && process.isAlive();
@@ -146,10 +146,10 @@ public final class BrokerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts the server and waits until it says that it is ready.
+     * Starts the server and waits for its ready line.
      *
-     * @return milliseconds from the start of the process to its ready line
-     * @throws IOException if it ends or stays silent instead; the text holds the end of its log
+     * @return the startup time in milliseconds
+     * @throws IOException if it exits or times out; the message includes the end of its log
      */
     public long start() throws IOException {
         long startedNs = System.nanoTime();
@@ -162,7 +162,7 @@ public final class BrokerProcess implements AutoCloseable {
     /**
      * Starts the server and kills it before, while or after it recovers.
      *
-     * @param lifeMs how long it may live
+     * @param lifeMs the time until the kill
      * @throws IOException if it cannot be started
      * @throws InterruptedException if interrupted while waiting
      */
@@ -214,7 +214,7 @@ public final class BrokerProcess implements AutoCloseable {
     }
 
     /**
-     * Sends a signal: after STOP it is as if the network to it were cut, without a word, until CONT.
+     * Sends a signal: between STOP and CONT the server is silent, as in a network partition.
      *
      * @param signal its name without SIG
      * @throws IOException if it cannot be sent
@@ -299,7 +299,7 @@ public final class BrokerProcess implements AutoCloseable {
         return reader;
     }
 
-    /** Copies what the server says to its log file; completes {@code ready} with whether it said the word. */
+    /** Copies the server's output to its log file; completes {@code ready} with whether the ready line appeared. */
     private void copyOutput(Process started, CompletableFuture<Boolean> ready) {
         try (BufferedReader out =
                         new BufferedReader(new InputStreamReader(started.getInputStream(), StandardCharsets.UTF_8));
@@ -314,7 +314,7 @@ public final class BrokerProcess implements AutoCloseable {
             }
             ready.complete(false);
         } catch (IOException e) {
-            ready.completeExceptionally(e); // a killed process closes its stream: too late to matter by then
+            ready.completeExceptionally(e); // a kill closes the stream, when ready is already complete
         }
     }
 

@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What applications did and saw, and whether that is what a queue promises: nothing confirmed is lost, nothing
- * acknowledged comes again, what was seen and not acknowledged does come again, and marked, each consumer sees each
- * producer's messages for the first time in send order whatever JMSRedelivered says, transactions are whole.
+ * Records what applications sent and received, and checks a queue's guarantees: no confirmed message is lost, no
+ * acknowledged one is redelivered, unacknowledged ones are redelivered with JMSRedelivered, first deliveries keep each
+ * producer's order at each consumer regardless of that flag, and transactions are atomic.
  *
- * <p>Thread-safe: one lock, events are few thousand a second. A message is named by its producer and a number that
- * rises by one per producer; messages of one transaction share a transaction number.
+ * <p>Thread-safe, with one lock, which suffices for a few thousand events a second. A message is identified by its
+ * producer and a consecutive number; messages of one transaction share a transaction number.
  */
 public final class DeliveryHistory {
 
-    /** What became of a send, or of the transaction around it, from its application's view. */
+    /** The outcome of a send or of its transaction, as the application saw it. */
     public enum Outcome {
         /** The call returned: must be delivered. */
         CONFIRMED,
@@ -30,7 +30,7 @@ public final class DeliveryHistory {
 
     private static final class Seen {
         int times;
-        /** Since it was last seen. */
+        /** Whether an acknowledgment was attempted since the last delivery. */
         boolean acknowledging;
 
         boolean acknowledged;
@@ -48,9 +48,9 @@ public final class DeliveryHistory {
     private long redeliveries;
 
     /**
-     * Notes the end of a send outside of transactions.
+     * Records the result of a non-transacted send.
      *
-     * @param producer who sent
+     * @param producer the producer's name
      * @param number the message's number
      * @param outcome how the call ended
      */
@@ -59,9 +59,9 @@ public final class DeliveryHistory {
     }
 
     /**
-     * Notes the end of the transaction that a send belonged to.
+     * Records the end of the transaction that a send belonged to.
      *
-     * @param producer who sent
+     * @param producer the producer's name
      * @param number the message's number
      * @param transaction the transaction's number, unique per producer; 0: none
      * @param outcome how the commit or rollback ended
@@ -71,10 +71,10 @@ public final class DeliveryHistory {
     }
 
     /**
-     * Notes a delivery, before the application acknowledges it.
+     * Records a delivery, before the application acknowledges it.
      *
-     * @param consumer who received; order is judged per consumer and producer
-     * @param producer who sent
+     * @param consumer the consumer's name; order is checked per consumer and producer
+     * @param producer the producer's name
      * @param number the message's number
      * @param redelivered the message's JMSRedelivered
      */
@@ -102,10 +102,10 @@ public final class DeliveryHistory {
     }
 
     /**
-     * Notes that the application is about to acknowledge a message, alone or by a commit. If it never does, the message
-     * has to come again: a {@code receive()} that threw, or a session that ended, has not consumed it.
+     * Records that the application is about to acknowledge a message, directly or by a commit. If it never does, the
+     * message must be redelivered: a {@code receive()} that threw, or a session that ended, has not consumed it.
      *
-     * @param producer who sent
+     * @param producer the producer's name
      * @param number the message's number
      */
     public synchronized void acknowledging(String producer, long number) {
@@ -114,9 +114,9 @@ public final class DeliveryHistory {
     }
 
     /**
-     * Notes that an acknowledgment of this message, or the commit around it, returned.
+     * Records that an acknowledgment of this message, or the commit around it, returned.
      *
-     * @param producer who sent
+     * @param producer the producer's name
      * @param number the message's number
      */
     public synchronized void acknowledged(String producer, long number) {
@@ -125,16 +125,16 @@ public final class DeliveryHistory {
     }
 
     /**
-     * How many deliveries were noted.
+     * The number of recorded deliveries.
      *
-     * @return grows as long as something moves
+     * @return a count that serves to detect progress
      */
     public synchronized long deliveries() {
         return deliveries;
     }
 
     /**
-     * How many confirmed messages nobody has seen yet, or seen and not acknowledged.
+     * The number of confirmed messages that are undelivered or unacknowledged.
      *
      * @return 0 when everything has arrived
      */
@@ -153,9 +153,9 @@ public final class DeliveryHistory {
     }
 
     /**
-     * Judges the whole history; call when nothing moves any more.
+     * Checks the whole history; call it when all clients are idle.
      *
-     * @return one line per violation, empty if everything is as promised
+     * @return one line per violation
      */
     public synchronized List<String> violations() {
         List<String> found = new ArrayList<>(violations);
@@ -174,7 +174,7 @@ public final class DeliveryHistory {
     }
 
     /**
-     * The history in one line, for people.
+     * A one-line summary.
      *
      * @return counts
      */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The JVM options that tell a child process where its classes are. */
+/** The JVM options for a child process's class path. */
 final class ServerClasses {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
 

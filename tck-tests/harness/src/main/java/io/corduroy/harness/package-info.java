@@ -1,4 +1,4 @@
-/** What tests of real processes share: a broker in a process of its own that can be killed, and the record of who saw what. */
+/** Support for tests with real processes: a broker in a child process that can be killed, and a delivery history. */
 @NullMarked
 package io.corduroy.harness;
 

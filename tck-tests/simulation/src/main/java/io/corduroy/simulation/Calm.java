@@ -5,7 +5,7 @@ import io.corduroy.simulation.history.Totals;
 import io.corduroy.simulation.world.World;
 import java.util.function.LongSupplier;
 
-/** The time after the trouble, in which everything is consumed. */
+/** The phase after fault injection, in which all messages are consumed. */
 final class Calm {
     static final long SECOND_US = 1_000_000;
     private static final long LONGEST_US = 120 * SECOND_US;
@@ -19,10 +19,10 @@ final class Calm {
     private final LongSupplier lastCauseUs;
 
     /**
-     * Begins now.
+     * Starts the phase.
      *
-     * @param quietUs for so long nothing may have moved: longer than anybody waits for somebody who is away
-     * @param lastCauseUs when something happened last that may make something move after a while
+     * @param quietUs how long nothing may happen; longer than any timeout for an absent client or node
+     * @param lastCauseUs the time of the last event that may still cause delayed activity
      */
     Calm(World world, Totals totals, Population population, long quietUs, LongSupplier lastCauseUs) {
         this.quietUs = quietUs;
@@ -32,7 +32,7 @@ final class Calm {
         this.population = population;
     }
 
-    /** Lets time pass until nobody has got or wanted anything for a while; that it comes to this is judged as well. */
+    /** Runs until the applications have been idle for the quiet period. Not reaching it is a violation. */
     void untilNothingMoves() {
         long longestUs = LONGEST_US + PER_MESSAGE_US * totals.of("sends CONFIRMED");
         long end = world.nowUs() + longestUs;

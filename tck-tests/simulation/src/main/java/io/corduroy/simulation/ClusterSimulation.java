@@ -26,13 +26,15 @@ import io.corduroy.simulation.world.World;
 import java.util.List;
 import java.util.function.Function;
 
-/** One run of a cluster: trouble for a while, then calm until everything has been consumed and all replicas agree, then the judgment. */
+/**
+ * One simulated run of a cluster: a phase with faults, then a calm phase until all messages are consumed and all
+ * replicas agree, then the final checks.
+ */
 public final class ClusterSimulation implements Run {
 
     private static final long SECOND_US = 1_000_000;
-    private static final long LONGEST_AGREEMENT_US =
-            150 * SECOND_US; // a copy that failed begins again after half a minute
-    /** After a while nobody waits for anything but the end of the grace period, and clocks that differ. */
+    private static final long LONGEST_AGREEMENT_US = 150 * SECOND_US; // a failed log copy is retried after 30 s
+    /** The quiet period, before the grace period and the clock skew are added. */
     private static final long SOON_US = 4 * SECOND_US;
 
     private static final long USUAL_START_US = 1_500_000;
@@ -55,8 +57,8 @@ public final class ClusterSimulation implements Run {
     /**
      * Prepares a run.
      *
-     * @param nodes how many, an odd number
-     * @param partitions on how many the queues and topics lie
+     * @param nodes an odd number of nodes
+     * @param partitions the number of log partitions
      */
     public ClusterSimulation(long seed, int nodes, int partitions, boolean keepsTrace, ClusterMutant mutant) {
         world = new World(seed, keepsTrace);
@@ -143,7 +145,7 @@ public final class ClusterSimulation implements Run {
         });
     }
 
-    /** Storms may have kept everybody from working until now: a run that has committed nothing has shown nothing. */
+    /** Faults may have prevented all progress so far, and a run without commits proves nothing. */
     private void untilEnoughIsCommitted() {
         long end = world.nowUs() + LONGEST_AGREEMENT_US;
         while (world.violations().isEmpty() && totals.of("committed batches") < ENOUGH_BATCHES) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** How nodes are set up in a run: small sizes, so that much happens in little time. */
+/** Random node settings, with small sizes so that limits are reached quickly. */
 final class RandomSettings {
     private RandomSettings() {}
 

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Which destinations of a run retain how much: in half of the runs some do, in their own ways. */
+/** Chooses retention settings: in half of the runs, destinations get various limits. */
 final class Retentions {
     private static final int KINDS = 4;
 
     private Retentions() {}
 
-    /** The same destination has the same settings all the time. */
+    /** A destination's settings are constant during a run. */
     static Function<DestinationName, DestinationSettings> of(DestinationSettings settings, Chance chance)
             throws InvalidArgumentException {
         if (chance.oneIn(2)) {

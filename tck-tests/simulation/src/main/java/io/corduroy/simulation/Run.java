@@ -9,9 +9,9 @@ public interface Run {
     /** Runs to the end, or to the first violation. */
     Run run();
 
-    /** Where it happened, with what was violated. */
+    /** The run's world, which holds the violations. */
     World world();
 
-    /** How often what happened. */
+    /** The run's event counters. */
     Totals totals();
 }

@@ -22,7 +22,7 @@ import io.corduroy.simulation.world.World;
 import java.util.List;
 import java.util.function.Function;
 
-/** One run: trouble for a while, then calm until everything has been consumed, then the judgment. */
+/** One simulated run of a standalone node: a phase with faults, a calm phase that consumes everything, and checks. */
 public final class Simulation implements Run {
 
     private static final long SECOND_US = 1_000_000;
@@ -42,12 +42,12 @@ public final class Simulation implements Run {
         this(seed, 1, keepsTrace);
     }
 
-    /** A run whose queues and topics lie on so many partitions. */
+    /** A run with the given number of log partitions. */
     public Simulation(long seed, int partitions, boolean keepsTrace) {
         this(seed, partitions, keepsTrace, Mutant.NONE);
     }
 
-    /** A run whose node breaks a rule. */
+    /** A run whose node has a deliberate bug. */
     public Simulation(long seed, int partitions, boolean keepsTrace, Mutant mutant) {
         world = new World(seed, keepsTrace);
         Chance chance = world.chance("scenario");

@@ -8,7 +8,7 @@ import io.corduroy.simulation.world.Chance;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Which queues of a run are spread over how many of its partitions: in two thirds of the runs some are. */
+/** Chooses partition counts for queues. Two thirds of the runs can have partitioned queues. */
 final class Spreads {
 
     private static final int KINDS = 3;
@@ -22,7 +22,7 @@ final class Spreads {
         }
     }
 
-    /** The same settings, but for that. */
+    /** The given settings with these partition counts. */
     Function<DestinationName, DestinationSettings> among(Function<DestinationName, DestinationSettings> others) {
         return name -> {
             if (name.kind() != DestinationName.Kind.QUEUE || !name.name().startsWith("queue")) {

@@ -7,7 +7,7 @@ import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.List;
 
-/** What goes wrong, and how often: the seed decides. */
+/** Injects faults into a standalone node. The seed determines their kinds and rates. */
 final class Weather {
 
     private static final List<Long> EVERY_MS = List.of(200L, 1_000L, 3_000L, 10_000L, 100_000L);
@@ -59,7 +59,7 @@ final class Weather {
         });
     }
 
-    /** The sun comes out. */
+    /** Stops injecting faults. */
     void calmDown() {
         calm = true;
     }

@@ -1,4 +1,7 @@
-/** Seeded runs of one node with its real log, broker and client engines, through crashes and cut links, judged all the time. */
+/**
+ * Seeded simulations of the real log, broker and client engines under crashes and network faults, with continuous
+ * invariant checks.
+ */
 @NullMarked
 package io.corduroy.simulation;
 

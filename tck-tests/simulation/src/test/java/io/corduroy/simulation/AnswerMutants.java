@@ -159,7 +159,7 @@ final class AnswerMutants {
         };
     }
 
-    /** What was rolled back by the decider is committed by the others. */
+    /** The participants commit what the coordinator has rolled back. */
     static Mutant tellsCommitsOnly() {
         return new Mutant() {
             @Override

@@ -199,7 +199,7 @@ final class CommandMutants {
         };
     }
 
-    /** A single acknowledgment in so many is answered and not done. */
+    /** Periodically confirms an acknowledgment without applying it. */
     static Mutant forgetsAcknowledgments() {
         return new Mutant() {
             private int count;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A process: its connections, and its transaction manager if it has one. They live and die together. */
+/** An application process: its connections and its optional transaction manager, which all die together. */
 final class Application {
 
     private final List<SimulatedClient> clients;
@@ -14,7 +14,7 @@ final class Application {
         this.clients = List.copyOf(clients);
     }
 
-    /** Its sessions work in branches; call before {@link #start}. */
+    /** Makes its sessions work in XA branches; call before {@link #start}. */
     void coordinate(TransactionCoordinator by) {
         coordinator = by;
     }
@@ -34,7 +34,7 @@ final class Application {
         }
     }
 
-    /** Whether one of its connections is, and so the whole process. */
+    /** Whether any of its connections is gone, which ends the whole process. */
     boolean isGone() {
         return clients.stream().anyMatch(SimulatedClient::isGone);
     }
@@ -48,7 +48,7 @@ final class Application {
         }
     }
 
-    /** Closes its connections in the middle of whatever happens. */
+    /** Closes its connections, even during an operation. */
     void close() {
         stopCoordinating();
         for (SimulatedClient client : clients) {
@@ -73,7 +73,7 @@ final class Application {
 
     boolean isIdle() {
         return isGone()
-                ? coordinator == null // another one will recover
+                ? coordinator == null // its successor must still run recovery
                 : clients.stream().allMatch(SimulatedClient::isIdle) && (coordinator == null || coordinator.isIdle());
     }
 

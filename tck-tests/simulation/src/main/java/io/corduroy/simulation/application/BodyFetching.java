@@ -5,7 +5,7 @@ import io.corduroy.client.engine.Delivery;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/** Asks for the pieces of a message's body, some ahead, and puts it together. */
+/** Fetches the chunks of a large body, with read-ahead, and assembles them. */
 final class BodyFetching {
 
     private static final int AHEAD = 2;
@@ -20,8 +20,8 @@ final class BodyFetching {
     private boolean ended;
 
     /**
-     * @param whole takes the message with its body
-     * @param lost the broker has taken it back meanwhile, or cannot be reached any more
+     * @param whole receives the complete message
+     * @param lost called if the broker has revoked the delivery or is unreachable
      */
     BodyFetching(SimulatedClient client, Delivery delivery, Consumer<ByteBuffer> whole, Runnable lost) {
         this.client = client;

@@ -19,8 +19,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes through what the broker lists, again and again: commits what is written down, rolls back what is not, and lets operators'
- * decisions be forgotten. What is written down and not listed is asked for, since the answer to its commit may have been lost.
+ * XA recovery. Periodically lists the broker's branches, commits those in the decision log, rolls back the others and
+ * forgets heuristic outcomes. A logged branch that is not listed is committed again, since the response to its commit
+ * may have been lost.
  */
 final class BranchRecovery {
 
@@ -30,10 +31,10 @@ final class BranchRecovery {
     private final BranchHistory history;
     private final Totals totals;
     private final DecisionLog log;
-    /** Branches of this process, which it ends by itself; for look-ups only. */
+    /** Branches that this process completes itself. For look-ups only. */
     private final Set<BranchId> ownAffairs = new HashSet<>();
 
-    /** What is still to be done in this pass. */
+    /** The remaining steps of this pass. */
     private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
 
     private @Nullable SimulatedClient client;
@@ -65,7 +66,7 @@ final class BranchRecovery {
         foundNothing = false;
     }
 
-    /** Whether the last pass has found nothing, and nothing is left. */
+    /** Whether the last pass found nothing and the decision log is empty. */
     boolean isIdle() {
         return foundNothing && log.toCommit().isEmpty();
     }
@@ -170,7 +171,7 @@ final class BranchRecovery {
                 was -> totals.count("branches forgotten " + was)));
     }
 
-    /** The first decision stands, and is remembered: whoever asks again hears that it was committed. */
+    /** The broker remembers the first decision, so a repeated commit must report that the branch committed. */
     private void askWhetherCommitted(BranchRecord branch) {
         List<BranchState> states = new ArrayList<>();
         steps.addFirst(() -> {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A session that consumes and sends in branches of global transactions, one after the other; it may go on before they are decided. */
+/** A session that consumes and sends in successive XA branches. It may continue before a branch is decided. */
 final class BranchSession extends ReceivingSession {
 
     private static final long LONGEST_RECEIVE_US = 200_000;
@@ -122,7 +122,7 @@ final class BranchSession extends ReceivingSession {
         }
     }
 
-    /** The application fails in the middle: the branch can only be rolled back. */
+    /** Simulates an application failure, which makes the branch rollback-only. */
     @Override
     void giveBack() {
         SimulatedBranch failed = branch;

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A session that looks into a queue, again and again, and takes nothing. */
+/** A session that repeatedly browses a queue. */
 public final class BrowsingSession extends SimulatedSession {
 
     private static final int PREFETCH_BYTES = 16 * 1024;
@@ -21,7 +21,7 @@ public final class BrowsingSession extends SimulatedSession {
     private final ConsumerPlan plan;
     private @Nullable Pass pass;
 
-    /** The present one. */
+    /** The state of one browse. */
     private static final class Pass {
         final Inbox inbox;
         final Look look;

@@ -7,10 +7,11 @@ import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame.OpenConsumer;
 
 /**
- * A consumer that a session opens again and again.
+ * The settings of a consumer that a session repeatedly opens.
  *
- * @param colour what its selector asks for, {@link io.corduroy.simulation.history.SubscriptionRecord#ALL_COLOURS} for everything
- * @param prefetch 0: each message is asked for
+ * @param colour the value that its selector matches, or
+ *     {@link io.corduroy.simulation.history.SubscriptionRecord#ALL_COLOURS}
+ * @param prefetch 0: each message is pulled
  */
 public record ConsumerPlan(
         DestinationName destination,
@@ -20,7 +21,7 @@ public record ConsumerPlan(
         int colour,
         int prefetch) {
 
-    /** A temporary queue has a name of its own in each application that plays the role. */
+    /** Gives a temporary queue a different name in each application instance. */
     ConsumerPlan of(ClientInstanceId instance) {
         if (!destination.kind().isTemporary()) {
             return this;

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A session's place for one consumer, which is opened again after it was closed. */
+/** One consumer of a session, which is reopened after it closes. */
 final class ConsumerSlot {
 
     private static final int PREFETCH_BYTES = 64 * 1024;
@@ -56,7 +56,7 @@ final class ConsumerSlot {
         return Objects.requireNonNull(inbox);
     }
 
-    /** Opens a consumer; the session waits for the answer. */
+    /** Opens a consumer; the session waits for the response. */
     void open(Consumer<Failure> onFailed) {
         int consumerId = client.nextConsumerId();
         String name = session.name() + "/" + consumerId;
@@ -110,7 +110,7 @@ final class ConsumerSlot {
                 ledger.subscribing(
                         plan.destination(), "of " + client.name + " consumer " + consumerId, false, plan.colour());
             case SHARED -> {
-                // It comes and goes with its consumers: it is owed what is sent while one of them stays open.
+                // It exists only while it has consumers, so it must get only the messages sent while one stays open.
                 SubscriptionRecord shared =
                         ledger.subscribing(plan.destination(), "shared " + prefix + plan.name(), false, plan.colour());
                 ledger.ended(shared);
@@ -125,7 +125,7 @@ final class ConsumerSlot {
         return current().removeFirst();
     }
 
-    /** What was taken is here as a whole, or will never be. */
+    /** The taken message has been fetched completely, or is lost. */
     void onTaken() {
         client.engine.taken(current().consumerId, 1);
     }
@@ -136,7 +136,7 @@ final class ConsumerSlot {
         }
     }
 
-    /** Asks for a message if this consumer has to. */
+    /** Pulls a message if the consumer has no prefetch. */
     void pull() {
         Inbox asking = current();
         if (plan.prefetch() == 0 && asking.state == Inbox.State.OPEN && !asking.pulling) {
@@ -145,7 +145,7 @@ final class ConsumerSlot {
         }
     }
 
-    /** Closes the consumer; what it has not seen goes back. */
+    /** Closes the consumer and releases its prefetched messages. */
     void close() {
         Inbox closing = current();
         if (closing.state != Inbox.State.OPEN) {
@@ -160,7 +160,7 @@ final class ConsumerSlot {
                 closing.consumerId, closing.dropUnseen(), session.then(outcome -> closing.state = Inbox.State.CLOSED));
     }
 
-    /** Gives back what has expired while it waited here. */
+    /** Releases a message that expired in the prefetch buffer. */
     void passOver(Delivery delivery) {
         client.ledger.totals().count("deliveries passed over");
         List<LaneRange> ranges = List.of(Inbox.rangeOf(delivery));
@@ -168,7 +168,7 @@ final class ConsumerSlot {
         session.wake();
     }
 
-    /** What receiveNoWait does: a certain answer whether there is anything. */
+    /** Drains the consumer, as receiveNoWait does. */
     void drain() {
         client.ledger.totals().count("drains");
         drainIfOpen();

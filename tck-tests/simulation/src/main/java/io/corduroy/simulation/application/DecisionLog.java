@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a transaction manager has written down: it survives the process. */
+/** A transaction manager's log of commit decisions, which survives its process. */
 final class DecisionLog {
 
     private static final int FORMAT = 1;
@@ -18,20 +18,20 @@ final class DecisionLog {
     private int lastBranch;
 
     /**
-     * An empty one.
+     * Creates an empty log.
      *
-     * @param name of the transaction manager, which no other in the run has
+     * @param name the transaction manager's name, unique in the run
      */
     DecisionLog(String name) {
         this.name = name;
     }
 
-    /** A name for a branch that was not used before. */
+    /** A new branch ID. */
     BranchId nextId() {
         return new BranchId(FORMAT, bytes(name), bytes(String.valueOf(++lastBranch)));
     }
 
-    /** Whether a branch is of this transaction manager, in this life or one before. */
+    /** Whether this transaction manager created a branch, before or after a restart. */
     boolean isOwn(BranchId id) {
         return new String(id.globalTransaction(), StandardCharsets.UTF_8).equals(name);
     }
@@ -40,7 +40,7 @@ final class DecisionLog {
         toCommit.put(branch.id(), branch);
     }
 
-    /** It is committed, and nobody will ask for the decision again. */
+    /** Removes a branch that is completely committed. */
     void remove(BranchRecord branch) {
         toCommit.remove(branch.id());
     }

@@ -7,14 +7,14 @@ import io.corduroy.simulation.history.Ledger;
 import io.corduroy.simulation.history.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** What a session has seen, and does not know to be acknowledged. */
+/** A delivery that a session has seen and whose acknowledgment is not confirmed. */
 final class HeldDelivery {
 
     final int consumerId;
     final int partition;
     final LaneRange range;
     final Consumption consumption;
-    /** Which sight of the message this is. */
+    /** How often the message had been seen, including this delivery. */
     final int timesSeen;
 
     @Nullable

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** A consumer as its session keeps it: what has come and was not looked at yet. */
+/** A consumer's prefetch buffer. */
 final class Inbox {
 
     enum State {
@@ -21,7 +21,7 @@ final class Inbox {
         CLOSED
     }
 
-    /** A delivery, and in which life of the node it came. */
+    /** A delivery, and the broker incarnation that sent it. */
     record Arrived(Delivery delivery, long life) {}
 
     final SimulatedSession owner;
@@ -46,7 +46,7 @@ final class Inbox {
         return state == State.OPENING || state == State.OPEN;
     }
 
-    /** Adds a delivery where the client's queues would. */
+    /** Inserts a delivery in the same order as the real client. */
     void add(Delivery delivery, long life) {
         delivery.addTo(unseen);
         lives.put(delivery, life);
@@ -65,12 +65,12 @@ final class Inbox {
         return unseen.size();
     }
 
-    /** Empties it. */
+    /** Removes all deliveries. */
     List<LaneRange> dropUnseen() {
         return dropUnseen(any -> true);
     }
 
-    /** Takes out what a condition holds for. */
+    /** Removes the matching deliveries. */
     List<LaneRange> dropUnseen(Predicate<Delivery> which) {
         List<LaneRange> ranges = new ArrayList<>();
         unseen.removeIf(

@@ -3,24 +3,24 @@ package io.corduroy.simulation.application;
 import io.corduroy.protocol.ClientInstanceId;
 import java.util.List;
 
-/** What the ledger has to know of the node and an application cannot see. */
+/** Broker state that the ledger needs and an application cannot see. */
 public interface NodeView {
 
-    /** How long the pieces are that bodies beyond that length are cut into; 0 if the node has no room for them in a record. */
+    /** The chunk size for large bodies; 0 if chunks do not fit into the node's records. */
     int pieceBytes();
 
-    /** Where applications find it: several nodes if it is a cluster. */
+    /** The addresses of all nodes. */
     List<String> addresses();
 
-    /** In which life of the broker a partition has begun an epoch: what was in its memory only does not outlive that. */
+    /** The broker incarnation in which a partition began an epoch. In-memory state does not outlive it. */
     long life(int partition, long epoch);
 
-    /** Whether the node has given this client up, or could have by now: it was away for longer than the grace period. */
+    /** Whether the client has been disconnected for longer than the grace period, so the node may have expired it. */
     boolean hasGivenUp(ClientInstanceId client);
 
-    /** Whether a partition of it has, or could have, and the client has not heard of it yet. */
+    /** Whether a partition may have expired the client, and the client does not know yet. */
     boolean hasGivenUp(ClientInstanceId client, int partition);
 
-    /** The client has heard from a partition whether that still knows it. */
+    /** The client has received a partition's response to its attach. */
     void onAttached(ClientInstanceId client, int partition);
 }

@@ -9,7 +9,7 @@ import io.corduroy.simulation.history.BranchRecord;
 import java.util.List;
 import java.util.Map;
 
-/** An operator who now and then decides by hand about a branch that is prepared, whatever its transaction manager is about. */
+/** An operator who occasionally decides a prepared branch heuristically, regardless of its transaction manager. */
 final class OperatorSession extends SimulatedSession {
 
     OperatorSession(SimulatedClient client, SessionPlan plan) {
@@ -42,7 +42,7 @@ final class OperatorSession extends SimulatedSession {
         }
     }
 
-    /** Who commits a branch before all of it is prepared splits it: operators ask the application first. */
+    /** Commits only a fully prepared branch, as a careful operator would; otherwise the branch would be split. */
     private void decide(int partition, BranchHistory history, BranchEntry entry) {
         BranchRecord branch = history.find(entry.branch());
         boolean commit = branch.isPrepared() && chance.oneIn(2);

@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A body that its session sends piece by piece ahead of the message, as it reads it from somewhere: with pauses, and now and
- * then it cannot go on. The session does nothing else meanwhile.
+ * Sends a large body in chunks before its message, like a stream with pauses that occasionally fails. The session does
+ * nothing else meanwhile.
  */
 final class PieceSending {
 
@@ -33,16 +33,16 @@ final class PieceSending {
         }
     }
 
-    /** How many pieces were sent. */
+    /** The number of chunks sent. */
     int count() {
         return sent;
     }
 
     /**
-     * Sends all of them.
+     * Sends all chunks.
      *
-     * @param sending what comes after the last one
-     * @param givenUp what comes after the last one that could be sent
+     * @param sending runs after the last chunk
+     * @param givenUp runs instead if the body is abandoned
      */
     void run(Runnable sending, Runnable givenUp) {
         session.await();

@@ -14,7 +14,7 @@ import io.corduroy.simulation.world.World;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All applications of a run: who is there, who dies and comes again, and who clears up in the end. */
+/** All applications of a run. Starts, kills and restarts them, and adds the final consumers. */
 public final class Population {
 
     private static final long RESPAWN_US = 500_000;
@@ -96,7 +96,7 @@ public final class Population {
         world.after(RESPAWN_US, () -> {
             for (Place place : places) {
                 if (place.application.isGone() && (!calm || place.role.outlivesTrouble())) {
-                    place.application.kill(); // what is left of it
+                    place.application.kill(); // kills its remaining connections
                     place.application = spawn(place.role, place.log);
                     if (calm) {
                         place.application.calmDown();
@@ -186,7 +186,7 @@ public final class Population {
         }
     }
 
-    /** From now on everybody finishes, and new applications consume whatever nobody else does. */
+    /** Lets all applications finish, and starts consumers for the remaining messages. */
     public void calmDown() {
         calm = true;
         workloads.forEach(Workload::calmDown);
@@ -194,7 +194,7 @@ public final class Population {
         places.forEach(place -> place.application.calmDown());
     }
 
-    /** For people who wonder why a run does not end. */
+    /** Lists the busy sessions and workloads, to diagnose a run that does not end. */
     public String whoIsBusy() {
         List<String> busy = new ArrayList<>();
         places.forEach(place -> busy.addAll(place.application.whoIsBusy()));
@@ -202,7 +202,7 @@ public final class Population {
         return busy.toString();
     }
 
-    /** Whether nobody waits for anything. */
+    /** Whether all applications and workloads are idle. */
     public boolean isIdle() {
         return workloads.stream().allMatch(Workload::isIdle)
                 && places.stream().allMatch(place -> place.application.isIdle());

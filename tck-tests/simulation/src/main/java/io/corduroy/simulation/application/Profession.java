@@ -1,13 +1,13 @@
 package io.corduroy.simulation.application;
 
-/** Who decides about an application's work. */
+/** The kind of an application. */
 enum Profession {
-    /** It does so itself. */
+    /** Uses acknowledgments or local transactions. */
     ORDINARY,
-    /** Its transaction manager. */
+    /** Uses XA transactions. */
     GLOBAL,
     /** Reads streams by offset. */
     READER,
-    /** It has none, and decides about others'. */
+    /** Decides other applications' XA branches heuristically. */
     OPERATOR
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The receiving half of a session: its consumers, what it takes from them, and what it gives back. */
+/** The receiving half of a session: its consumers, and the deliveries that it takes and releases. */
 abstract class ReceivingSession extends SimulatedSession {
 
     private static final long RETRY_US = 200_000;
@@ -19,7 +19,7 @@ abstract class ReceivingSession extends SimulatedSession {
 
     private final List<ConsumerSlot> slots = new ArrayList<>();
 
-    /** Seen, and not yet acknowledged or given back. */
+    /** Seen, and not yet acknowledged or released. */
     final List<HeldDelivery> held = new ArrayList<>();
 
     ReceivingSession(SimulatedClient client, SessionPlan plan, List<ConsumerPlan> consumers) {
@@ -117,16 +117,16 @@ abstract class ReceivingSession extends SimulatedSession {
     /** The application has a message. */
     abstract void onSeen(HeldDelivery taken);
 
-    // Giving back
+    // Releasing
 
-    /** Everything seen goes back, counted. */
+    /** Releases all seen messages as counted deliveries. */
     void releaseHeld() {
         List<HeldDelivery> all = List.copyOf(held);
         held.clear();
         release(all);
     }
 
-    /** What was seen goes back, counted; then what comes again at once is there before the session goes on. */
+    /** Releases seen messages as counted deliveries, then drains, so that immediate redeliveries arrive first. */
     void release(List<HeldDelivery> seen) {
         List<Integer> consumers = consumersOf(seen);
         int[] left = {consumers.size()};
@@ -145,12 +145,12 @@ abstract class ReceivingSession extends SimulatedSession {
         }
     }
 
-    /** These messages are owed to the session before later ones. */
+    /** The session must get these messages again before later ones. */
     void onReturned(List<HeldDelivery> seen) {
         seen.forEach(each -> client.ledger.returned(each.consumption, each.timesSeen));
     }
 
-    // Mischief
+    // Disruptive actions
 
     void mischief() {
         ConsumerSlot slot = chance.pick(slots);
@@ -163,7 +163,7 @@ abstract class ReceivingSession extends SimulatedSession {
         wake();
     }
 
-    /** Undoes what it is about. */
+    /** Rolls back or recovers the current work. */
     abstract void giveBack();
 
     void pause() {

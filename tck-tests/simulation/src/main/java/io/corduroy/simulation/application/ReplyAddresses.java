@@ -5,7 +5,7 @@ import io.corduroy.simulation.world.Chance;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** Temporary queues that applications have asked to be answered to: some of them may be gone. */
+/** The latest temporary reply queues of the applications. Some may have been deleted. */
 final class ReplyAddresses {
 
     private static final int KNOWN = 6;

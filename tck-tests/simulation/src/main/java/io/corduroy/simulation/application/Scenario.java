@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Who does what in a run; the seed writes it. */
+/** The applications of a run and their behavior, generated from the seed. */
 public final class Scenario {
 
     public static final String DEAD_LETTERS = "DLQ";
@@ -22,10 +22,10 @@ public final class Scenario {
     public static final DestinationName LIMITED = new DestinationName(DestinationName.Kind.QUEUE, "limited");
 
     /**
-     * What one application does, whoever plays it.
+     * The behavior of one application, across its restarts.
      *
-     * @param outlivesTrouble whether it comes again in the end
-     * @param connections over how many its sessions go, in turns
+     * @param outlivesTrouble whether it is restarted in the calm phase
+     * @param connections the number of connections, to which sessions are assigned round-robin
      */
     record Role(
             String clientId,
@@ -43,7 +43,7 @@ public final class Scenario {
     /** One session of an application; without consumers it only sends. */
     public record SessionRole(SessionPlan plan, List<ConsumerPlan> consumers) {}
 
-    /** One run in so many has branches of global transactions. */
+    /** One in this many runs has XA branches. */
     private static final int BRANCHES = 3;
 
     /** The default most often, and both sides of it and of the starting window. */
@@ -59,7 +59,7 @@ public final class Scenario {
     private final boolean groups;
     private final boolean delays;
     private final boolean selectors;
-    /** One consumer of a queue in so many is an exclusive one. */
+    /** One in this many queue consumers is exclusive. */
     private final int exclusive;
 
     private boolean hasLimitedQueue;
@@ -210,7 +210,7 @@ public final class Scenario {
         return new Role("", patience(), sessions, true, Profession.GLOBAL, ofBranches.between(1, 2));
     }
 
-    /** Somebody who is answered to a temporary queue. */
+    /** An application that receives replies on a temporary queue. */
     private Role answered() {
         DestinationName replies = new DestinationName(DestinationName.Kind.TEMPORARY_QUEUE, "replies");
         SessionPlan.Mode mode = chance.pick(List.of(SessionPlan.Mode.values()));
@@ -270,7 +270,7 @@ public final class Scenario {
                 Kind.QUEUE,
                 "",
                 alone && !isSpread.test(queue) ? OpenConsumer.Mode.EXCLUSIVE : OpenConsumer.Mode.SHARED,
-                alone ? SubscriptionRecord.ALL_COLOURS : colour(), // nobody else takes what it does not want
+                alone ? SubscriptionRecord.ALL_COLOURS : colour(), // the only consumer must take every message
                 prefetch());
     }
 
@@ -288,11 +288,11 @@ public final class Scenario {
                 sessions.add(new SessionRole(plan(mode, false), consumers));
             }
         }
-        // It comes again in the end, whatever happened, and consumes what its durable subscriptions are owed.
+        // It is always restarted in the calm phase, and drains its durable subscriptions.
         return new Role(clientId, patience(), sessions, true);
     }
 
-    /** Those who consume what is left in the queues. */
+    /** The applications that drain the queues at the end. */
     List<Role> sweepers() {
         List<ConsumerPlan> consumers = new ArrayList<>();
         List<DestinationName> all = new ArrayList<>(queues);
@@ -308,7 +308,7 @@ public final class Scenario {
         return List.of(new Role("", -1, List.of(new SessionRole(plan, consumers)), true));
     }
 
-    /** Where messages go that nobody could process: DLQ, and on each other partition the first of DLQ.1, DLQ.2 … there. */
+    /** The dead-letter queues: DLQ, and on each other partition the first of DLQ.1, DLQ.2 … that hashes there. */
     private List<DestinationName> deadLetters() {
         TreeMap<Integer, DestinationName> byPartition = new TreeMap<>();
         for (int n = 0; byPartition.size() < partitions; n++) {

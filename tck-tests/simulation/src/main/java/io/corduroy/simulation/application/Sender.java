@@ -66,14 +66,14 @@ final class Sender {
         return unconfirmed == 0;
     }
 
-    /** Sends a message somewhere, or first finds out where that is. */
+    /** Sends a message to a random destination, or first resolves its route. */
     void send(Optional<UnitOfWork> unit) {
         send(unit, session.name());
     }
 
     /**
-     * The same in a branch, which may be committed before or after others of the session; and if the session has been in it
-     * before, then partitions other than the keeper hear of either part when they do.
+     * Sends in an XA branch. Order holds only within one unit of work: branches commit in any order, and partitions
+     * other than the coordinator learn the outcome of each unit separately.
      */
     void send(BranchRecord branch, int work) {
         send(Optional.of(branch.unit()), session.name() + SentMessage.Facts.IN_BRANCH + branch.id() + "/" + work);
@@ -131,7 +131,7 @@ final class Sender {
                 () -> session.client.ledger.givenUp(message));
     }
 
-    /** Half of the large bodies end within a byte of the end of a piece; a body of one piece at most is sent whole. */
+    /** Half of the large bodies end within a byte of a chunk boundary; a body of at most one chunk is sent whole. */
     private int largeBodyBytes(int pieceBytes) {
         Chance chance = session.chance;
         return chance.oneIn(2)

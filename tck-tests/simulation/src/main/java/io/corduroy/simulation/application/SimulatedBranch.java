@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** A branch that sessions of a process work in, or have worked in. */
+/** An XA branch and the work that sessions have done in it. */
 final class SimulatedBranch {
 
     /** What a session has done between entering and leaving it. */
@@ -19,10 +19,10 @@ final class SimulatedBranch {
     /** How many sessions are in it now. */
     int inside;
 
-    /** Nobody enters it any more. */
+    /** No more sessions may enter it. */
     boolean ending;
 
-    /** Somebody in it has failed. */
+    /** A session has failed in it. */
     boolean rollbackOnly;
 
     SimulatedBranch(BranchRecord record) {

@@ -25,10 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One application process with one connection: the shell around a client engine, with sessions that do what a script of
- * dice tells them.
- */
+/** One connection of a simulated application: the shell around a real client engine, with randomly acting sessions. */
 public final class SimulatedClient {
 
     private static final long TURN_US = 50;
@@ -56,7 +53,7 @@ public final class SimulatedClient {
     /** The consumer number in the latest delivery frame. */
     private int lastWireId;
 
-    /** By partition: the life of the broker that it has attached to last. */
+    /** By partition: the broker incarnation that it last attached to. */
     private final TreeMap<Integer, Long> lives = new TreeMap<>();
 
     private int resumptions;
@@ -115,7 +112,7 @@ public final class SimulatedClient {
         });
     }
 
-    /** A session more; call before {@link #start}. */
+    /** Adds a session; call before {@link #start}. */
     public void add(SimulatedSession session) {
         sessions.add(session);
         engine.openSession(session.id());
@@ -134,17 +131,17 @@ public final class SimulatedClient {
         return open && !gone;
     }
 
-    /** Which life of the broker this client is attached to at a partition, as far as is known here; it may be over already. */
+    /** The broker incarnation that this client last attached to on a partition. It may have ended since. */
     long life(int partition) {
         return lives.getOrDefault(partition, 0L);
     }
 
-    /** How often it had to take up again what it has open at some partition. */
+    /** How often it has resumed on any partition. */
     int resumptions() {
         return resumptions;
     }
 
-    /** The process dies: nobody is told, nothing is finished. */
+    /** Kills the process, without notifying the broker. */
     public void kill() {
         world.note("killed", name, name.hashCode());
         gone = true;
@@ -152,7 +149,7 @@ public final class SimulatedClient {
         forgetSubscriptions();
     }
 
-    /** Closes the connection in the middle of whatever happens. */
+    /** Closes the connection, even during an operation. */
     public void close() {
         world.note("closes", name, name.hashCode());
         call(engine::close);
@@ -211,7 +208,7 @@ public final class SimulatedClient {
         return inbox;
     }
 
-    /** Whether what this client holds may have been given to others without its knowledge. */
+    /** Whether the broker may have redelivered this client's messages to others without its knowledge. */
     boolean isCutOff(int partition) {
         return node.hasGivenUp(config.instance(), partition);
     }
@@ -233,7 +230,7 @@ public final class SimulatedClient {
         }
     }
 
-    /** What the engine does. */
+    /** Carries out the engine's effects. */
     private final class Outbox implements EngineOutbox {
         @Override
         public void connect(int link, String address) {
@@ -362,7 +359,7 @@ public final class SimulatedClient {
         }
     }
 
-    /** What the network tells about one of the engine's links. */
+    /** Passes the network events of one link to the engine. */
     private final class ClientEnd implements LinkEnd {
         private final int link;
 
@@ -384,7 +381,7 @@ public final class SimulatedClient {
                 if (answer instanceof ServerFrame.Attached attached && sides.containsKey(link)) {
                     resumptions += lives.containsKey(attached.partition()) ? 1 : 0;
                     long life = node.life(attached.partition(), attached.epoch());
-                    lives.merge(attached.partition(), life, Math::max); // a former leader may answer late, to nobody
+                    lives.merge(attached.partition(), life, Math::max); // a former leader may respond late
                 }
                 call(() -> engine.onFrame(link, answer, world.nowMs()));
                 if (answer instanceof ServerFrame.Attached attached) {

@@ -9,9 +9,9 @@ import io.corduroy.simulation.world.Chance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session and the application code that uses it: one step at a time, as one thread would.
+ * A session and its application code, run one step at a time as a thread would.
  *
- * <p>A step that has to wait for the broker leaves the session waiting; whoever ends the wait calls {@link #proceed}.
+ * <p>A step that needs the broker makes the session wait, until its completion calls {@link #proceed}.
  */
 public abstract class SimulatedSession {
 
@@ -45,14 +45,14 @@ public abstract class SimulatedSession {
         return client.name + "/" + id;
     }
 
-    /** The connection stands: the first step may come. */
+    /** Schedules the first step, once the connection is open. */
     void begin() {
         begun = true;
         await();
         client.world.after(calm ? 0 : startUs, this::proceed);
     }
 
-    /** There may be something to do. */
+    /** Schedules a step, unless the session is waiting. */
     void wake() {
         if (begun && waits == 0 && nextStep == null) {
             nextStep = client.world.after(chance.delayUs(calm ? Math.min(CALM_THINK_US, thinkUs) : thinkUs), () -> {
@@ -64,13 +64,13 @@ public abstract class SimulatedSession {
         }
     }
 
-    /** Does one thing, then {@linkplain #wake wakes} itself, waits, or leaves it to others to wake it. */
+    /** Performs one action, then {@linkplain #wake wakes} itself, waits, or stays idle until it is woken. */
     abstract void step();
 
     /** A browser has seen everything. */
     void onBrowsed(int consumerId) {}
 
-    /** No mischief from now on, and nothing new. */
+    /** Stops disruptive actions and new sends. */
     void calmDown() {
         calm = true;
         wake();
@@ -80,7 +80,7 @@ public abstract class SimulatedSession {
         return calm;
     }
 
-    /** Whether nothing is under way. */
+    /** Whether no operation is in progress. */
     boolean isIdle() {
         return waits == 0 && nextStep == null && sender.isIdle();
     }
@@ -90,7 +90,7 @@ public abstract class SimulatedSession {
         return name() + " (" + getClass().getSimpleName() + ", waits for " + waits + ")";
     }
 
-    /** No step before {@link #proceed} was called as often. */
+    /** Suspends steps until a matching call of {@link #proceed}. */
     void await() {
         waits++;
     }

@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The transaction manager of a process: lets sessions into branches and ends these, in one phase or in two. It may die between any
- * two of its steps, and {@link BranchRecovery} of the process after it does what is left. Asks the engines as the client's
- * {@code BranchResource} does.
+ * A process's XA transaction manager: enlists sessions in branches and completes them in one or two phases. It may die
+ * between any two steps; {@link BranchRecovery} in the next process completes the rest. It calls the engines as the
+ * client's {@code BranchResource} does.
  */
 final class TransactionCoordinator {
 
@@ -47,9 +47,9 @@ final class TransactionCoordinator {
     private boolean calm;
 
     /**
-     * One that has no branches yet.
+     * Creates a manager without branches.
      *
-     * @param death lets the process die
+     * @param death kills the process
      */
     TransactionCoordinator(World world, Ledger ledger, Chance chance, DecisionLog log, Runnable death) {
         this.world = world;
@@ -61,7 +61,7 @@ final class TransactionCoordinator {
         recovery = new BranchRecovery(world, ledger, log);
     }
 
-    /** Looks from now on, over this connection, for what was left. */
+    /** Starts periodic recovery over this connection. */
     void recoverOver(SimulatedClient client) {
         recovery.start(client);
     }
@@ -79,9 +79,9 @@ final class TransactionCoordinator {
         return dead || (open.isEmpty() && recovery.isIdle());
     }
 
-    // Sessions come and go
+    // Enlisting
 
-    /** A session enters a branch: a new one, or one that others are in, or were. */
+    /** Enlists a session in a new or an open branch. */
     SimulatedBranch enter() {
         List<SimulatedBranch> joinable = open.stream()
                 .filter(branch -> !branch.ending && branch.works.size() + branch.inside < WORKS_AT_MOST)
@@ -99,7 +99,7 @@ final class TransactionCoordinator {
         return begun;
     }
 
-    /** A session has left a branch; if nobody comes back, it is ended. */
+    /** A session has left a branch. The branch is completed unless a session enters it soon. */
     void left(SimulatedBranch branch) {
         branch.inside--;
         long after = calm || !chance.oneIn(4) ? USUAL_STEP_US : chance.between(1_000L, LONGEST_OPEN_US);
@@ -111,9 +111,9 @@ final class TransactionCoordinator {
         });
     }
 
-    // Ending
+    // Completion
 
-    /** The next step, after a while; or never. */
+    /** Runs the next step after a delay, unless the process dies first. */
     private void step(Runnable next) {
         if (!calm && chance.oneIn(DEATHS)) {
             totals.count("transaction managers killed between two steps");
@@ -142,7 +142,7 @@ final class TransactionCoordinator {
         List<Work> working = new ArrayList<>();
         int[] parts = new int[1];
         for (Work work : branch.works) {
-            branch.rollbackOnly |= work.session().client.isGone(); // it does not respond, where a real one fails
+            branch.rollbackOnly |= work.session().client.isGone(); // it stays silent, where a real one throws
             TransactionCoordinator.<List<Integer>>ask(
                     work.session().client,
                     (engine, completion) ->
@@ -174,7 +174,7 @@ final class TransactionCoordinator {
         }
     }
 
-    /** Nothing of it was ever to be prepared. */
+    /** Rolls back a branch that was never prepared. */
     private void undo(SimulatedBranch branch) {
         history.undone(branch.record);
         totals.count("branches undone");
@@ -204,7 +204,7 @@ final class TransactionCoordinator {
                 });
     }
 
-    /** One work after the other; then the decision. */
+    /** Prepares the units of work in turn, then decides. */
     private void prepare(SimulatedBranch branch, Iterator<Work> left, boolean onePhase) {
         if (!left.hasNext()) {
             onPrepared(branch, onePhase);
@@ -228,7 +228,7 @@ final class TransactionCoordinator {
                 });
     }
 
-    /** Nothing is visible before the decision, which is written down, unless this is the only resource that takes part. */
+    /** Logs the commit decision before it is sent, unless this is the only resource. */
     private void onPrepared(SimulatedBranch branch, boolean onePhase) {
         totals.count("branches prepared");
         history.prepared(branch.record);
@@ -257,7 +257,7 @@ final class TransactionCoordinator {
         totals.count("branches " + state);
         if (state.isHeuristic()) {
             history.ended(branch.record, state, false);
-            recovery.takeOver(branch.record.id()); // which lets it be forgotten
+            recovery.takeOver(branch.record.id()); // recovery calls forget
         } else if (!state.isCommitted()) {
             history.ended(branch.record, state, true);
             log.remove(branch.record);
@@ -269,7 +269,7 @@ final class TransactionCoordinator {
         }
     }
 
-    /** The works hear of it one by one; when all have, it is committed everywhere. */
+    /** Notifies the units of work in turn; afterwards the branch is committed everywhere. */
     private void finishCommitted(SimulatedBranch branch) {
         Iterator<Work> works = branch.works.iterator();
         finishCommitted(branch, works);
@@ -295,7 +295,7 @@ final class TransactionCoordinator {
         open.remove(branch);
     }
 
-    /** Undoes what is not prepared, and lets what was received come again, if the broker does not do that by itself. */
+    /** Rolls back unprepared work and releases its deliveries, unless the broker does so itself. */
     private void finishRolledBack(SimulatedBranch branch) {
         open.remove(branch);
         for (Work work : branch.works) {
@@ -324,7 +324,10 @@ final class TransactionCoordinator {
                         && one.lastSequence() <= range.lastSequence());
     }
 
-    /** What becomes of it is not known here: what is not prepared is undone, what is asks the keeper, which hears from recovery. */
+    /**
+     * The outcome is unknown. Unprepared work rolls back; prepared work follows the coordinator, which recovery
+     * decides.
+     */
     private void leaveToRecovery(SimulatedBranch branch) {
         totals.count("branches left to recovery");
         finishRolledBack(branch);

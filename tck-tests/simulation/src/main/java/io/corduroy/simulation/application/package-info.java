@@ -1,4 +1,4 @@
-/** Applications over the real client engine: careful ones, that note in the ledger what they did and saw. */
+/** Simulated applications on the real client engine. They record in the ledger what they did and saw. */
 @NullMarked
 package io.corduroy.simulation.application;
 

@@ -5,14 +5,16 @@ import io.corduroy.simulation.world.World;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Which clients the leader of one partition misses, and since when: after the grace period it may have given away what they hold. */
+/**
+ * Tracks since when clients are disconnected from a partition's leader, which may expire them after the grace period.
+ */
 final class Absences {
 
     private final World world;
     private final long graceMs;
     private final TreeSet<ClientInstanceId> known = new TreeSet<>();
     private final TreeMap<ClientInstanceId, Long> sinceMs = new TreeMap<>();
-    /** Given up perhaps, and back, and not told of it yet. */
+    /** Clients that may have expired and have reconnected, but do not know the outcome yet. */
     private final TreeSet<ClientInstanceId> unaware = new TreeSet<>();
 
     private long latestUs;
@@ -22,7 +24,7 @@ final class Absences {
         this.graceMs = graceMs;
     }
 
-    /** Whoever was here is awaited from now on, or was given up before. */
+    /** A new epoch restarts the grace period of every client that has not expired. */
     void onReign() {
         for (ClientInstanceId client : known) {
             if (!isGivenUp(client)) {
@@ -44,7 +46,7 @@ final class Absences {
         sinceMs.put(client, world.nowMs());
     }
 
-    /** The client has heard whether it is still known. */
+    /** The client has received the response to its attach. */
     void onTold(ClientInstanceId client) {
         unaware.remove(client);
     }
@@ -53,7 +55,7 @@ final class Absences {
         return unaware.contains(client) || isGivenUp(client);
     }
 
-    /** When a client went away last; 0 if none has. */
+    /** The time of the last disconnect; 0 if none. */
     long latestUs() {
         return latestUs;
     }

@@ -23,8 +23,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Gives the cluster the commands that operators have, at any of its nodes, whatever befalls these, and whether or not it makes sense: nodes are drained, come, leave and are switched off, and
- * partitions move. In the end it sees to it that everybody may lead, that who leaves has left, and that there are as many copies as there should be.
+ * Sends random administrative commands to random nodes, during faults and whether or not they make sense: it drains,
+ * adds, decommissions and switches off nodes, and moves partitions. In the calm phase it cancels drains, completes
+ * decommissioning and restores the replication factor.
  */
 public final class Administrator {
 
@@ -36,7 +37,7 @@ public final class Administrator {
     private final World world;
     private final SimulatedCluster cluster;
     private final Chance chance;
-    /** Whether a partition begins with as many copies as it should have. Their number then stays within the factors requested. */
+    /** Whether partitions start with the full number of replicas. It then stays within the requested factors. */
     private final boolean hasEnoughFounders;
 
     private final Chance growth;
@@ -60,7 +61,7 @@ public final class Administrator {
         whenPlaced = user;
     }
 
-    /** Begins to ask for things, in most runs. */
+    /** Starts issuing commands, in most runs. */
     public void start() {
         if (chance.oneIn(3)) {
             repeat(chance.pick(EVERY_MS), this::drain);
@@ -89,7 +90,7 @@ public final class Administrator {
         });
     }
 
-    // Wishes
+    // Commands
 
     private void addPartitions() {
         if (world.clusterLevel() >= ClusterSettings.LEVEL) {
@@ -139,7 +140,7 @@ public final class Administrator {
         ask(AdminVerb.CLUSTER_DRAIN, Map.of(AdminArgument.NODE, anyNode(), AdminArgument.UNDO, chance.oneIn(2)));
     }
 
-    /** A machine that was not there before; somebody gives it its share as soon as it is known. */
+    /** Adds a machine, and runs {@code cluster join} for it once the cluster knows it. */
     private void bringNode() {
         if (!calm) {
             cluster.totals().count("nodes that came");
@@ -190,7 +191,7 @@ public final class Administrator {
         return shuffled;
     }
 
-    /** At any node that does something; it may hear nobody, or die of something else before it has passed that on. */
+    /** Sends a command to a running node, which may have no leader or crash before it forwards the command. */
     private void ask(AdminVerb verb, Map<AdminArgument, Object> arguments) {
         List<Machine> awake =
                 cluster.machines().stream().filter(Machine::isAwake).toList();
@@ -223,9 +224,9 @@ public final class Administrator {
         return running != null && Objects.equals(cluster.facts().left().get(machine.number), running.incarnation());
     }
 
-    /** Some are wanted again, and come as new ones. */
+    /** Switches off a decommissioned node. Some later rejoin as new nodes. */
     private void switchOff(Machine machine) {
-        if (hasLeft(machine)) { // it may have come again by itself
+        if (hasLeft(machine)) { // it may have restarted and rejoined
             cluster.totals().count("nodes that left");
             world.note("switched off", "node " + machine.number, machine.number);
             machine.switchOff();
@@ -238,9 +239,9 @@ public final class Administrator {
         }
     }
 
-    // The end
+    // Calm phase
 
-    /** From now on it only brings to an end what was begun. */
+    /** From now on only completes the changes in progress. */
     public void calmDown() {
         calm = true;
         if (cluster.partitionCount() > cluster.settings.partitions()) {
@@ -276,7 +277,7 @@ public final class Administrator {
         world.after(LOOK_US, this::tidy);
     }
 
-    /** Whether a machine belongs to the cluster no more. */
+    /** Whether a machine has left the cluster. */
     private boolean isMissed(Machine machine) {
         return machine.isSwitchedOff() || hasLeft(machine);
     }
@@ -291,7 +292,7 @@ public final class Administrator {
                         each.replicas().size() >= least && each.replicas().size() <= most);
     }
 
-    /** Whether nothing of what it has ever asked for is still to be done. */
+    /** Whether all requested changes are complete. */
     public boolean isContent() {
         ClusterImage facts = cluster.facts();
         return !facts.rebalancing()

@@ -66,7 +66,7 @@ record BitRot(Machine machine, int partition) {
     /** Whether the replica would open, every byte that it needs is valid, and nothing is left in quarantine. */
     boolean isRepaired() {
         if (machine.isSwitchedOff() || !machine.cluster.facts().nodes().containsKey(machine.number)) {
-            return true; // decommissioned: it is no replica any more
+            return true; // decommissioned, so no longer a replica
         }
         try {
             Storage directory = machine.disk().copy(0).storage().directory("partition-" + partition);

@@ -20,10 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at the replicas of all nodes after whatever they do, and objects to what no cluster may do, whether or not an application would notice. */
+/** Checks the replication invariants on all nodes after every event, even those that no application would notice. */
 final class ClusterJudge {
 
-    /** One position in so many is one whose state is compared. */
+    /** States are compared at one in this many positions. */
     private static final int COMPARED = 16;
 
     private final World world;
@@ -32,7 +32,7 @@ final class ClusterJudge {
     private final Map<Reign, MachineProcess> leaders = new HashMap<>();
     private final Map<Integer, Committed> committed = new HashMap<>();
     private final Map<Copy, Long> forced = new HashMap<>();
-    /** What the cluster knows of itself, by the position of partition 0 up to which it does. */
+    /** The metadata images, by position in partition 0. */
     private final Map<Long, ClusterImage> images = new HashMap<>();
 
     private ClusterImage newestImage = ClusterImage.EMPTY;
@@ -41,16 +41,16 @@ final class ClusterJudge {
 
     private record Copy(int node, int partition) {}
 
-    /** What is so for ever in one partition, as far as any node has said. */
+    /** What any node has reported as committed in one partition. */
     private static final class Committed {
-        /** By where they begin. */
+        /** By start position. */
         final Map<Long, ByteBuffer> batches = new HashMap<>();
-        /** Of states, by the position up to which they were applied. */
+        /** State hashes, by applied position. */
         final Map<Long, Long> hashes = new HashMap<>();
 
         long endPosition;
 
-        /** Who votes, as the last of these batches that speaks of it says. */
+        /** The latest membership in these batches. */
         @Nullable
         Membership membership;
     }
@@ -65,9 +65,9 @@ final class ClusterJudge {
         return committed.computeIfAbsent(partition, number -> new Committed());
     }
 
-    // What nodes say
+    // Messages and metadata
 
-    /** A replica says something: who sends batches leads in that epoch, and nobody else, nor the same node after a restart. */
+    /** Checks that only one process sends batches in an epoch. A restarted node counts as another process. */
     void onSaid(MachineProcess by, int partition, PeerMessage message) {
         if (message instanceof AppendRequest request) {
             MachineProcess leader = leaders.putIfAbsent(new Reign(partition, request.epoch()), by);
@@ -78,7 +78,7 @@ final class ClusterJudge {
         }
     }
 
-    /** A node knows more of the cluster: who knows as much knows the same. */
+    /** Checks that all images at one position are equal. */
     void onImage(MachineProcess process, ClusterImage image) {
         ClusterImage known = images.putIfAbsent(image.position(), image);
         if (known != null && !known.equals(image)) {
@@ -90,17 +90,17 @@ final class ClusterJudge {
         }
     }
 
-    /** What the cluster knows of itself by now. */
+    /** The newest metadata on any node. */
     ClusterImage newestImage() {
         return newestImage;
     }
 
-    /** What was on a disk is there no more. */
+    /** Forgets a lost disk's fsynced positions. */
     void onDiskLost(int node) {
         forced.keySet().removeIf(copy -> copy.node == node);
     }
 
-    // What their replicas are like
+    // Replica state
 
     void look(WatchedPartition partition) {
         Opening opening = partition.opening();
@@ -114,7 +114,7 @@ final class ClusterJudge {
         }
         long commit = opening.replica.commitPosition();
         if (commit == 0) {
-            return; // no replica yet, or no more
+            return; // the replica is not open
         }
         partition.look();
         long applied = opening.log.appliedPosition();
@@ -157,7 +157,7 @@ final class ClusterJudge {
         }
     }
 
-    /** A partition hands out a message. */
+    /** Checks that a partition that dispatches a message holds the lease. */
     void onDeliver(WatchedPartition partition, Opening opening) {
         if (!opening.replica.mayHandOut()) {
             world.violated(partition + " hands out messages without a lease");
@@ -166,13 +166,13 @@ final class ClusterJudge {
         totals.count("hand-outs");
     }
 
-    // What is committed
+    // Committed data
 
-    /** What is committed is the same everywhere, and on the disks of a majority when it is so for the first time. */
+    /** Checks that committed batches are equal on all nodes, and fsynced on a majority when first committed. */
     private void compareCommitted(WatchedPartition partition, Opening opening) {
         Committed known = committed(partition.number);
         long before = known.endPosition;
-        // A leader may write later than those who make a majority, and has to be judged before they know of it.
+        // A leader may write later than its quorum, and must be checked before the followers learn of the commit.
         long end = Math.min(opening.commitPosition, opening.log.sealedPosition());
         while (opening.judgedPosition < end) {
             RecordBatch batch = batch(opening.log, opening.judgedPosition);
@@ -207,7 +207,7 @@ final class ClusterJudge {
         });
     }
 
-    /** Who votes when a leader counts: the newest that its log says, committed or not. */
+    /** The membership by which a leader counts a quorum: the newest in its log, committed or not. */
     private static @Nullable Membership voting(Committed known, PartitionLog ofLeader) {
         Membership voting = known.membership;
         RecordBatch next = ofLeader.cached(known.endPosition);
@@ -218,7 +218,7 @@ final class ClusterJudge {
         return voting;
     }
 
-    /** Mostly the one that is looked at: a follower hears what is committed before the leader can be judged only if that one's disk cannot be read. */
+    /** Usually the checked replica's own log. A follower is checked first only if the leader's disk is unreadable. */
     private PartitionLog logOfLeader(WatchedPartition partition, Opening opening) {
         for (Machine machine : cluster.machines()) {
             WatchedPartition other = machine.partition(partition.number);
@@ -241,7 +241,7 @@ final class ClusterJudge {
         return batch.recordCount() == 1 ? Membership.decode(batch.record(0)) : Optional.empty();
     }
 
-    /** How many of those who vote have a partition up to there on their disks. */
+    /** The number of voters that have fsynced a partition up to a position. */
     private int copies(Membership voting, int partition, long endPosition) {
         List<Integer> voters = voting.voters();
         int copies = 0;
@@ -262,20 +262,20 @@ final class ClusterJudge {
         try {
             return task.run().batches().get(0);
         } catch (IOException e) {
-            return null; // the disk has trouble: later
+            return null; // disk fault; retried later
         } finally {
-            log.onReadFailed(task); // which leaves the log's memory as it was
+            log.onReadFailed(task); // leaves the log's cache unchanged
         }
     }
 
-    /** Up to where a partition is committed, as far as anybody knows. */
+    /** The highest commit position of a partition on any node. */
     long committedEnd(int partition) {
         return committed(partition).endPosition;
     }
 
     // States
 
-    /** Who has applied as much has the same state, whether it leads, follows, or began with a checkpoint. */
+    /** Checks that replicas at the same applied position have the same state, whatever their role or checkpoint. */
     void compareState(WatchedPartition partition, Opening opening) {
         long position = opening.log.appliedPosition();
         long found;

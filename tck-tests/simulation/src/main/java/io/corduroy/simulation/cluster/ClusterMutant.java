@@ -5,7 +5,10 @@ import io.corduroy.log.PartitionLog;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.replication.PeerMessage;
 
-/** Breaks one rule of all nodes, where the engine, the replica and the disk meet. The judges have to notice. This one breaks none. */
+/**
+ * A deliberate bug in all nodes, between engine, replica and disk, which the checks must detect. The default methods
+ * change nothing.
+ */
 public interface ClusterMutant {
 
     /** Breaks nothing. */
@@ -16,21 +19,21 @@ public interface ClusterMutant {
         return right;
     }
 
-    /** What an engine is told of its log's other replicas. */
+    /** The engine's view of replication. */
     default Replication replication(Replication right, PartitionLog log) {
         return right;
     }
 
     /**
-     * What a replica says to another one.
+     * A message from one replica to another.
      *
-     * @param log its own
+     * @param log the sender's log
      */
     default PeerMessage said(PeerMessage right, PartitionLog log) {
         return right;
     }
 
-    /** Whether clients hear from a node that it does not lead any more, and who does. */
+    /** Whether a former leader redirects its clients. */
     default boolean sendsClientsAway() {
         return true;
     }

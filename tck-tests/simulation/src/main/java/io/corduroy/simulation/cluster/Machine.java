@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A machine with a disk, clocks that are a little wrong, and a node's process, which dies and starts again. */
+/** A simulated machine: a disk, skewed clocks, and a node process that crashes and restarts. */
 final class Machine {
 
     private static final long LONGEST_DOWN_US = 4_000_000;
@@ -36,7 +36,7 @@ final class Machine {
     private SimulatedDisk disk;
     DiskTrouble diskTrouble;
     private int disks;
-    /** What the node file on its disk says. */
+    /** The partition counts in its node file. */
     PartitionCounts storedCounts;
 
     private final double clockRate;
@@ -63,24 +63,24 @@ final class Machine {
         clockOffsetNs = chance.between(-1L << 50, 1L << 50);
     }
 
-    // Its clocks
+    // Clocks
 
     /** Monotonic, from an arbitrary origin. */
     long nowNs() {
         return clockOffsetNs + (long) (world.nowUs() * 1_000 * clockRate);
     }
 
-    /** The time of day, as this machine has it: somebody sets the clock now and then, while no process runs. */
+    /** The machine's wall clock. Its offset changes between processes. */
     long nowMs() {
         return world.nowMs() + wallClockErrorMs;
     }
 
-    /** How long the world waits while so much passes here, or a little longer. */
+    /** Converts a duration on this machine's clock to world time, rounded up. */
     long worldUs(long ms) {
         return (long) (ms * 1_000 / clockRate) + 1;
     }
 
-    // Its disk
+    // Disk
 
     SimulatedDisk disk() {
         return disk;
@@ -90,19 +90,19 @@ final class Machine {
         return cluster.mutant.storage(disk.storage());
     }
 
-    /** How long the next thing takes that its disk is asked for. */
+    /** The latency of the next disk operation. */
     long diskTakesUs() {
         long usual = chance.delayUs(cluster.settings.usualFlushUs());
         return world.nowUs() < slowUntilUs ? usual * SLOWNESS : usual;
     }
 
-    /** Everything takes long for a while. */
+    /** Slows the disk for a while. */
     void slowDown(long durationUs) {
         slowUntilUs = world.nowUs() + durationUs;
         totals.count("slow disks");
     }
 
-    /** It burns down, and is repaired with an empty disk. */
+    /** Cuts the power and replaces the disk with an empty one. */
     void loseDisk() {
         if (process == null) {
             return;
@@ -113,7 +113,7 @@ final class Machine {
         replaceDisk();
     }
 
-    /** Only while no process runs: it gets an empty one. */
+    /** Installs an empty disk. No process may be running. */
     void replaceDisk() {
         storedCounts = PartitionCounts.of(cluster.settings.partitions());
         disk = new SimulatedDisk(chance.between(0, Long.MAX_VALUE - 1));
@@ -121,25 +121,25 @@ final class Machine {
         cluster.judge.onDiskLost(number);
     }
 
-    /** Whether something of a partition's log is on its disk, which had no trouble that could have kept it there. */
+    /** Whether the disk has files of a partition, and no disk fault explains why they were not deleted. */
     boolean keepsCopyOf(int partition) {
         return !diskTrouble.isToBlame()
                 && disk.files().stream().anyMatch(file -> file.startsWith("/partition-" + partition + "/"));
     }
 
-    // Its process
+    // Process
 
     boolean isUp() {
         return process != null;
     }
 
-    /** Whether its process is there and does something. */
+    /** Whether its process is running and not suspended. */
     boolean isAwake() {
         MachineProcess running = process;
         return running != null && !running.isAsleep();
     }
 
-    /** Its process is told that somebody wants something to be a fact, as by another node. */
+    /** Proposes a metadata record to its process, as a peer would. */
     void propose(Fact fact) {
         MachineProcess running = process;
         if (running != null) {
@@ -159,7 +159,7 @@ final class Machine {
         return process;
     }
 
-    /** A partition as its process has it; null if there is no process, or it does not know the partition yet. */
+    /** Its process's partition; null if there is no process, or it does not know the partition yet. */
     @Nullable
     WatchedPartition partition(int partition) {
         MachineProcess running = process;
@@ -172,7 +172,7 @@ final class Machine {
         return startedUs;
     }
 
-    /** The process starts, if there is none; it may die of the next crash while it recovers. */
+    /** Starts the process unless it is running. It may crash during recovery. */
     void start() {
         if (process != null || switchedOff) {
             return;
@@ -195,14 +195,14 @@ final class Machine {
             crash(chance.oneIn(2));
         } catch (IOException e) {
             if (diskTrouble.isToBlame()) {
-                crash(false); // and somebody tries again
+                crash(false); // the crash schedules another start
             } else {
                 world.violated("node " + number + " does not start again: " + e);
             }
         }
     }
 
-    /** The process dies, with the machine or alone, and starts again after a while. */
+    /** Kills the process or cuts the power, and schedules a restart. */
     void crash(boolean power) {
         MachineProcess dying = process;
         if (dying == null) {
@@ -221,21 +221,21 @@ final class Machine {
         world.after(downUs, this::start);
     }
 
-    /** It stops in the middle of one of its next disk operations. */
+    /** Schedules a crash during one of the next disk operations. */
     void crashSoon() {
         if (process != null) {
             disk.crashAfter(chance.between(0, MOST_OPERATIONS));
         }
     }
 
-    /** Called after whatever the process has done: nothing more may come of it if a disk operation met the end of the machine. */
+    /** Called after each action of the process: kills it if a disk operation hit the scheduled crash. */
     void dieIfCrashed() {
         if (disk.isCrashed()) {
             crash(!chance.oneIn(3));
         }
     }
 
-    /** The process does nothing for a while, as after SIGSTOP, and then goes on as if nothing had been. */
+    /** Suspends the process for a while, like SIGSTOP and SIGCONT. */
     void sleep(long durationUs) {
         MachineProcess running = process;
         if (running != null && !running.isAsleep()) {
@@ -245,7 +245,7 @@ final class Machine {
         }
     }
 
-    /** Nobody needs it any more. */
+    /** Stops the machine until {@link #switchOn}. */
     void switchOff() {
         switchedOff = true;
         crash(chance.oneIn(2));
@@ -255,7 +255,7 @@ final class Machine {
         return switchedOff;
     }
 
-    /** Somebody needs it again; one that has left the cluster is started anew. */
+    /** Starts the machine, or restarts a decommissioned process. */
     void switchOn() {
         switchedOff = false;
         if (process == null) {
@@ -265,7 +265,7 @@ final class Machine {
         }
     }
 
-    /** Something in it has stopped for good: an operator restarts it after a while. */
+    /** A partition has failed permanently; an operator restarts the process after a while. */
     void onFailed(MachineProcess failed, String what, Throwable why) {
         totals.count("failed partitions");
         world.note("failed", "node " + number + ", " + what + ": " + why, number);
@@ -282,7 +282,7 @@ final class Machine {
         });
     }
 
-    /** No trouble from now on. */
+    /** Stops injecting faults. */
     void calmDown() {
         calm = true;
         slowUntilUs = 0;

@@ -42,8 +42,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of a node's process: the server's own partitions, replicas and links, on simulated loops and disk threads. Nothing of it happens any more once it is dead, and nothing
- * while it is stopped.
+ * One incarnation of a node's process: the real server's partitions, replicas and links on simulated loops and disk
+ * threads. It runs no events while it is suspended or after it has died.
  */
 final class MachineProcess implements Surroundings {
 
@@ -79,7 +79,7 @@ final class MachineProcess implements Surroundings {
         world = machine.world;
     }
 
-    /** Recovers everything, and joins the others. */
+    /** Recovers the partitions and joins the cluster. */
     void start() throws IOException {
         NodeSettings settings = cluster.settings;
         int loopCount = machine.chance.between(1, 2);
@@ -160,7 +160,7 @@ final class MachineProcess implements Surroundings {
         return link;
     }
 
-    /** An administrator asks this node for something: what comes of it the cluster's facts will say, if anything does. */
+    /** Runs a cluster command. Its outcome, if any, shows only in the metadata. */
     void administer(AdminVerb verb, Map<String, String> arguments) {
         Cluster asked = node;
         if (asked == null) {
@@ -194,7 +194,7 @@ final class MachineProcess implements Surroundings {
         }
     }
 
-    /** Tells the other nodes that somebody wants something to be a fact. */
+    /** Proposes a metadata record to the other nodes. */
     void propose(Fact fact) {
         SimulatedPeers told = others;
         if (told != null) {
@@ -210,9 +210,9 @@ final class MachineProcess implements Surroundings {
         return partitions;
     }
 
-    // Life
+    // Lifecycle
 
-    /** The process is gone; its links' other ends find out. */
+    /** Kills the process and breaks its links. */
     void die(boolean power) {
         dead = true;
         calls.failAll();
@@ -231,7 +231,7 @@ final class MachineProcess implements Surroundings {
         world.after(durationUs, this::wake);
     }
 
-    /** Everything that has come due meanwhile comes at once. */
+    /** Resumes, and runs all events that became due meanwhile. */
     private void wake() {
         if (dead) {
             return;
@@ -243,7 +243,7 @@ final class MachineProcess implements Surroundings {
         List.copyOf(links).forEach(link -> link.freeze(false));
     }
 
-    /** Something happens to this process after a while, if it is still alive then. */
+    /** Schedules an event, which is dropped if the process has died by then. */
     Alarm after(long delayUs, Runnable action) {
         return world.after(delayUs, () -> whenAwake(action));
     }
@@ -297,18 +297,18 @@ final class MachineProcess implements Surroundings {
             world.trace().onException(e);
         }
         if (!dead) {
-            machine.dieIfCrashed(); // also if somebody has caught the crash and taken it for a failure
+            machine.dieIfCrashed(); // also if the server caught the crash as an ordinary failure
         }
     }
 
-    /** Something is done that may take seconds: whoever waits for a flush must not wait for that. */
+    /** Checks that an operation that may take seconds does not run on the flush thread. */
     void onLongWork(String what) {
         if (diskAtWork == flushing) {
             world.violated("node " + machine.number + ": " + what + " by the thread that flushes for all partitions");
         }
     }
 
-    /** Lets the judge see what has changed. */
+    /** Runs the invariant checks. */
     void look() {
         for (WatchedPartition partition : partitions) {
             cluster.judge.look(partition);
@@ -320,7 +320,7 @@ final class MachineProcess implements Surroundings {
         }
     }
 
-    /** Does something that a thread asks for: at once, or when that thread has done its work on the disk. */
+    /** Runs an action at once or, if called from a disk task, when that task completes. */
     void fromDisk(Runnable action) {
         if (diskAtWork == null) {
             action.run();
@@ -367,17 +367,16 @@ final class MachineProcess implements Surroundings {
         return made;
     }
 
-    /** What the cluster tells this process by from the node's others; 0 before it has begun. */
+    /** Distinguishes this process from the node's other ones; 0 before the start. */
     long incarnation() {
         return incarnation;
     }
 
-    /** For the judge: which of the node's processes it is. */
+    /** Names the node and its incarnation, for violations. */
     String inItsLife() {
         return "node " + machine.number + " in life " + life;
     }
 
-    /** For the trace. */
     @Override
     public String toString() {
         return "node " + machine.number;

@@ -10,7 +10,7 @@ import io.corduroy.transport.Link;
 import io.corduroy.transport.LinkHandler;
 import io.corduroy.transport.Loop;
 
-/** A node's end of an application's link, between the simulated network and the server's own code. */
+/** A node's end of an application's link, which adapts the simulated network to the real server. */
 final class NodeLink implements Link<Frame>, LinkEnd {
 
     private final MachineProcess process;
@@ -28,7 +28,7 @@ final class NodeLink implements Link<Frame>, LinkEnd {
         this.handler = door.acceptTcp(this);
     }
 
-    // What the network tells
+    // Network events
 
     @Override
     public void onOpened() {
@@ -67,13 +67,13 @@ final class NodeLink implements Link<Frame>, LinkEnd {
         }
     }
 
-    // What befalls the process
+    // Process faults
 
     void vanish(boolean machine) {
         side.vanish(machine);
     }
 
-    /** Its process does nothing at the moment, or goes on: what comes waits on the wire. */
+    /** Suspends or resumes the link with its process. Incoming frames wait in the network. */
     void freeze(boolean newFrozen) {
         frozen = newFrozen;
         side.pauseReading(paused || frozen);
@@ -82,7 +82,7 @@ final class NodeLink implements Link<Frame>, LinkEnd {
         }
     }
 
-    // What the server does
+    // Link
 
     @Override
     public Loop loop() {

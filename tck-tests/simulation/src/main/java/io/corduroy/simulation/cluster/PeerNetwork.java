@@ -18,7 +18,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What nodes say to each other: late, lost while something is cut, and in some worlds also otherwise, doubled or out of order. */
+/**
+ * The network between nodes. It delays frames and drops them on cut links; in some runs it also loses, duplicates and
+ * reorders them at random.
+ */
 final class PeerNetwork {
 
     private static final int MAX_FRAME_BYTES = 1 << 20;
@@ -37,9 +40,9 @@ final class PeerNetwork {
 
     private record Way(int from, int to) {}
 
-    /** A process that listens to the others. */
+    /** A process that receives peer frames. */
     interface Hearer {
-        /** Something has come from who introduces itself so. */
+        /** Receives a frame, with the sender's handshake. */
         void onFrame(Hello from, PeerFrame frame);
     }
 
@@ -59,7 +62,7 @@ final class PeerNetwork {
         hearers.remove(node);
     }
 
-    /** From now on nothing gets from one node to the other, or it does again. */
+    /** Cuts or restores one direction between two nodes. */
     void cut(int from, int to, boolean isCut) {
         if (isCut) {
             cut.add(new Way(from, to));
@@ -68,7 +71,7 @@ final class PeerNetwork {
         }
     }
 
-    /** Everything gets everywhere, in order and once. */
+    /** Ends all network faults. */
     void calmDown() {
         cut.clear();
         unordered = false;
@@ -78,7 +81,7 @@ final class PeerNetwork {
         return !cut.contains(new Way(one, other)) && !cut.contains(new Way(other, one));
     }
 
-    /** Sends something; who does introduces itself, as at the beginning of a link. */
+    /** Sends a frame with the sender's handshake. */
     void send(Hello from, int to, PeerFrame frame) {
         codec.encode(frame, output);
         byte[] bytes = output.take();

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Some nodes that are one broker to their applications. */
+/** A simulated cluster: its machines, their network and the checks. */
 public final class SimulatedCluster implements NodeView, PolicyOrigin {
 
     private static final int PEER_PORT = 9_760;
@@ -58,7 +58,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
     private final TreeMap<Integer, Throne> thrones = new TreeMap<>();
     private int policyChanges;
 
-    /** What is known of a partition, whoever leads it. */
+    /** The observed state of a partition, across its leaders. */
     private static final class Throne {
         final Absences absences;
         final DispatchWatch.Acknowledged acknowledged = new DispatchWatch.Acknowledged();
@@ -77,10 +77,10 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
     }
 
     /**
-     * Nothing runs yet.
+     * Creates the machines without starting them.
      *
-     * @param nodes how many begin it, an odd number
-     * @param usualTravelUs how long a frame usually takes from one node to another
+     * @param nodes the odd number of founding nodes
+     * @param usualTravelUs the typical latency between nodes
      */
     public SimulatedCluster(
             World world,
@@ -129,21 +129,23 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         return thrones.size();
     }
 
-    /** @param named in its configuration */
+    /**
+     * @param named the nodes in its {@code cluster.nodes}
+     */
     private Machine machine(int number, Collection<Integer> named) {
         Map<Integer, ListenAddress> nodes = new TreeMap<>();
         named.forEach(each -> nodes.put(each, new ListenAddress("node-" + each, PEER_PORT)));
         return new Machine(number, config.with(Settings.CLUSTER_NODES, nodes), this, world, totals());
     }
 
-    /** All nodes start, one a little after the other. */
+    /** Starts all nodes, at slightly different times. */
     public void start() {
         for (Machine machine : machines) {
             world.after(machine.chance.between(0L, 200_000L), machine::start);
         }
     }
 
-    /** One more machine is there and starts; its configuration names itself and some of the others. */
+    /** Adds and starts a machine whose configuration names itself and the given nodes. */
     Machine install(Collection<Integer> others) {
         int number = machines.size() + 1;
         Set<Integer> named = new HashSet<>(others);
@@ -178,12 +180,12 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         return "node-" + node + ":9750";
     }
 
-    /** What the cluster knows of itself. */
+    /** The newest cluster metadata. */
     ClusterImage facts() {
         return judge.newestImage();
     }
 
-    /** A partition on the nodes that have a replica of it at work. */
+    /** The open replicas of a partition. */
     private List<WatchedPartition> copies(int partition) {
         return machines.stream()
                 .map(machine -> machine.partition(partition))
@@ -192,7 +194,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
                 .toList();
     }
 
-    // Reigns
+    // Epochs
 
     private Throne throne(int partition) {
         Throne throne = thrones.get(partition);
@@ -202,7 +204,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         return throne;
     }
 
-    /** A leader has begun to serve; what the one before had in memory only is gone. */
+    /** A leader has started to serve; its predecessor's in-memory state is lost. */
     DispatchWatch onReign(WatchedPartition leader, long epoch) {
         Throne throne = throne(leader.number);
         DispatchWatch watch = new DispatchWatch(world, this, leader.number, throne.acknowledged, ledger);
@@ -219,7 +221,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         return watch;
     }
 
-    /** Who leads some partition; null if nobody does, or is known to. */
+    /** The leader of a random partition; null if it is down or unknown. */
     @Nullable
     Machine leader(Chance chance) {
         WatchedPartition leader = throne(chance.between(1, partitionCount())).leader;
@@ -252,14 +254,14 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         }
     }
 
-    // What applications may know
+    // NodeView
 
     @Override
     public int pieceBytes() {
         return settings.pieceBytes();
     }
 
-    /** Of those who began it: the others are found by asking them. */
+    /** Only the founding nodes; clients discover the others. */
     @Override
     public List<String> addresses() {
         return addresses;
@@ -270,7 +272,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         return epoch;
     }
 
-    /** In which life of the broker the messages of a partition are now. */
+    /** A partition's current incarnation, which is its epoch. */
     public long life(int partition) {
         return throne(partition).epoch;
     }
@@ -290,9 +292,9 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         throne(partition).absences.onTold(client);
     }
 
-    // The end
+    // Calm phase
 
-    /** No trouble from now on. */
+    /** Stops injecting faults. */
     public void calmDown() {
         peers.calmDown();
         views.calmDown();
@@ -300,7 +302,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         machines.forEach(Machine::calmDown);
     }
 
-    /** When a leader began last, a client went away, or a disk had no room: after a while messages may come again for that. */
+    /** The time of the last leader change, disconnect or full disk, each of which may still cause redeliveries. */
     public long lastUpheavalUs() {
         return hasDiskTrouble()
                 ? world.nowUs()
@@ -315,7 +317,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         return machines.stream().anyMatch(machine -> machine.diskTrouble.isRecent());
     }
 
-    /** Whether every partition is led, and those nodes have all of it, and nobody else anything, that the cluster's facts say. */
+    /** Whether every partition has a leader, its assigned replicas are complete, and no other node keeps its files. */
     public boolean isInAgreement() {
         ClusterImage facts = facts();
         return thrones.keySet().stream().allMatch(number -> {
@@ -346,7 +348,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
                         .noneMatch(machine -> machine.keepsCopyOf(number));
     }
 
-    /** Compares the states of all replicas, which have applied the same. */
+    /** Compares the states of all replicas, which must have applied the same position. */
     public void compareStates() {
         for (int partition : thrones.keySet()) {
             for (WatchedPartition copy : copies(partition)) {
@@ -357,7 +359,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
         }
     }
 
-    /** The leaders, for when everything has come to rest. */
+    /** The leaders, for the final checks. */
     public List<PartitionAtRest> atRest() {
         return thrones.values().stream()
                 .map(throne -> throne.leader)
@@ -366,7 +368,7 @@ public final class SimulatedCluster implements NodeView, PolicyOrigin {
                 .toList();
     }
 
-    /** For people who wonder what went wrong. */
+    /** Describes the replicas, for violation messages. */
     public String describe() {
         StringBuilder text = new StringBuilder();
         thrones.keySet().forEach(partition -> {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 
-/** Threads of a simulated process that block on its disk: work takes its time, and is known to others when it has ended. */
+/** A simulated disk thread or pool. A task takes time, and its results become visible when it completes. */
 final class SimulatedDiskThread implements DiskTasks {
 
     private final MachineProcess process;
@@ -15,7 +15,9 @@ final class SimulatedDiskThread implements DiskTasks {
     private List<Runnable> outcomes = new ArrayList<>();
     private boolean busy;
 
-    /** @param alone whether it is one thread, which does one thing after the other */
+    /**
+     * @param alone whether it is a single thread, which runs tasks serially
+     */
     SimulatedDiskThread(MachineProcess process, boolean alone) {
         this.process = process;
         this.alone = alone;
@@ -48,7 +50,7 @@ final class SimulatedDiskThread implements DiskTasks {
         }
     }
 
-    /** What the task under way tells somebody. */
+    /** Defers a result of the running task until the task completes. */
     void tell(Runnable outcome) {
         outcomes.add(outcome);
     }

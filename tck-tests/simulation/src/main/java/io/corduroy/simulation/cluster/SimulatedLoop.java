@@ -6,7 +6,7 @@ import io.corduroy.transport.Loop;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** A loop of a simulated process: what comes from outside begins a turn, which ends a little later. */
+/** A simulated event loop. An external event starts a turn, which ends a little later. */
 final class SimulatedLoop implements Loop {
 
     private final MachineProcess process;
@@ -18,7 +18,7 @@ final class SimulatedLoop implements Loop {
         this.process = process;
     }
 
-    /** Something happens to what this loop owns, now. If it leaves anything to do, the turn ends soon. */
+    /** Runs an event on this loop now. If it queues tasks, the turn ends soon. */
     void happen(Runnable event) {
         process.runOn(this, event);
     }

@@ -14,12 +14,12 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * The other nodes, as one process speaks to them. It knows those that its configuration names, those of the cluster's facts, and those that have spoken to it; and it does not listen to one
- * that has left.
+ * One process's simulated peer transport. It knows the nodes of its configuration, of the metadata, and those that have
+ * contacted it. It ignores decommissioned nodes.
  */
 final class SimulatedPeers implements Peers {
 
-    /** What nodes call a note that brings a fact to whoever leads partition 0. */
+    /** The note subject that proposes a metadata record to the controller. */
     static final int PROPOSAL = 3;
 
     private final MachineProcess process;
@@ -29,7 +29,9 @@ final class SimulatedPeers implements Peers {
     private final TreeSet<Integer> known = new TreeSet<>();
     private ClusterImage image = ClusterImage.EMPTY;
 
-    /** @param configured who is named where this node's address is */
+    /**
+     * @param configured the nodes in its {@code cluster.nodes}
+     */
     SimulatedPeers(MachineProcess process, Hello hello, Collection<Integer> configured, Listener listener) {
         this.process = process;
         this.cluster = process.machine.cluster;
@@ -74,7 +76,7 @@ final class SimulatedPeers implements Peers {
 
     @Override
     public void send(int to, int partition, PeerMessage message) {
-        process.look(); // the judge sees what has changed here before others hear of it
+        process.look(); // check this node's state before its peers learn of it
         PeerMessage said = partition == 0
                 ? message
                 : process.partitions().get(partition - 1).said(message);

@@ -7,7 +7,7 @@ import io.corduroy.simulation.world.Chance;
 import io.corduroy.simulation.world.World;
 import java.util.List;
 
-/** What goes wrong between and within the nodes of a cluster, and how often: the seed decides. */
+/** Injects faults into a cluster's nodes and network. The seed determines their kinds and rates. */
 public final class Storms {
 
     private static final List<Long> EVERY_MS = List.of(500L, 2_000L, 5_000L, 20_000L);
@@ -28,7 +28,7 @@ public final class Storms {
         chance = world.chance("storms");
     }
 
-    /** From now on things go wrong. */
+    /** Starts injecting faults. */
     public void start() {
         world.onFaultInvited(() -> {
             Machine leader = calm ? null : cluster.leader(chance);
@@ -76,13 +76,13 @@ public final class Storms {
         });
     }
 
-    /** Rather one that leads something: the others are missed by nobody. */
+    /** Picks a machine, preferring leaders, whose failures matter most. */
     private Machine any() {
         Machine leader = chance.oneIn(2) ? cluster.leader(chance) : null;
         return leader == null ? chance.pick(cluster.machines()) : leader;
     }
 
-    /** Once in a run a machine comes back with an empty disk, when the others have everything and none has left: with more than that no cluster can live. */
+    /** Replaces one disk per run, while all replicas are in sync and no node has left. More could lose data. */
     private void loseADisk() {
         if (!lostADisk && cluster.facts().left().isEmpty() && cluster.isInAgreement()) {
             lostADisk = true;
@@ -99,7 +99,7 @@ public final class Storms {
         }
     }
 
-    /** Somebody is nominated for no reason, again and again, or against another one; whoever decides has to live with that. */
+    /** Proposes an arbitrary, repeated or competing nomination, which the controller must tolerate. */
     private void nominate() {
         int partition = chance.between(1, cluster.partitionCount());
         Partition known = cluster.facts().partitions().get(partition);
@@ -115,13 +115,13 @@ public final class Storms {
         if (chance.oneIn(3)) {
             any().crashSoon();
         } else if (chance.oneIn(12)) {
-            cluster.machines().forEach(machine -> machine.crash(true)); // the whole building
+            cluster.machines().forEach(machine -> machine.crash(true)); // site-wide power cut
         } else {
             any().crash(chance.oneIn(2));
         }
     }
 
-    /** A node does not reach the others, or they do not reach it, or neither; in some cases it is cut off from applications as well. */
+    /** Cuts a node off from its peers in one or both directions, and sometimes from the applications too. */
     private void cut() {
         Machine victim = any();
         boolean outwards = !chance.oneIn(3);
@@ -158,7 +158,7 @@ public final class Storms {
         }
     }
 
-    /** The sun comes out, after a last flash if no leader was hit so far. */
+    /** Stops injecting faults, after one last crash if no leader has changed yet. */
     public void calmDown() {
         calm = true;
         Machine leader = cluster.hasSeenALeaderGo() ? null : cluster.leader(chance);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Who each node believes to be there: true after a while, but for what is suspected without reason. */
+/** Simulated failure detection: each node's membership view is eventually accurate, apart from injected errors. */
 final class Views {
 
     private static final long LOOK_US = 100_000;
@@ -19,13 +19,13 @@ final class Views {
     private final Chance chance;
     private final List<Machine> machines;
     private final PeerNetwork network;
-    /** How long a node is missed before it is out of the view: if its process is gone, and if it is only silent. */
+    /** The detection times for a dead process and for a silent one. */
     private final long goneUs;
 
     private final long silentUs;
     private final Map<Integer, Eye> eyes = new HashMap<>();
 
-    /** How one process looks at the others. */
+    /** One process's failure detector. */
     private static final class Eye {
         final Consumer<List<Integer>> onView;
         final Map<Integer, Long> missedSinceUs = new HashMap<>();
@@ -46,7 +46,7 @@ final class Views {
         silentUs = chance.between(500_000L, 4_000_000L);
     }
 
-    /** A process begins to watch; it is told views until another one of its node does. */
+    /** Sends views to a process until its node restarts. */
     void watch(MachineProcess process, Consumer<List<Integer>> onView) {
         Eye eye = new Eye(onView);
         eyes.put(process.machine.number, eye);
@@ -90,7 +90,7 @@ final class Views {
         return there.stream().map(machine -> machine.number).toList();
     }
 
-    /** One of the nodes gets a view that is wrong, for a while. */
+    /** Gives one node a wrong view for a while. */
     void err() {
         Machine deceived = chance.pick(machines);
         Eye eye = eyes.get(deceived.number);
@@ -106,7 +106,7 @@ final class Views {
         deceived.whenAwake(() -> tell(eye, seen));
     }
 
-    /** Whoever is deceived learns the truth. */
+    /** Ends the wrong views. */
     void calmDown() {
         eyes.values().forEach(eye -> eye.wrongUntilUs = 0);
     }

@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A partition of a node, with somebody at its door who sees what clients say and hear, and knows its log and its replica. */
+/** Wraps a node's partition to observe its client traffic, its log and its replica. */
 final class WatchedPartition implements PartitionDoor {
 
     private static final int SAMPLED_DESTINATIONS = 100;
@@ -51,10 +51,10 @@ final class WatchedPartition implements PartitionDoor {
     private final IdentityHashMap<ClientPort, Port> ports = new IdentityHashMap<>();
     private final TreeSet<ClientInstanceId> attached = new TreeSet<>();
 
-    // Of the latest opening.
+    // The latest opening.
     private @Nullable Opening opening;
 
-    /** What was opened, and what the judges know of it. */
+    /** An opened log and engine, with the positions that have been checked. */
     static final class Opening {
         final PartitionEngine engine;
         final PartitionLog log;
@@ -75,12 +75,12 @@ final class WatchedPartition implements PartitionDoor {
             judgedPosition = log.appliedPosition();
         }
 
-        /** Whether there is a replica; before it has begun, and after it has resigned, there is none. */
+        /** Whether the replica is open; false before it starts and after it resigns. */
         boolean isAtWork() {
             return replica.commitPosition() > 0;
         }
 
-        /** Whether everything up to there is written and applied, and nothing else. */
+        /** Whether the log ends at a position and is fully applied. */
         boolean hasAll(long endPosition) {
             return log.endPosition() == endPosition && log.appliedPosition() == endPosition;
         }
@@ -131,7 +131,7 @@ final class WatchedPartition implements PartitionDoor {
         return runner.failure();
     }
 
-    /** What its replica says, as it should or not. */
+    /** A message of its replica, after the mutant has changed it. */
     PeerMessage said(PeerMessage right) {
         Opening present = opening;
         return present == null ? right : cluster.mutant.said(right, present.log);
@@ -142,7 +142,7 @@ final class WatchedPartition implements PartitionDoor {
         return opening;
     }
 
-    /** What looks at the clients of this reign; there is none while another node leads. */
+    /** The dispatch checker of this epoch; null unless this node leads. */
     private @Nullable DispatchWatch watch() {
         Opening present = opening;
         if (present == null || !present.leads()) {
@@ -155,7 +155,7 @@ final class WatchedPartition implements PartitionDoor {
         return present.watch;
     }
 
-    /** Notes at once when a reign has begun. */
+    /** Detects the start of an epoch. */
     void look() {
         watch();
     }
@@ -166,14 +166,14 @@ final class WatchedPartition implements PartitionDoor {
                 .thenRun(() -> cluster.totals().count("metrics samples"));
     }
 
-    /** For when everything has come to rest, and this one leads. */
+    /** This leader, for the final checks. */
     PartitionAtRest atRest() {
         Opening present = Objects.requireNonNull(opening);
         return new PartitionAtRest(
                 process.world, cluster.totals(), number, present.engine, present.log, attached::contains);
     }
 
-    // What links tell
+    // Calls from links
 
     @Override
     public int number() {
@@ -287,7 +287,7 @@ final class WatchedPartition implements PartitionDoor {
         }
     }
 
-    /** What its replica does, for people. */
+    /** Describes the replica, for violation messages. */
     String describe() {
         Opening present = opening;
         return process
@@ -297,13 +297,12 @@ final class WatchedPartition implements PartitionDoor {
                                 + present.log.endPosition());
     }
 
-    /** For people. */
     @Override
     public String toString() {
         return process + ", partition " + number;
     }
 
-    /** Passes on what the engine wants done; what it tells other partitions is looked at. */
+    /** Forwards the engine's effects, and observes its messages to other partitions. */
     private final class Shell implements PartitionShell {
         @Override
         public Optional<Forwarder> forwarder() {

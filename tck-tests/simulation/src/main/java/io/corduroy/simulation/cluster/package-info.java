@@ -1,4 +1,4 @@
-/** Several nodes, each with the server's own code for clusters on a simulated machine, and what passes between them. */
+/** A simulated cluster: the real server code on simulated machines, and the network between them. */
 @NullMarked
 package io.corduroy.simulation.cluster;
 

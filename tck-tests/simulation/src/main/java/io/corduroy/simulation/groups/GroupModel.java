@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * What the members of a consumer group may be told: one leader and one assignment per generation, no commit from a superseded
+ * The invariants of a consumer group: one leader and one assignment per generation, no commit from a superseded
  * generation or a replaced member, and for each partition an offset that no confirmed commit has overwritten.
  */
 final class GroupModel {
@@ -63,7 +63,7 @@ final class GroupModel {
     /**
      * A member has joined.
      *
-     * @param seat who it is: the instance ID of a static member, otherwise its member ID
+     * @param seat the instance ID of a static member, otherwise its member ID
      * @param assigns whether it was told to compute the assignment
      */
     void onJoined(int generation, String seat, String memberId, boolean assigns) {

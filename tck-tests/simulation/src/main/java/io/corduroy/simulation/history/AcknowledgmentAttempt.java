@@ -1,6 +1,6 @@
 package io.corduroy.simulation.history;
 
-/** An application has asked to acknowledge one delivery; {@link Outcome#VOID} if that was refused or rolled back. */
+/** An attempt to acknowledge one delivery; {@link Outcome#VOID} if it was rejected or rolled back. */
 public final class AcknowledgmentAttempt {
 
     final Consumption consumption;
@@ -13,7 +13,7 @@ public final class AcknowledgmentAttempt {
     /** The message was delivered again since: this attempt has had no effect. */
     boolean cameBack;
 
-    /** Its session may go on with what comes later before this has an outcome. */
+    /** Whether it is in an XA branch, so that its session may take later messages before the outcome. */
     boolean inBranch;
 
     boolean inTransaction;

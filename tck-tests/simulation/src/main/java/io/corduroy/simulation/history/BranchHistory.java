@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The branches of a run. A branch is one unit of work, whoever took part in it; what it has come to by the broker is compared with
- * what its transaction manager has written down: a decision to commit is carried out, and without one there is no commit.
+ * The XA branches of a run, each one unit of work. Compares the broker's outcomes with the transaction managers' logs:
+ * a logged commit must take effect, and nothing commits without a decision.
  */
 public final class BranchHistory {
 
@@ -34,18 +34,18 @@ public final class BranchHistory {
         return branch;
     }
 
-    /** All that was done in it is prepared. */
+    /** All work of the branch is prepared. */
     public void prepared(BranchRecord branch) {
         branch.prepared = true;
     }
 
-    /** Everything is prepared, and the transaction manager writes down that it is to be committed. */
+    /** The transaction manager logs its decision to commit. */
     public void decidedToCommit(BranchRecord branch) {
         branch.decidedToCommit = true;
         branch.unit.ending();
     }
 
-    /** Its commit is asked for, and nothing is written down. */
+    /** A one-phase commit is requested, without a logged decision. */
     public void askedToCommit(BranchRecord branch) {
         branch.askedToCommit = true;
         branch.unit.ending();
@@ -59,20 +59,20 @@ public final class BranchHistory {
         }
     }
 
-    /** The transaction manager has undone it before it asked anybody to prepare it. */
+    /** The transaction manager has rolled it back before any prepare. */
     public void undone(BranchRecord branch) {
         end(branch, Outcome.VOID, true);
     }
 
-    /** Its commit in one phase was asked for, and nobody will ever know. */
+    /** The outcome of its one-phase commit is permanently unknown. */
     public void outcomeUnknown(BranchRecord branch) {
         end(branch, Outcome.UNKNOWN, true);
     }
 
     /**
-     * The broker says what a branch has come to.
+     * The broker reports a branch's outcome.
      *
-     * @param everywhere whether all partitions with work of it are known to have heard of that
+     * @param everywhere whether all participating partitions are known to have applied it
      */
     public void ended(BranchRecord branch, BranchState state, boolean everywhere) {
         if (state.isHeuristic() && !branch.byHand) {
@@ -101,7 +101,7 @@ public final class BranchHistory {
         }
     }
 
-    /** Nothing moves any more: what nobody has decided to commit was presumed to be rolled back. */
+    /** At the end of a run, presumes that branches without a commit decision were rolled back. */
     void conclude() {
         for (BranchRecord branch : branches.values()) {
             if (branch.isEnded()) {

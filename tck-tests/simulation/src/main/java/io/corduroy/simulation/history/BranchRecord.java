@@ -8,13 +8,13 @@ public final class BranchRecord {
     final BranchId id;
     final UnitOfWork unit;
 
-    /** All of it is known to be prepared: who commits it now splits nothing. */
+    /** All its work is known to be prepared, so a commit is atomic. */
     boolean prepared;
 
-    /** The transaction manager has written down that it is to be committed. */
+    /** The transaction manager has logged its decision to commit. */
     boolean decidedToCommit;
 
-    /** Its commit was asked for without a decision: nobody knows before the answer. */
+    /** A one-phase commit was requested, so only the response gives the outcome. */
     boolean askedToCommit;
 
     /** An operator was about to decide. */
@@ -39,12 +39,11 @@ public final class BranchRecord {
         return prepared;
     }
 
-    /** Whether its outcome is known to somebody. */
+    /** Whether its outcome has been recorded. */
     public boolean isEnded() {
         return unit.outcome() != Outcome.PENDING;
     }
 
-    /** For a reader of a violation. */
     @Override
     public String toString() {
         return "branch " + id + " (" + unit

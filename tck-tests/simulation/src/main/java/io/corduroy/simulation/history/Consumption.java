@@ -17,12 +17,12 @@ public final class Consumption {
     /** The consumer slot that saw it last. */
     @Nullable
     Object lastSeenBy;
-    /** When that one gave it back; 0 if it has not. */
+    /** When that consumer released it; 0 if it has not. */
     long returnedTick;
-    /** Who has it confirmed that this message is done with; empty if nobody. */
+    /** The session or transaction whose acknowledgment was confirmed; empty if none. */
     String acknowledgedBy = "";
 
-    /** It went to the dead letters, from this subscription or another one of the topic. */
+    /** It was dead-lettered, from this subscription or another one of the topic. */
     boolean movedAway;
 
     Consumption(SentMessage message, SubscriptionRecord subscription) {
@@ -30,7 +30,7 @@ public final class Consumption {
         this.subscription = subscription;
     }
 
-    /** What selectors ask for. */
+    /** The value that selectors test. */
     public int colour() {
         return message.facts.colour();
     }
@@ -52,7 +52,7 @@ public final class Consumption {
         return isAcknowledged() || attempts.stream().anyMatch(AcknowledgmentAttempt::mayHaveWorked);
     }
 
-    /** Whether who had it last has rolled back: then it is there for who had it before, and has asked to acknowledge it. */
+    /** Whether the last receiver rolled back, so that an earlier receiver's pending acknowledgment may still apply. */
     boolean wasGivenBack() {
         return attempts.stream().anyMatch(attempt -> attempt.outcome == Outcome.VOID && !attempt.cameBack);
     }

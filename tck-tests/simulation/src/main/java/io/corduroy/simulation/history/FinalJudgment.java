@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Judges a history when everything has been consumed and nothing moves any more: losses and halves. */
+/** Checks the final history for lost messages and partial transactions. */
 public final class FinalJudgment {
 
     private final World world;
@@ -15,7 +15,7 @@ public final class FinalJudgment {
     private final Map<Long, Integer> deadLettersNeeded = new HashMap<>();
 
     /**
-     * @param life in which each partition is now: what was not persistent is owed only if it was sent in this one
+     * @param life each partition's current incarnation; non-persistent messages of earlier ones may be lost
      */
     public FinalJudgment(World world, Ledger ledger, IntToLongFunction life) {
         this.world = world;
@@ -50,7 +50,7 @@ public final class FinalJudgment {
         }
     }
 
-    /** Each subscription that gave a message up needs a dead letter of its own. */
+    /** Each subscription that dead-lettered a message must produce a separate dead letter. */
     private void judgeDeadLetter(Consumption consumption) {
         SentMessage message = consumption.message;
         if (consumption.timesSeen == 0) {
@@ -60,7 +60,7 @@ public final class FinalJudgment {
         }
     }
 
-    /** All of a transaction's messages have come, or none; and if any has, what was acknowledged with them did not return. */
+    /** A transaction's messages are all delivered or none is; if any is, its acknowledgments took effect. */
     private void judgeWhole(UnitOfWork unit) {
         long owed = 0;
         long came = 0;

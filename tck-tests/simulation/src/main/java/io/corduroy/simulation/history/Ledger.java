@@ -15,24 +15,24 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The history of a run as its applications lived it. Judges at once what can be judged at once: what is acknowledged does not
- * come again, what was seen comes back marked and counted, order, groups, delays, rollbacks. {@link FinalJudgment} does the rest.
+ * The history of a run as its applications saw it. Checks each delivery at once for redelivery after acknowledgment,
+ * redelivery flags and counts, order, groups, delays and rollbacks. {@link FinalJudgment} checks the rest.
  */
 public final class Ledger {
 
     /**
-     * A message as an application got it.
+     * A delivery as an application saw it.
      *
-     * @param consumer who got it
+     * @param consumer the receiver
      * @param number as found in its body
      * @param deliveryCount JMSXDeliveryCount
      * @param intact whether the body is what was sent under this number
-     * @param cutOff whether the broker had given this application up, so that it cannot know what happened since
-     * @param life in which the broker handed it out, counted by its crashes
+     * @param cutOff whether the broker had expired this application, which then cannot know what happened since
+     * @param life the broker incarnation that dispatched it
      */
     public record Sight(String consumer, long number, int deliveryCount, boolean intact, boolean cutOff, long life) {}
 
-    /** First deliveries under one key come with rising numbers. */
+    /** First deliveries with the same key must have increasing numbers. */
     private record OrderKey(
             String receiver, String session, DestinationName destination, int priority, boolean persistent) {
         static OrderKey of(SentMessage message, String receiver) {
@@ -50,7 +50,7 @@ public final class Ledger {
     private final BranchHistory branches = new BranchHistory(this);
     private final OffsetHistory offsets = new OffsetHistory(this);
     private final Map<OrderKey, Long> lastInOrder = new HashMap<>();
-    /** Of groups: the last message that is acknowledged for good. */
+    /** For groups: the last message whose acknowledgment was confirmed. */
     private final Map<OrderKey, Long> lastDone = new HashMap<>();
 
     private final Reassignments reassignments = new Reassignments();
@@ -60,7 +60,6 @@ public final class Ledger {
     private final RedeliveryOrder redeliveryOrder = new RedeliveryOrder();
     private long tick;
 
-    /** Begins with nothing sent. */
     public Ledger(World world, Totals totals) {
         this.world = world;
         this.totals = totals;
@@ -106,7 +105,7 @@ public final class Ledger {
 
     // Sending
 
-    /** Life is that of the broker that the sender believes to send to: if it is over, what is not persistent is lost. */
+    /** Records a send. A non-persistent message may be lost once the broker incarnation {@code life} ends. */
     public SentMessage sending(SentMessage.Facts facts, Optional<UnitOfWork> unit, int partition, long life) {
         SentMessage message =
                 new SentMessage(messages.size() + 1L, facts, unit, ++tick, world.nowMs(), partition, life);
@@ -115,13 +114,13 @@ public final class Ledger {
         return message;
     }
 
-    /** The send has ended; whether one within a transaction counts is decided by that. */
+    /** Records the end of a send. Within a transaction, the transaction's outcome decides. */
     public void sent(SentMessage message, Outcome outcome) {
         message.end(outcome, ++tick);
         totals.count("sends " + outcome);
     }
 
-    /** The application could not send what it was about to send. */
+    /** The application abandoned a send. */
     public void givenUp(SentMessage message) {
         message.unit.ifPresent(unit -> unit.sends.remove(message));
         message.end(Outcome.VOID, ++tick);
@@ -151,12 +150,12 @@ public final class Ledger {
         });
     }
 
-    /** A browser begins to look into a queue. */
+    /** A browser starts on a queue. */
     public Look look(SubscriptionRecord queue, String browser) {
         return new Look(this, queue, browser, ++tick);
     }
 
-    /** Somebody asks for a topic subscription; the name is unique in the run. */
+    /** An application requests a topic subscription; the name is unique in the run. */
     public SubscriptionRecord subscribing(DestinationName topic, String name, boolean durable, int colour) {
         return subscriptions.computeIfAbsent(
                 topic + "/" + name, key -> new SubscriptionRecord(topic, name, durable, colour, ++tick));
@@ -170,13 +169,13 @@ public final class Ledger {
         }
     }
 
-    /** It exists: what is sent from now on is owed to it. */
+    /** The subscription is confirmed, and must get all messages sent from now on. */
     public void exists(SubscriptionRecord subscription, String consumer) {
         subscription.existsTick = Math.min(subscription.existsTick, ++tick);
         subscription.keepers.replace(consumer, tick);
     }
 
-    /** It is deleted, or died with its connection or with the broker's memory. */
+    /** The subscription was deleted, or lost with its connection or in a crash. */
     public void ended(SubscriptionRecord subscription) {
         subscription.ended = true;
     }
@@ -187,7 +186,7 @@ public final class Ledger {
         subscription.keepers.remove(consumer);
     }
 
-    /** The broker has lost its memory, and with it all subscriptions that are not durable. */
+    /** The broker has crashed and lost all non-durable subscriptions. */
     public void onCrash() {
         subscriptions.values().stream().filter(s -> !s.durable).forEach(lost -> {
             ended(lost);
@@ -202,7 +201,10 @@ public final class Ledger {
 
     // Receiving
 
-    /** The node has handed out a message, at another destination if it was moved; what an application has not seen of it may come back without a mark. */
+    /**
+     * The broker has dispatched a message, from another destination if it was moved. If no application saw it, it may
+     * be redelivered without the flag.
+     */
     public void dispatched(String subscription, long number, boolean moved) {
         SentMessage message = messages.get(number);
         if (message == null) {
@@ -245,7 +247,7 @@ public final class Ledger {
         return message == null ? "" : message.facts.group();
     }
 
-    /** An application has got a message; empty if that must be an error, which is noted. */
+    /** Checks and records a delivery; empty, with a violation, if the message was never sent. */
     public Optional<Consumption> seen(SubscriptionRecord subscription, Sight sight) {
         SentMessage message = messages.get(sight.number);
         if (message == null) {
@@ -258,7 +260,7 @@ public final class Ledger {
         judgeContent(consumption, sight);
         if (!sight.cutOff) {
             boolean isDeadLetter = !subscription.covers(message);
-            // Each subscription of a topic may send it to the dead letters, where these are as many messages.
+            // Each subscription of a topic may dead-letter it, which gives separate messages.
             boolean once = !isDeadLetter || message.facts.destination().kind().isQueue();
             if (once) {
                 judgeRepetition(consumption, sight);
@@ -267,8 +269,7 @@ public final class Ledger {
                 judgeDeadLetter(message, sight);
             } else {
                 if (consumption.attempts.stream().noneMatch(attempt -> attempt.inBranch)) {
-                    judgeOvertaking(
-                            message, subscription, sight); // its session may have gone on while the branch waited
+                    judgeOvertaking(message, subscription, sight); // a session may continue before a branch ends
                 }
             }
             if (once) {
@@ -285,12 +286,12 @@ public final class Ledger {
         return Optional.of(consumption);
     }
 
-    /** A moment in the order of all events. */
+    /** The next tick of the logical clock. */
     public long now() {
         return ++tick;
     }
 
-    /** The rollback or recover of a message has returned; {@code timesSeen} says which sight of it that undoes. */
+    /** The rollback or recover of a message has returned; {@code timesSeen} identifies the delivery that it undoes. */
     public void returned(Consumption consumption, int timesSeen) {
         if (consumption.timesSeen == timesSeen) {
             consumption.returnedTick = now();
@@ -368,7 +369,7 @@ public final class Ledger {
         }
     }
 
-    /** A part of its transaction that could not be reached when the others were committed is so a little after its client has heard the outcome. */
+    /** Whether the message's partition may commit after the client has the outcome, because it was unreachable. */
     boolean maybeCommittedLater(SentMessage message) {
         return message.unit.map(UnitOfWork::isSpread).orElse(false);
     }
@@ -410,7 +411,7 @@ public final class Ledger {
         }
     }
 
-    /** A message of a group comes, maybe again: none that was sent after it is done with. */
+    /** Checks that no later message of the group has been acknowledged before this delivery. */
     private void judgeOvertaking(SentMessage message, SubscriptionRecord subscription, Sight sight) {
         if (!isOrderedInGroup(message)) {
             return;
@@ -427,7 +428,7 @@ public final class Ledger {
         return !message.facts.group().isEmpty() && message.facts.deliveryDelayMs() == 0;
     }
 
-    /** A subscription that dies with the broker's memory is another one afterwards, and does not know what is left of the first. */
+    /** A non-durable subscription is a new one after a crash, so its order restarts. */
     private static OrderKey groupKey(SentMessage message, SubscriptionRecord subscription, long life) {
         String which = subscription.name() + (subscription.durable ? "" : " in life " + life);
         return OrderKey.of(message, which + " group " + message.facts.group());
@@ -435,7 +436,7 @@ public final class Ledger {
 
     private void judgeOrder(SentMessage message, SubscriptionRecord subscription, Sight sight) {
         if (message.facts.deliveryDelayMs() > 0) {
-            return; // takes its place when it is due
+            return; // ordered by its due time
         }
         if (subscription.consumers.size() == 1) {
             totals.count("deliveries judged for order across groups");
@@ -483,11 +484,11 @@ public final class Ledger {
         attempt.outcome = outcome;
         totals.count("acknowledgments " + outcome);
         if (outcome == Outcome.UNKNOWN && !attempt.inTransaction && attempt.consumption.wasGivenBack()) {
-            // It was still under way when the last receiver rolled back, so that delivery does not disprove it.
+            // It was still pending when the last receiver rolled back, so that delivery does not disprove it.
             attempt.cameBack = false;
         }
         if (outcome == Outcome.CONFIRMED) {
-            // Who was given up may hear that the message is done with: by whoever got it then.
+            // An expired client may get a confirmation because a later receiver acknowledged the message.
             Consumption consumption = attempt.consumption;
             if (attempt.cameBack && !consumption.mayBeAcknowledged() && !consumption.wasGivenBack()) {
                 world.violated("confirmed, although it has been delivered again and not acknowledged since:"

@@ -7,16 +7,16 @@ import io.corduroy.protocol.message.MessageFields;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 
-/** What simulated applications write to each other: a body that only its number can have made. */
+/** The messages of simulated applications. The body is derived from the message number, so it can be verified. */
 public final class Letter {
 
-    /** The property that selectors ask for. */
+    /** The property that selectors test. */
     public static final String COLOUR = "colour";
 
-    /** Whose letter it is, for who has not the body. */
+    /** The property with the message number, for when the body is not available. */
     private static final String NUMBER = "number";
 
-    /** A letter as it was read. */
+    /** A decoded message. */
     public record Content(long number, boolean intact) {}
 
     private Letter() {}
@@ -43,12 +43,12 @@ public final class Letter {
         return new Content(number, expected.equals(body));
     }
 
-    /** The number alone; the body may be missing. */
+    /** Reads only the number; the body may be missing. */
     public static long numberOf(ByteBuffer bytes) {
         return EncodedMessage.of(bytes).property(NUMBER) instanceof Long number ? number : -1;
     }
 
-    /** A letter without its body, which is at its end. */
+    /** An encoded message without its body. */
     public static ByteBuffer head(ByteBuffer letter) {
         return letter.slice(
                 letter.position(), letter.remaining() - bodyOf(letter).remaining());

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.IntToLongFunction;
 
 /**
- * One pass of a browser over a queue. It shows each message at most once; unless its link was lost, which makes it begin anew,
- * by falling priority and in order of sending, and all that was there when it began and that nobody has got meanwhile.
+ * Checks one browse of a queue. Each message appears at most once. Unless a reconnect restarts the browse, messages
+ * come by descending priority and in send order, and all that were queued at its start and not dispatched appear.
  */
 public final class Look {
 
@@ -22,7 +22,7 @@ public final class Look {
     private final long beganTick;
     private final Set<Long> shown = new HashSet<>();
     private final Map<OrderKey, Long> lastInOrder = new HashMap<>();
-    /** By share: those of a queue that is spread are shown beside each other. */
+    /** By share, because the shares of a partitioned queue are browsed interleaved. */
     private final Map<Share, Integer> lowestPriority = new HashMap<>();
 
     Look(Ledger ledger, SubscriptionRecord queue, String browser, long beganTick) {
@@ -32,7 +32,7 @@ public final class Look {
         this.beganTick = beganTick;
     }
 
-    /** A message of a partition was shown; whole if the link has stood all the time. */
+    /** Records a browsed message; {@code whole} if there was no reconnect so far. */
     public void shown(Ledger.Sight sight, int partition, boolean whole) {
         ledger.totals().count("messages browsed");
         SentMessage message = ledger.messages.get(sight.number());
@@ -68,7 +68,7 @@ public final class Look {
         }
     }
 
-    /** It has shown everything, over a link that has stood all the time. */
+    /** The browse has ended without a reconnect. */
     public void ended(IntToLongFunction life) {
         ledger.totals().count("looks over a whole queue");
         for (SentMessage message : ledger.messages.values()) {

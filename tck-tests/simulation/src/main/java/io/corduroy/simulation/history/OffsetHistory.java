@@ -54,7 +54,9 @@ public final class OffsetHistory {
         }
     }
 
-    /** What a reader may see: any message of the stream, however old. It is owed nothing as a subscription. */
+    /**
+     * What a reader may see: any message of the stream, however old. It has no delivery guarantee as a subscription.
+     */
     public SubscriptionRecord reading(DestinationName stream) {
         return new SubscriptionRecord(stream, "reader", true, SubscriptionRecord.ALL_COLOURS, 0);
     }

@@ -4,10 +4,10 @@ package io.corduroy.simulation.history;
 public enum Outcome {
     /** Not ended yet. */
     PENDING,
-    /** Confirmed: must be there. */
+    /** Confirmed: must take effect. */
     CONFIRMED,
-    /** The application was told that nobody knows. */
+    /** The outcome is unknown to the application. */
     UNKNOWN,
-    /** Refused or rolled back: must not be there. */
+    /** Rejected or rolled back: must not take effect. */
     VOID
 }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the messages that a consumer received between giving back an earlier one and receiving that one again (Jakarta
- * Messaging 3.1, 6.2.10). It looks back from the redelivery, because a returned message may also go to a competitor, expire or
- * become a dead letter.
+ * Finds the messages that a consumer received between releasing an earlier one and receiving that one again (Jakarta
+ * Messaging 3.1, 6.2.10). It looks back from the redelivery, because a returned message may also go to a competitor,
+ * expire or become a dead letter.
  */
 final class RedeliveryOrder {
     /** @param group empty for the order across all groups */
@@ -41,7 +41,7 @@ final class RedeliveryOrder {
         }
     }
 
-    /** A later message that the receiver got after it had given this one back. */
+    /** A later message that the receiver got after it had released this one. */
     Optional<SentMessage> overtaker(Object receiver, Consumption consumption, boolean acrossGroups) {
         List<Receipt> receipts = peaks.getOrDefault(keyOf(receiver, consumption, acrossGroups), List.of());
         for (int i = receipts.size() - 1; i >= 0 && receipts.get(i).tick > consumption.returnedTick; i--) {

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Judges what a destination has retained when everything has been consumed: within its bounds, nothing twice, and if nothing could have
- * been let go yet, and no disk was full, each persistent message that was confirmed.
+ * Checks retention at the end of a run: the limits hold and no message is retained twice. If no limit was reached and
+ * no disk was full, every confirmed persistent message is retained.
  */
 public final class RetainedJudgment {
 
-    /** So much is let go of late: a sweep a second, and a record on its way. */
+    /** How late a removal may be: one sweep a second, plus the time to commit its record. */
     private static final long LATE_MS = 3_000;
 
     private final World world;
@@ -27,7 +27,7 @@ public final class RetainedJudgment {
      *
      * @param numbers of the messages, as they were read from the log
      * @param bytes as the broker counts them
-     * @param oldestMs when the oldest came, by the broker's clock; the latest time there is if there is none
+     * @param oldestMs the arrival of the oldest, by the broker's clock; the maximum long if there is none
      */
     public record Retained(
             DestinationName destination,
@@ -45,7 +45,7 @@ public final class RetainedJudgment {
 
         /** Whether no bound can have been reached in a run. */
         private boolean keepsAll() {
-            // A temporary one goes with its connection, and may have been made again.
+            // A temporary destination is deleted with its connection, and may have been recreated.
             return !destination.kind().isTemporary()
                     && settings.retentionBytes() == 0
                     && settings.retentionMs() >= 3_600_000;
@@ -57,7 +57,7 @@ public final class RetainedJudgment {
         this.ledger = ledger;
     }
 
-    /** What the partitions of all destinations have retained; those of one that is spread have it together. */
+    /** Checks all destinations. The shares of a partitioned one are combined. */
     public void judge(List<Retained> all) {
         Map<DestinationName, List<Retained>> byDestination = new TreeMap<>();
         for (Retained each : all) {
@@ -71,7 +71,7 @@ public final class RetainedJudgment {
 
     private void judgeWhole(Retained retained) {
         Set<Long> numbers = new HashSet<>(retained.numbers);
-        // Where nobody sends to, dead letters come: two subscriptions may give up the same message.
+        // A queue without senders holds dead letters, and two subscriptions may dead-letter the same message.
         boolean isSentTo = ledger.messages.values().stream()
                 .anyMatch(each -> each.facts().destination().equals(retained.destination));
         if (isSentTo && numbers.size() < retained.numbers.size()) {

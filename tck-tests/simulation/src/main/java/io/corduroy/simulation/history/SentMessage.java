@@ -11,10 +11,10 @@ import java.util.function.IntToLongFunction;
 public final class SentMessage {
 
     /**
-     * What is fixed when it is sent.
+     * The attributes that are fixed at the send.
      *
-     * @param session whose messages come in the order of their sending: the session, in a branch the session's part of that
-     * @param colour a property that selectors ask for
+     * @param session the scope of ordering: the session, or its unit of work in an XA branch
+     * @param colour a property that selectors test
      */
     public record Facts(
             DestinationName destination,
@@ -44,7 +44,7 @@ public final class SentMessage {
     private int share;
     final long sentInLife;
 
-    /** The partitions that it was forwarded to, each with its life at the time. */
+    /** The partitions that it was forwarded to, each with its incarnation at the time. */
     final TreeMap<Integer, Long> forwardedInLives = new TreeMap<>();
 
     /** The queue entries under which it was dispatched as a dead letter. */
@@ -67,7 +67,7 @@ public final class SentMessage {
         this.sentInLife = life;
     }
 
-    /** Its name in the whole run; the body is made from it. */
+    /** Its unique number in the run, from which the body is derived. */
     public long number() {
         return number;
     }
@@ -116,7 +116,6 @@ public final class SentMessage {
         return outcome() == Outcome.CONFIRMED && unit.map(UnitOfWork::endedTick).orElse(endedTick) < tick;
     }
 
-    /** For a reader of a violation. */
     @Override
     public String toString() {
         return "message " + number + " of " + facts.session + " (" + facts.destination + ", priority " + facts.priority

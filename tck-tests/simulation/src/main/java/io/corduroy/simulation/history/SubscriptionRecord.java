@@ -21,22 +21,22 @@ public final class SubscriptionRecord {
     final boolean durable;
     final TreeMap<Long, Consumption> consumptions = new TreeMap<>();
 
-    /** When it was asked for: messages confirmed before are not its own. */
+    /** When it was requested; it must not get messages confirmed before. */
     final long askedTick;
 
-    /** When it was confirmed: messages sent later are owed to it. */
+    /** When it was confirmed; it must get messages sent later. */
     long existsTick = Long.MAX_VALUE;
 
-    /** It is deleted, or lost with the memory of a crashed broker: nothing is owed to it any more. */
+    /** It was deleted or lost in a crash, and need not get any more messages. */
     boolean ended;
 
-    /** Who has ever consumed from it; a consumer that is closed and reopened counts once. */
+    /** All its consumers so far; one that is closed and reopened counts once. */
     final Set<Object> consumers = new HashSet<>();
 
-    /** Of a non-durable subscription: its uninterrupted consumers, each with the tick since when it keeps it alive. */
+    /** For a non-durable subscription: its uninterrupted consumers, each with the tick at which it was confirmed. */
     final Map<String, Long> keepers = new HashMap<>();
 
-    /** By crashed partition: the keepers that the crash interrupted there. */
+    /** By crashed partition: the consumers that the crash interrupted there. */
     private final Map<Integer, Set<String>> interrupted = new HashMap<>();
 
     private final String name;
@@ -100,10 +100,10 @@ public final class SubscriptionRecord {
     }
 
     /**
-     * Whether it must get a message if that exists.
+     * Whether it must get a message, provided that the send took effect.
      *
-     * @param life in which each partition is now: what is not durable survives no crash
-     * @param byMs a message that has expired by then is not owed
+     * @param life each partition's current incarnation; only durable state survives a crash
+     * @param byMs a message that has expired by then need not arrive
      */
     boolean isOwedIfItExists(SentMessage message, IntToLongFunction life, long byMs) {
         return selects(message)

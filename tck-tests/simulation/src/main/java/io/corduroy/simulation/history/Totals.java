@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How often what happened, so that a run can show that it meant something. */
+/** Event counters, by which a run shows what it has exercised. */
 public final class Totals {
 
     private final Map<String, Long> counts = new HashMap<>();

@@ -13,7 +13,7 @@ public final class UnitOfWork {
     private Outcome outcome = Outcome.PENDING;
     private boolean ending;
 
-    /** Each delivery asks whether its transaction is spread, so the answer is kept once the commit is requested. */
+    /** Caches {@link #isSpread} once the commit is requested, because every delivery calls it. */
     private int partsExamined;
 
     private boolean spread;
@@ -31,7 +31,7 @@ public final class UnitOfWork {
         return endedTick;
     }
 
-    /** Its commit is asked for: from now on its messages may be seen. */
+    /** Its commit is requested, so its messages may be seen from now on. */
     public void ending() {
         ending = true;
     }
@@ -45,7 +45,7 @@ public final class UnitOfWork {
         endedTick = tick;
     }
 
-    /** Whether it has parts on several partitions: one that cannot be reached when the others decide hears of that later, and only then anybody sees what is there. */
+    /** Whether it spans partitions. One that is unreachable at the decision makes its messages visible later. */
     boolean isSpread() {
         int parts = sends.size() + acknowledgments.size();
         if (!ending || parts != partsExamined) {
@@ -60,7 +60,7 @@ public final class UnitOfWork {
         return spread;
     }
 
-    /** It has an outcome, and takes effect somewhere a little later. */
+    /** It has an outcome, which some partition applies later. */
     void endsLater() {
         endedTick = Long.MAX_VALUE;
     }

@@ -1,4 +1,4 @@
-/** What applications did and saw, and whether that is what Corduroy promises. */
+/** The history of what applications did and saw, and the checks of Corduroy's guarantees against it. */
 @NullMarked
 package io.corduroy.simulation.history;
 

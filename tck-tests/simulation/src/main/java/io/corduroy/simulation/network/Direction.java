@@ -7,15 +7,15 @@ import java.util.Arrays;
 import java.util.Deque;
 
 /**
- * One direction of a link: frames arrive in order, each after some time, none twice; a stalled reader lets them wait, and
- * a dead direction swallows them.
+ * One direction of a link. Frames arrive once, in order and with a delay; a stalled reader holds them up, and a dead
+ * direction drops them.
  */
 final class Direction {
 
     static final int HIGH_WATER_BYTES = 64 * 1024;
     static final int LOW_WATER_BYTES = 16 * 1024;
 
-    /** On its way: as an object on a link within one process, as bytes on a wire. */
+    /** A frame in transit: an object on an in-VM link, otherwise bytes. */
     private static final class Travelling {
         final Frame frame;
         final byte[] bytes;
@@ -45,7 +45,7 @@ final class Direction {
     private boolean scheduled;
     private Runnable afterLast = () -> {};
 
-    /** Who takes what arrives. */
+    /** The receiver of the frames. */
     interface FrameSink {
         void onFrame(Frame frame);
 
@@ -86,18 +86,18 @@ final class Direction {
         return !full;
     }
 
-    /** The reader does not read for so long. */
+    /** Stalls the reader for a time. */
     void stall(long durationUs) {
         stalledUntilUs = world.nowUs() + durationUs;
     }
 
-    /** The reader leaves everything on the wire until it is told otherwise. */
+    /** Pauses or resumes the reader. */
     void pause(boolean newPaused) {
         paused = newPaused;
         schedule();
     }
 
-    /** From now on nothing arrives, and nobody is told. */
+    /** Silently drops all frames from now on. */
     void die() {
         dead = true;
         frames.clear();
@@ -155,6 +155,6 @@ final class Direction {
             return;
         }
         sink.onFrame(codec.decode(next.bytes, fromClient));
-        Arrays.fill(next.bytes, (byte) 0xEE); // whoever kept a slice of the receive buffer will see this
+        Arrays.fill(next.bytes, (byte) 0xEE); // exposes code that keeps a slice of the receive buffer
     }
 }

@@ -2,10 +2,10 @@ package io.corduroy.simulation.network;
 
 import io.corduroy.protocol.frame.Frame;
 
-/** One side of a link, as the network tells it what happens. */
+/** Receives the network events of one side of a link. */
 public interface LinkEnd {
 
-    /** The link stands; only the side that asked for it is told. */
+    /** The link is open. Called only on the connecting side. */
     void onOpened();
 
     /** A frame has arrived. Its payloads are valid only until this returns, as with the real transport. */

@@ -2,7 +2,7 @@ package io.corduroy.simulation.network;
 
 import io.corduroy.simulation.world.Chance;
 
-/** How the network is in this world. */
+/** The latencies of a run's network. */
 public final class NetworkConditions {
 
     private final Chance chance;
@@ -19,7 +19,7 @@ public final class NetworkConditions {
         return chance.delayUs(usualTravelUs) + lengthBytes / 125;
     }
 
-    /** How long it takes until a side notices that its peer is silent, when nothing tells it. */
+    /** How long a side takes to detect a silent peer. */
     long silenceUs() {
         return chance.between(200_000L, 5_000_000L);
     }

@@ -5,7 +5,7 @@ import io.corduroy.protocol.frame.Frame;
 import io.corduroy.protocol.frame.ServerFrame.Deliver;
 import io.corduroy.simulation.history.Letter;
 
-/** A frame as somebody who reads a trace wants to see it: with the number of the message in it. */
+/** Formats a frame for the trace, with the number of its message. */
 record ShownFrame(Frame frame) {
 
     @Override

@@ -56,7 +56,7 @@ public final class SimulatedLink {
             return outgoing().isWritable();
         }
 
-        /** Leaves what comes on the wire, or takes it again. */
+        /** Pauses or resumes reading. */
         public void pauseReading(boolean paused) {
             incoming().pause(paused);
         }
@@ -65,7 +65,7 @@ public final class SimulatedLink {
             return closed;
         }
 
-        /** Closes this side, which is not told so; the peer gets what is under way and then learns it. */
+        /** Closes this side without a callback. The peer gets the frames in transit, then the close. */
         public void close(String why) {
             if (!closed) {
                 closed = true;
@@ -83,7 +83,10 @@ public final class SimulatedLink {
             world.after(noticedUs, () -> other().onClosed("reset by peer"));
         }
 
-        /** The process of this side says nothing for a while: the other side gives it up if that is too long, and this one hears of it behind what was sent before. */
+        /**
+         * Suspends this side's process. The peer closes the link if the silence lasts too long, and this side sees that
+         * after the frames sent before.
+         */
         public void fallSilent(BooleanSupplier isSilent) {
             world.after(conditions.silenceUs(), () -> {
                 Side peer = other();
@@ -119,7 +122,7 @@ public final class SimulatedLink {
         }
     }
 
-    /** Where it leads to. */
+    /** The node's address. */
     String address() {
         return address;
     }
@@ -132,25 +135,25 @@ public final class SimulatedLink {
         return server;
     }
 
-    /** The node has taken the link. */
+    /** The node has accepted the link. */
     void accepted(LinkEnd serverEnd) {
         server.end = serverEnd;
     }
 
-    /** Both directions swallow what is under way, and each side notices when it misses its peer's heartbeats. */
+    /** Both directions drop all frames; each side detects it by missing heartbeats. */
     void cut() {
         up.die();
         down.die();
         noticeBySilence();
     }
 
-    /** One direction swallows everything, the other goes on until somebody notices. */
+    /** One direction drops all frames; the other works until the missing heartbeats are detected. */
     void breakHalf(boolean upwards) {
         (upwards ? up : down).die();
         noticeBySilence();
     }
 
-    /** Both sides learn at once that it is over. */
+    /** Resets the link on both sides at once. */
     void reset() {
         up.die();
         down.die();

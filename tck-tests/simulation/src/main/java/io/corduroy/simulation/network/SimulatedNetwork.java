@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** All links from applications to nodes, and what befalls them. */
+/** The links from applications to nodes, with fault injection. */
 public final class SimulatedNetwork {
 
     private static final long LONGEST_STALL_US = 3_000_000;
@@ -23,7 +23,7 @@ public final class SimulatedNetwork {
     private int connected;
     private long broken;
 
-    /** Who takes new links on the node's side. */
+    /** Accepts links on a node. */
     @FunctionalInterface
     public interface Acceptor {
         LinkEnd accept(SimulatedLink.Side side);
@@ -40,17 +40,17 @@ public final class SimulatedNetwork {
         conditions = new NetworkConditions(world.chance("network delays"), usualTravelUs);
     }
 
-    /** A node takes links from now on. */
+    /** Starts accepting links at an address. */
     public void listen(String address, Acceptor acceptor) {
         acceptors.put(address, acceptor);
     }
 
-    /** Nobody listens there any more. */
+    /** Stops accepting links at an address. */
     public void stopListening(String address) {
         acceptors.remove(address);
     }
 
-    /** From now on nothing that applications send to a node gets there, nor anything back; or it does again, on new links. */
+    /** Cuts all links between applications and a node, or allows new ones again. */
     public void setReachable(String address, boolean reachable) {
         if (reachable) {
             unreachable.remove(address);
@@ -59,7 +59,7 @@ public final class SimulatedNetwork {
         }
     }
 
-    /** Asks for a link; the end is told when it stands or that it cannot be had. */
+    /** Starts to connect; the end is notified of success or failure. */
     public SimulatedLink.Side connect(String address, LinkEnd end) {
         SimulatedLink link = new SimulatedLink(world, conditions, codec, asObjects, ++connected, address, end);
         links.removeIf(SimulatedLink::isClosed);
@@ -89,7 +89,7 @@ public final class SimulatedNetwork {
         });
     }
 
-    /** Something happens to one of the links: a cut, half a cut, or a reader that does not read. */
+    /** Cuts, half cuts, resets or stalls a random link. */
     public void disturb() {
         links.removeIf(SimulatedLink::isClosed);
         if (links.isEmpty()) {

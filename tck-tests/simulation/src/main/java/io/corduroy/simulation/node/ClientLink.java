@@ -11,7 +11,7 @@ import io.corduroy.simulation.network.SimulatedLink;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The node's end of a link: greets, then passes commands to partitions. */
+/** The node's end of a link: performs the handshake, then passes commands to partitions. */
 final class ClientLink implements LinkEnd, ClientFrame.Handler {
 
     private static final int MAX_FRAME_BYTES = 1 << 20;
@@ -110,7 +110,7 @@ final class ClientLink implements LinkEnd, ClientFrame.Handler {
         partition.onCommand(greeted.instance(), command);
     }
 
-    /** Whether its partitions know of this link; before that they wait for the client as if it was not there. */
+    /** Whether it is attached to a partition; until then the client counts as disconnected. */
     boolean isAttached() {
         return !attached.isEmpty() && !left;
     }
@@ -124,7 +124,7 @@ final class ClientLink implements LinkEnd, ClientFrame.Handler {
         }
     }
 
-    /** The same client has come by another link. */
+    /** Closes this link because the same client has opened another. */
     void giveWay() {
         leave(false);
         side.close("the client has connected again");

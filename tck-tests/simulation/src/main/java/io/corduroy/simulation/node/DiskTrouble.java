@@ -8,13 +8,10 @@ import io.corduroy.simulation.world.World;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * What befalls the disk without the machine's stopping: something else fills it, and frees the space again after a while; or
- * it does not force what it has taken.
- */
+/** Disk faults that do not stop the machine: a temporarily full disk, and failing fsyncs. */
 public final class DiskTrouble {
 
-    /** The longest lasts until there has been calm for a while, and all is consumed from the reserve, or waits. */
+    /** The longest duration extends into the calm phase, so that consumers run on the reserve or wait. */
     private static final List<Long> FULL_US = List.of(100_000L, 3_000_000L, 30_000_000L);
 
     private static final long SOON_US = 5_000_000;
@@ -28,7 +25,9 @@ public final class DiskTrouble {
     private int forcesToFail;
     private boolean hasFailed;
 
-    /** @param name of the disk, not used before */
+    /**
+     * @param name a unique name for the disk
+     */
     public DiskTrouble(World world, SimulatedDisk disk, Totals totals, String name) {
         this.world = world;
         this.disk = disk;
@@ -37,7 +36,7 @@ public final class DiskTrouble {
         disk.setFault(this::before);
     }
 
-    /** From now on there is little room for more, or none. */
+    /** Leaves little or no free space for a while. */
     public void fill() {
         if (full) {
             return;
@@ -61,17 +60,17 @@ public final class DiskTrouble {
         }
     }
 
-    /** The next forces fail, and what they were to make durable may never be. */
+    /** Makes the next fsyncs fail, so their data may never become durable. */
     public void failForces() {
         forcesToFail = chance.between(1, 3);
     }
 
-    /** The disk is exchanged, or was not the problem. */
+    /** Cancels pending fsync failures. */
     public void repair() {
         forcesToFail = 0;
     }
 
-    /** Whether it has failed, or was full: what a process could not do may be its fault. */
+    /** Whether the disk has ever failed or been full, which may explain a process's failure. */
     public boolean isToBlame() {
         return hasFailed || full || freeSinceUs > 0;
     }

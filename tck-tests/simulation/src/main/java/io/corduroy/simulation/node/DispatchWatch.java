@@ -23,13 +23,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Looks at what passes between clients and one partition, and knows nothing else: a message is in flight to at most one
- * consumer of a subscription, none comes again whose acknowledgment was answered, no consumer gets more than it gave credit for;
- * a group, and a subscription with an exclusive consumer, goes to the next consumer when nothing of it can come back.
+ * Checks dispatch from the frames between clients and one partition. A message is in flight to at most one consumer of
+ * a subscription, and is not redelivered after a confirmed acknowledgment. No consumer exceeds its credit. A group or
+ * an exclusive subscription moves to another consumer only when none of its messages can still be returned.
  */
 public final class DispatchWatch {
 
-    /** A consumer for ever, as its client numbered it. */
+    /** Identifies a consumer across reconnects. */
     private record ConsumerKey(ClientInstanceId client, int consumerId) {}
 
     /** A message for one subscription. */
@@ -66,36 +66,36 @@ public final class DispatchWatch {
     /** Clients that cannot resume: their deliveries end with their link. */
     private final Set<ClientInstanceId> withoutGracePeriod = new HashSet<>();
 
-    /** Clients that were given up, or are new: whether what they claim is theirs nobody can say. */
+    /** Clients that are new or have expired, whose claims cannot be verified. */
     private final Set<ClientInstanceId> strangers = new HashSet<>();
 
-    /** In flight, and its consumer has asked to acknowledge it, with the transaction if it was in one: it need not be waited for. */
+    /** In-flight messages whose acknowledgment or commit was requested, so the broker need not wait for them. */
     private final Set<Owed> finished = new HashSet<>();
 
-    /** Whose outcome another partition has told since this one was asked to prepare its part, maybe before that was answered. */
+    /** Transactions whose outcome arrived from another partition after the Prepare, possibly before its response. */
     private final Set<TransactionKey> told = new HashSet<>();
 
     /** Rolled back by their client. A prepared part responds only after its messages have come back. */
     private final Set<TransactionKey> rollingBack = new HashSet<>();
-    /** What a consumer says that it holds when it is opened, until it gives it back. */
+    /** The deliveries that a consumer claimed when it was opened, until it releases them. */
     private final Map<ConsumerKey, Set<Owed>> claiming = new HashMap<>();
 
-    /** What a consumer had in flight on links before and did not claim when it was opened again. */
+    /** The deliveries from earlier links that a reopened consumer did not claim. */
     private final Map<ConsumerKey, Set<Owed>> unclaimed = new HashMap<>();
 
-    /** What was ever answered to be acknowledged on a partition; survives the process. */
+    /** The acknowledgments that a partition has confirmed. Survives its process. */
     public static final class Acknowledged {
         private final Set<Owed> everything = new HashSet<>();
         private final Map<TransactionKey, List<Owed>> inTransaction = new HashMap<>();
-        /** Those that other partitions decide about; nobody but them ends what was acknowledged in it. */
+        /** Prepared transactions that another partition coordinates; only its decision ends their acknowledgments. */
         private final Map<TransactionKey, List<Owed>> inDoubt = new HashMap<>();
         /** What is, or was, prepared under a branch. */
         private final Map<String, Set<TransactionKey>> ofBranches = new HashMap<>();
-        /** Of these, what somebody has decided about. */
+        /** Those of them that have been decided. */
         private final Set<TransactionKey> decided = new HashSet<>();
-        /** Acknowledged in work that was to be prepared under a branch: it may be its session's no more, without that having heard so. */
+        /** Acknowledged in work sent to be prepared under a branch. The session may have lost them without knowing. */
         private final Set<Owed> leftInBranches = new HashSet<>();
-        /** Whoever was asked to acknowledge what, and does not know whether it has worked. */
+        /** Messages whose acknowledgment was requested, with an unknown outcome. */
         private final Set<Owed> asked = new HashSet<>();
 
         private final Map<Owed, String> groups = new HashMap<>();
@@ -103,7 +103,7 @@ public final class DispatchWatch {
         /** A client whose temporary queue was made again repeats acknowledgments of the former one's messages: they prove nothing. */
         private final Set<Owed> dispatched = new HashSet<>();
 
-        /** What was only in the memory of the process before is gone, whatever was to become of it. */
+        /** Drops the non-persistent messages, which the restart has lost. */
         private void onProcessStarted() {
             for (Map<TransactionKey, List<Owed>> each : List.of(inTransaction, inDoubt)) {
                 each.replaceAll((unit, messages) -> new ArrayList<>(messages.stream()
@@ -129,7 +129,7 @@ public final class DispatchWatch {
         whenDone.keySet().removeIf(key -> key.client.equals(client));
         whenFailed.keySet().removeIf(key -> key.client.equals(client));
         claims.put(client, new HashSet<>());
-        if (node.hasGivenUp(client)) { // or nearly: what it keeps it will claim
+        if (node.hasGivenUp(client)) { // or is about to; the client claims what it keeps
             endClients(client::equals);
         }
     }
@@ -153,7 +153,7 @@ public final class DispatchWatch {
         }
     }
 
-    // What clients say
+    // Client frames
 
     public void onCommand(ClientInstanceId client, ClientFrame.Command command) {
         if (command instanceof OpenConsumer open) {
@@ -164,8 +164,7 @@ public final class DispatchWatch {
             onAcknowledge(client, acknowledge);
         } else if (command instanceof ClientFrame.Release release) {
             free(client, release.consumerId(), release.ranges());
-        } else if (command
-                instanceof ClientFrame.FetchPiece fetch) { // whoever hears that it has failed has the message no more
+        } else if (command instanceof ClientFrame.FetchPiece fetch) { // a failed fetch ends the delivery
             LaneRange message = new LaneRange(fetch.lane(), fetch.sequence(), fetch.sequence());
             whenFailed.put(
                     new RequestKey(client, fetch.requestId()),
@@ -229,7 +228,7 @@ public final class DispatchWatch {
             for (Owed claim : held) {
                 if (!acknowledged.everything.contains(claim) && !strangers.contains(client)) {
                     if (!inFlight.containsKey(claim) && acknowledged.asked.contains(claim)) {
-                        finished.add(claim); // of a life before: may be gone
+                        finished.add(claim); // from an earlier incarnation; may be gone
                     }
                     if (!acknowledged.leftInBranches.contains(claim)) {
                         inFlight.putIfAbsent(claim, key);
@@ -239,7 +238,7 @@ public final class DispatchWatch {
         });
     }
 
-    /** Resumed, or the link before was lost in the middle of that: what was not claimed goes back. */
+    /** Releases unclaimed deliveries when resumption ends or its link is lost. */
     private void freeUnclaimed(ClientInstanceId client) {
         unclaimed.forEach((consumer, messages) -> {
             if (consumer.client.equals(client)) {
@@ -269,7 +268,7 @@ public final class DispatchWatch {
             TransactionKey unit = new TransactionKey(client, acknowledge.sessionId(), acknowledge.transaction());
             List<Owed> inUnit = acknowledged.inTransaction.computeIfAbsent(unit, u -> new ArrayList<>());
             messages.stream()
-                    .filter(message -> !message.isVolatile() || inFlight.containsKey(message)) // else of a life before
+                    .filter(message -> !message.isVolatile() || inFlight.containsKey(message)) // else lost in a crash
                     .forEach(inUnit::add);
         }
     }
@@ -282,9 +281,9 @@ public final class DispatchWatch {
     private void onPrepare(ClientInstanceId client, ClientFrame.Prepare prepare) {
         TransactionKey unit = new TransactionKey(client, prepare.sessionId(), prepare.transaction());
         List<Owed> messages = acknowledged.inTransaction.getOrDefault(unit, List.of());
-        told.remove(unit); // an outcome that comes before there is a part to end changes nothing
+        told.remove(unit); // an outcome that arrives before the Prepare has no effect
         whenDone.put(new RequestKey(client, prepare.requestId()), () -> {
-            if (told.contains(unit)) { // so early only if its client counts on it no more: the partition gives it back
+            if (told.contains(unit)) { // the client has abandoned it; the partition releases the messages
                 messages.forEach(inFlight::remove);
             } else {
                 acknowledged.inDoubt.put(unit, messages);
@@ -295,20 +294,20 @@ public final class DispatchWatch {
         }
     }
 
-    /** It may be committed from now on, or was rolled back by who decides. */
+    /** The transaction may commit from now on, or its coordinator has rolled it back. */
     private void onDecided(TransactionKey unit) {
         asked(acknowledged.inTransaction.getOrDefault(unit, List.of()));
         acknowledged.inDoubt.remove(unit);
     }
 
-    /** What is prepared, and another partition decides about, is the broker's from then on: it comes again without being released. */
+    /** After a Rollback of a prepared part, the broker redelivers its messages without a Release. */
     private void onGivenUp(TransactionKey unit) {
         Map<TransactionKey, List<Owed>> prepared =
                 told.contains(unit) ? acknowledged.inTransaction : acknowledged.inDoubt;
         prepared.getOrDefault(unit, List.of()).forEach(inFlight::remove);
     }
 
-    /** Another partition says how a transaction ended. */
+    /** Another partition reports a transaction's outcome. */
     public void onOutcome(TransactionName name) {
         TransactionKey unit = new TransactionKey(name.instance(), name.session(), name.number());
         told.add(unit);
@@ -332,13 +331,13 @@ public final class DispatchWatch {
                 .computeIfAbsent(prepare.branch().toString(), name -> new HashSet<>())
                 .add(unit);
         whenDone.put(new RequestKey(client, prepare.requestId()), () -> {
-            if (!acknowledged.decided.contains(unit)) { // by somebody who was told before its client was
+            if (!acknowledged.decided.contains(unit)) { // another client may have decided it before this response
                 acknowledged.inDoubt.put(unit, messages);
             }
         });
     }
 
-    /** What is rolled back comes again, to whomever. */
+    /** After a rollback, the branch's messages may go to any consumer. */
     private void onDecided(String branch) {
         for (TransactionKey unit : acknowledged.ofBranches.getOrDefault(branch, Set.of())) {
             acknowledged.decided.add(unit);
@@ -396,7 +395,7 @@ public final class DispatchWatch {
         return consumers.computeIfAbsent(new ConsumerKey(client, consumerId), key -> new Known());
     }
 
-    // What the partition says
+    // Server frames
 
     public void onSend(ClientInstanceId client, ServerFrame frame) {
         if (frame instanceof ServerFrame.Done done) {
@@ -407,7 +406,7 @@ public final class DispatchWatch {
             strangers.remove(client);
         } else if (frame instanceof ServerFrame.Attached) {
             strangers.add(client);
-            endClients(client::equals); // it was given up before it came
+            endClients(client::equals); // the client had expired before it attached
         } else if (frame instanceof ServerFrame.Deliver deliver) {
             onDeliver(client, deliver);
         }
@@ -475,7 +474,7 @@ public final class DispatchWatch {
             acknowledged.inDoubt.forEach(
                     (unit, messages) -> messages.forEach(other -> judgeInDoubt(consumer, message, other, unit)));
         }
-        // Its close has come and waits for the disk to have room: what is sent until then goes back with it.
+        // The consumer's close waits for disk space; deliveries until then are released with it.
         ConsumerKey holder = known.closed ? inFlight.get(message) : inFlight.put(message, consumer);
         if (holder != null && !node.hasGivenUp(holder.client, partition)) {
             world.violated("in flight twice: " + message + " to " + holder + " and to " + consumer);
@@ -483,8 +482,8 @@ public final class DispatchWatch {
     }
 
     /**
-     * While an exclusive consumer is served, nobody else has anything of its subscription that may come back, and while somebody
-     * is served from a group, nobody else has anything of that. What its session has seen of another consumer is its own.
+     * Checks that no other consumer holds a returnable message of the same exclusive subscription or group. Messages
+     * that the same session has seen through another consumer are exempt.
      */
     private void judgeAlone(ConsumerKey served, Owed message, Owed other, ConsumerKey holder) {
         if (!belongTogether(served, message, other)
@@ -523,7 +522,7 @@ public final class DispatchWatch {
         }
     }
 
-    /** How many are in flight. */
+    /** The number of messages in flight. */
     int inFlightCount() {
         return inFlight.size();
     }

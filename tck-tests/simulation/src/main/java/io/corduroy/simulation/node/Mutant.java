@@ -7,8 +7,8 @@ import io.corduroy.protocol.frame.ServerFrame;
 import java.util.function.Consumer;
 
 /**
- * Breaks one rule of the node, at one of its borders: what the disk does, what partitions hear, what they say. The
- * checkers have to notice. This one breaks none.
+ * A deliberate bug in the node's disk, input or output, which the checks must detect. The default methods change
+ * nothing.
  */
 public interface Mutant {
 
@@ -20,28 +20,28 @@ public interface Mutant {
         return right;
     }
 
-    /** A client commands something: the partition may hear something else, and the client an answer of the mutant's. */
+    /** Intercepts a client's command; may alter it, or respond in the partition's place. */
     default void onCommand(
             ClientFrame.Command command, Consumer<ClientFrame.Command> partition, Consumer<ServerFrame> client) {
         partition.accept(command);
     }
 
-    /** A partition says something: the client may hear something else, or nothing. */
+    /** Intercepts a partition's frame; may alter or drop it. */
     default void onFrame(ServerFrame frame, Consumer<ServerFrame> client) {
         client.accept(frame);
     }
 
-    /** A partition says something to another one. */
+    /** Intercepts a message between partitions. */
     default PartitionMessage between(PartitionMessage message) {
         return message;
     }
 
-    /** Whether partitions hear that a client's link is down. */
+    /** Whether partitions are notified of lost links. */
     default boolean hearsOfLostLinks() {
         return true;
     }
 
-    /** Whether a flush is said to have ended before it began. */
+    /** Whether a flush is reported as complete before it starts. */
     default boolean confirmsBeforeFlush() {
         return false;
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One life of the node's process: its partitions and its links. Nothing of it happens any more once it is dead. */
+/** One incarnation of the node's process, with its partitions and links. It runs no events after it has died. */
 public final class NodeProcess {
 
     final World world;
@@ -60,7 +60,7 @@ public final class NodeProcess {
         }
     }
 
-    /** The process is gone; its links' other ends find out. */
+    /** Kills the process and breaks its links. */
     void die(boolean machine) {
         dead = true;
         clients.die();
@@ -72,7 +72,7 @@ public final class NodeProcess {
         });
     }
 
-    /** Something of this process happens, now or after a while, if it is still alive then. */
+    /** Schedules an event, which is dropped if the process has died by then. */
     void after(long delayUs, Runnable action) {
         world.after(delayUs, () -> guarded(action));
     }
@@ -100,7 +100,7 @@ public final class NodeProcess {
 
     // Links
 
-    /** Who greets takes the place of an older link of the same client. */
+    /** Registers a link, replacing an older one of the same client. */
     void enter(ClientInstanceId client, ClientLink link) {
         ClientLink old = links.put(client, link);
         if (old != null) {
@@ -108,7 +108,7 @@ public final class NodeProcess {
         }
     }
 
-    /** A partition has taken the client's link. */
+    /** A partition has attached the client's link. */
     void onClientHere(ClientInstanceId client, int partition) {
         node.onClientHere(client, partition);
     }
@@ -129,13 +129,13 @@ public final class NodeProcess {
         links.remove(client, link);
     }
 
-    /** A partition's disk is behind: nobody is read from until all have caught up. */
+    /** Backpressure: no link is read until the disks of all partitions have caught up. */
     void pauseReading(boolean paused) {
         pauses += paused ? 1 : -1;
         allLinks.forEach(link -> link.side().pauseReading(pauses > 0));
     }
 
-    /** Answers that were due will never come: the clients have to know, and they know how to ask again. */
+    /** Closes the partition's links, since pending responses will never come. The clients reconnect and retry. */
     void onPartitionFailed(int partition, Throwable why) {
         node.onPartitionFailed(this, partition, why);
         after(0, () -> List.copyOf(allLinks).forEach(link -> link.refuse(partition)));

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * How a simulated node is set up.
+ * The settings of a simulated node.
  *
- * @param partitions how many
- * @param usualTurnUs how long its loop usually takes to come round
- * @param usualFlushUs how long the disk usually takes to write and force
+ * @param partitions the number of log partitions
+ * @param usualTurnUs the typical duration of a loop turn
+ * @param usualFlushUs the typical time to write and fsync
  */
 public record NodeSettings(
         int partitions,
@@ -24,7 +24,7 @@ public record NodeSettings(
         long usualTurnUs,
         long usualFlushUs) {
 
-    /** How long the pieces are that long bodies are cut into. */
+    /** The chunk size of large bodies. */
     public static final int PIECE_BYTES = 4 << 10;
 
     /** The same settings, except for changes to those of some destinations. */
@@ -50,7 +50,7 @@ public record NodeSettings(
         return new NodeSettings(partitions, caching, log, transientLog, usualTurnUs, usualFlushUs);
     }
 
-    /** The same, and 0 if there is no room for them in a record. */
+    /** The chunk size; 0 if chunks do not fit into a record. */
     public int pieceBytes() {
         return log.maxRecordBytes() > 2 * PIECE_BYTES - 1 ? PIECE_BYTES : 0;
     }

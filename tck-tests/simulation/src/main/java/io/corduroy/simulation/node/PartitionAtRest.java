@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What has to be true of a partition when all trouble is over and everybody has consumed what there was. */
+/** The checks of a partition at the end of a run, when all messages are consumed. */
 public final class PartitionAtRest {
 
     private final World world;
@@ -42,7 +42,7 @@ public final class PartitionAtRest {
         this.isHere = isHere;
     }
 
-    /** The disk has had room for a while: it takes messages again, and keeps nothing that nobody needs. */
+    /** Checks that the partition accepts messages again and keeps no unneeded data. */
     public void requireInOrder() {
         if (engine.isFailed() || log.admission() != Admission.OPEN) {
             world.violated("partition " + number + " takes no messages: failed " + engine.isFailed() + ", admission "
@@ -52,7 +52,7 @@ public final class PartitionAtRest {
         requireOwnersOfTemporaryQueues();
     }
 
-    /** Who was away for the grace period is gone, and so are its temporary queues. */
+    /** Checks that the temporary queues of expired clients are deleted. */
     private void requireOwnersOfTemporaryQueues() {
         state.destinations().forEach(destination -> {
             if (destination.name().kind().isTemporary()) {
@@ -65,7 +65,7 @@ public final class PartitionAtRest {
         });
     }
 
-    /** Nobody has anything left to consume, or retained: all bodies are gone but those that somebody has begun and may go on with. */
+    /** Checks that no large body remains without a message, except those that a connected producer is still sending. */
     private void requireNoBodiesKept() {
         long[] waiting = new long[1];
         state.subscriptions().forEach(subscription -> waiting[0] += subscription.depth());
@@ -85,7 +85,7 @@ public final class PartitionAtRest {
         }
     }
 
-    /** It does not wait for what another partition says about a transaction, nor for somebody to decide a branch. */
+    /** Checks that no transaction, XA branch or operation is left undecided or unfinished. */
     public void requireNothingInDoubt() {
         state.transactions().forEach(transaction -> {
             if (transaction.prepared() != null) {
@@ -108,7 +108,7 @@ public final class PartitionAtRest {
                 .forEach(each -> world.violated("prepared on partition " + number + ", and not released: " + each));
     }
 
-    /** What each destination that retains has retained on each of some partitions. */
+    /** The retained messages of each retaining destination on the given partitions. */
     public static List<RetainedJudgment.Retained> retainedOn(List<PartitionAtRest> partitions) {
         return partitions.stream()
                 .flatMap(partition -> partition.retained().stream())

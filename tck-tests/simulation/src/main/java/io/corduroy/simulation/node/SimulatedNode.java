@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A machine with a disk on which the node's process runs, dies and starts again. */
+/** A simulated standalone machine: a disk, and a node process that crashes and restarts. */
 public final class SimulatedNode implements NodeView, PolicyOrigin {
 
     private static final long LONGEST_DOWN_US = 2_000_000;
@@ -42,7 +42,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
     private final DiskTrouble diskTrouble;
     private final TreeMap<ClientInstanceId, Long> awaySinceMs = new TreeMap<>();
     private final TreeMap<ClientInstanceId, Long> wasAwaySinceMs = new TreeMap<>();
-    /** Partitions that may have given a client up without its having heard of it. */
+    /** By client: the partitions that may have expired it without its knowledge. */
     private final TreeMap<ClientInstanceId, TreeSet<Integer>> unaware = new TreeMap<>();
 
     private final TreeMap<Integer, DispatchWatch.Acknowledged> acknowledged = new TreeMap<>();
@@ -62,7 +62,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         diskTrouble = new DiskTrouble(world, disk, totals, "disk");
     }
 
-    /** The process starts; it may die of the next crash while it recovers. */
+    /** Starts the process. It may crash during recovery. */
     public void start() {
         if (!calm && life > 1 && chance.oneIn(4)) {
             disk.crashAfter(chance.between(0, MOST_OPERATIONS_OF_RECOVERY));
@@ -83,12 +83,12 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
             if (failuresBefore == totals.of("failed forces")) {
                 world.violated("does not start again: " + e);
             } else {
-                crash(false); // and somebody tries again
+                crash(false); // the crash schedules another start
             }
         }
     }
 
-    /** The machine stops in the middle of one of its next disk operations. */
+    /** Schedules a crash during one of the next disk operations. */
     public void crashSoon() {
         if (process != null) {
             disk.crashAfter(chance.between(0, MOST_OPERATIONS));
@@ -105,7 +105,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         }
     }
 
-    /** The process dies, with the machine or alone, and starts again after a while. */
+    /** Kills the process or cuts the power, and schedules a restart. */
     public void crash(boolean power) {
         NodeProcess dying = process;
         if (dying == null) {
@@ -126,12 +126,12 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         world.after(chance.between(1_000L, LONGEST_DOWN_US), this::start);
     }
 
-    /** A disk operation of the process met the end of the machine. */
+    /** A disk operation has hit the scheduled crash. */
     void onSimulatedCrash() {
         crash(!chance.oneIn(3));
     }
 
-    /** One of its partitions has stopped: somebody restarts it after a while. */
+    /** A partition has failed; an operator restarts the process after a while. */
     void onPartitionFailed(NodeProcess failed, int partition, Throwable why) {
         totals.count("failed partitions");
         world.note("partition failed", why, partition);
@@ -145,14 +145,14 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         });
     }
 
-    /** No trouble from now on. */
+    /** Stops injecting faults. */
     public void calmDown() {
         calm = true;
         diskTrouble.repair();
         disk.crashAfter(Long.MAX_VALUE);
     }
 
-    /** What befalls the disk alone. */
+    /** The fault injector of the disk. */
     public DiskTrouble diskTrouble() {
         return diskTrouble;
     }
@@ -178,14 +178,14 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         }
     }
 
-    /** For a partition of a process that starts. */
+    /** A new dispatch checker for a starting partition. */
     DispatchWatch watch(int partition) {
         DispatchWatch.Acknowledged known =
                 acknowledged.computeIfAbsent(partition, number -> new DispatchWatch.Acknowledged());
         return new DispatchWatch(world, this, partition, known, ledger);
     }
 
-    /** Compares the state of each partition with what a new process would make of the disk. */
+    /** Compares each partition's state with the state that recovery from the disk would produce. */
     public void compareWithReplay() {
         NodeProcess running = process;
         if (running != null) {
@@ -194,7 +194,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         }
     }
 
-    /** Its partitions, for when everything has come to rest; none if it is down. */
+    /** Its partitions, for the final checks; none if it is down. */
     public List<PartitionAtRest> atRest() {
         NodeProcess running = process;
         return running == null
@@ -207,7 +207,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         return settings.pieceBytes();
     }
 
-    /** How often it has crashed, and once more. */
+    /** The incarnation: the number of crashes plus one. */
     public long life() {
         return life;
     }
@@ -222,9 +222,9 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         return List.of(ADDRESS);
     }
 
-    // Who is given up
+    // Client expiry
 
-    /** One partition learns it after the other, and the client hears later what they say. */
+    /** A partition has attached the client. Partitions do so one by one, and their responses arrive later. */
     void onClientHere(ClientInstanceId client, int partition) {
         Long since = awaySinceMs.remove(client);
         if (since != null) {
@@ -234,7 +234,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         if (wasSince != null && world.nowMs() - wasSince >= settings.broker().graceMs()) {
             TreeSet<Integer> partitions = unaware.computeIfAbsent(client, c -> new TreeSet<>());
             partitions.add(partition);
-            if (since != null) { // the others have given it up as well, and nobody has said so
+            if (since != null) { // the other partitions have expired it too, and it does not know yet
                 IntStream.rangeClosed(1, settings.partitions()).forEach(partitions::add);
             }
         }
@@ -258,7 +258,7 @@ public final class SimulatedNode implements NodeView, PolicyOrigin {
         awaySinceMs.put(client, world.nowMs());
     }
 
-    /** The process is new: whoever was here is awaited from now on, or from before. */
+    /** A restart renews the grace period of every client that has not expired. */
     void onProcessStarted() {
         awaySinceMs.replaceAll((client, since) -> hasGivenUp(client) ? since : Long.valueOf(world.nowMs()));
     }

@@ -28,7 +28,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A partition's engine with a shell of simulated threads: tasks take their time, turns end when they end. */
+/** A partition's engine in a shell of simulated threads, whose tasks and turns take random times. */
 public final class SimulatedPartition {
 
     private static final int TURNS_PER_CHECK = 32;
@@ -90,7 +90,7 @@ public final class SimulatedPartition {
         return true;
     }
 
-    /** For when everything has come to rest. */
+    /** This partition, for the final checks. */
     PartitionAtRest atRest() {
         return new PartitionAtRest(
                 process.world, process.totals, number, engine(), log(), client -> process.link(client) != null);
@@ -124,7 +124,7 @@ public final class SimulatedPartition {
         return logId;
     }
 
-    // What links tell
+    // Calls from links
 
     void onConnected(ClientInstanceId client, ClientInfo info) {
         engine().onConnected(client, info);
@@ -335,7 +335,7 @@ public final class SimulatedPartition {
             process.mutant.onFrame(frame, heard -> say(client, heard));
         }
 
-        /** Now and then it is lost on the way, or comes twice, as it may between nodes. */
+        /** Sometimes drops or duplicates the message, as can happen between nodes. */
         @Override
         public void toPartition(int partition, PartitionMessage message) {
             process.totals.count("messages between partitions");

@@ -21,8 +21,8 @@ import io.corduroy.simulation.world.World;
 import java.io.IOException;
 
 /**
- * The state that is folded while messages flow, and what a new process folds from a copy of the disk, from its newest
- * checkpoint on and, if the log is still there from its beginning, without any: all have the same hash.
+ * Checks that the live state has the same hash as the state recovered from a copy of the disk: from the newest
+ * checkpoint and, if the log is complete, from its start.
  */
 final class StateComparison {
 
@@ -38,7 +38,7 @@ final class StateComparison {
         this.totals = totals;
     }
 
-    /** Does nothing while something of the partition is not applied yet. */
+    /** Does nothing while the partition has unapplied records. */
     void check(SimulatedPartition partition) {
         if (!partition.engine().isSettled() || partition.engine().isFailed() || disk.isCrashed()) {
             return;
@@ -82,7 +82,7 @@ final class StateComparison {
         return engine.state().stateHash();
     }
 
-    /** Nothing comes of this engine but its state. */
+    /** A shell without effects, since only the engine's state is needed. */
     private static final class NobodyShell implements PartitionShell {
         @Override
         public void submitFlush(LogName log, FlushTask task) {}

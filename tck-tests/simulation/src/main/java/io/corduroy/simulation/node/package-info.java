@@ -1,4 +1,4 @@
-/** The node under test on a disk that loses what was not forced: real log, real broker, simulated threads. */
+/** The standalone node under test: real log and broker, simulated threads, and a disk that loses unsynced writes. */
 @NullMarked
 package io.corduroy.simulation.node;
 

@@ -39,8 +39,9 @@ public final class Replayer implements Workload {
     /**
      * An application that has not started.
      *
-     * @param queueOnly whether wildcard subscribers, who know only the ledger's messages, would receive those of a topic
-     * @param attached is told the partitions that its connection attaches to
+     * @param queueOnly whether wildcard subscribers, who know only the ledger's messages, would receive those of a
+     *     topic
+     * @param attached receives the partitions that its connection attaches to
      */
     public Replayer(
             World world,

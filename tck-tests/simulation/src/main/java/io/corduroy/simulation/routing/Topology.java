@@ -31,7 +31,7 @@ final class Topology {
         }
     }
 
-    /** Names vary, because they decide about the partitions. */
+    /** Names vary, because they determine the partitions. */
     private static String word(Chance chance, int index) {
         return "n" + index + "x" + chance.between(0, 99);
     }

@@ -7,9 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The calls that a process has not answered yet. They fail when it dies. */
+/** The pending calls of a process. They fail when it dies. */
 public final class OpenCalls {
-    /** What the caller of a process that is down or has died is told. */
+    /** The failure of a call to a process that is down or dies. */
     public static final Failure NODE_DOWN =
             new Failure(Failure.Kind.OUTCOME_UNKNOWN, ErrorCode.INTERNAL, "the node is down");
 

@@ -32,7 +32,7 @@ public final class Receiver implements ScriptedConnection.Listener {
         /** Must pass the sight to the model. */
         void onSeen(MessageModel.Sight sight);
 
-        /** Returns what is told the failure of this attempt to open a consumer, if any. */
+        /** Returns the callback that receives the failure, if any, of this attempt to open a consumer. */
         default Consumer<Optional<Failure>> onOpening() {
             return failure -> {};
         }

@@ -65,7 +65,7 @@ public final class ScriptedConnection implements EngineOutbox {
     /**
      * A connection that is not open yet.
      *
-     * @param attached is told the partitions that the engine attaches to
+     * @param attached receives the partitions that the engine attaches to
      */
     public ScriptedConnection(World world, SimulatedNetwork network, EngineConfig config, IntConsumer attached) {
         this.world = world;
@@ -92,7 +92,7 @@ public final class ScriptedConnection implements EngineOutbox {
         return world.nowMs();
     }
 
-    /** The process dies: nothing is finished, and nothing of it runs any more. */
+    /** Kills the process; none of its events run afterwards. */
     public void kill() {
         dead = true;
         sides.values().forEach(side -> side.vanish(false));

@@ -29,7 +29,7 @@ public final class Stage {
     /**
      * Begins without connections.
      *
-     * @param attached is told the partitions that a client attaches to
+     * @param attached receives the partitions that a client attaches to
      */
     public Stage(
             World world,

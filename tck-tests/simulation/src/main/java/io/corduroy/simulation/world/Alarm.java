@@ -1,6 +1,6 @@
 package io.corduroy.simulation.world;
 
-/** An event to come. */
+/** A scheduled event. */
 public final class Alarm implements Comparable<Alarm> {
 
     final long timeUs;
@@ -14,7 +14,7 @@ public final class Alarm implements Comparable<Alarm> {
         this.action = action;
     }
 
-    /** It will not happen; harmless if it has happened already. */
+    /** Cancels the event; has no effect if it has already run. */
     public void cancel() {
         cancelled = true;
     }

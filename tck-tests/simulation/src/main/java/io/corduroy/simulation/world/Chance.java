@@ -5,8 +5,8 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Chance for one concern. Each concern draws from a sequence of its own, so that a change in how one part rolls its dice
- * does not change what befalls the others.
+ * The random generator of one concern. Each concern has a separate sequence, so a change in one part's draws does not
+ * affect the others.
  */
 public final class Chance {
 
@@ -22,17 +22,17 @@ public final class Chance {
         return random;
     }
 
-    /** True once in so many times. */
+    /** True with a probability of 1 in {@code times}. */
     public boolean oneIn(int times) {
         return random.nextInt(times) == 0;
     }
 
-    /** From {@code low} to {@code high}, both inside. */
+    /** From {@code low} to {@code high}, inclusive. */
     public int between(int low, int high) {
         return random.nextInt(low, high + 1);
     }
 
-    /** From {@code low} to {@code high}, both inside. */
+    /** From {@code low} to {@code high}, inclusive. */
     public long between(long low, long high) {
         return random.nextLong(low, high + 1);
     }
@@ -41,7 +41,7 @@ public final class Chance {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** A time as devices and networks take it: near what is usual, sometimes ten times that, rarely a hundred times. */
+    /** A long-tailed latency: near the usual value, sometimes ten times that, rarely a hundred times. */
     public long delayUs(long usualUs) {
         int tail = random.nextInt(1_000);
         long scale = tail < 980 ? usualUs : tail < 998 ? usualUs * 10 : usualUs * 100;

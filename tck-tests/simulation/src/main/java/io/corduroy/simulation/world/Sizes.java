@@ -18,7 +18,9 @@ public final class Sizes {
 
     public static final List<Integer> THRESHOLDS = List.of(FIRST_WINDOW, PREFETCH, CHUNK, SEND_WINDOW);
 
-    /** One seed in so many aims at the threshold of the same index. Primes, so that no other cycle over seeds aligns. */
+    /**
+     * One in this many seeds aims at the threshold of the same index. Primes, so that no other cycle over seeds aligns.
+     */
     private static final List<Integer> PERIODS = List.of(3, 13, 127, 251);
 
     private Sizes() {}

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What happened: a hash of everything, and the last events for people. */
+/** A hash of all events of a run, and the latest events for debugging. */
 public final class Trace {
 
     private static final int KEPT = 20_000;
@@ -40,7 +40,7 @@ public final class Trace {
         }
     }
 
-    /** What was thrown is worth more than its text. */
+    /** Keeps an exception for its stack trace. */
     public void onException(RuntimeException thrown) {
         exception = thrown;
     }
@@ -49,7 +49,7 @@ public final class Trace {
         return Optional.ofNullable(exception);
     }
 
-    /** Two runs with the same hash went the same way. */
+    /** Equal for runs with the same events. */
     public long hash() {
         return hash;
     }

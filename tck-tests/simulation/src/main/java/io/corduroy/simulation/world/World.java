@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Virtual time, the events to come and the chance that decides about them: the same seed makes the same world, event by
- * event. One thread.
+ * The simulator's virtual clock, event queue and random generators. The same seed produces the same events.
+ * Single-threaded, as is the whole simulation.
  */
 public final class World {
 
-    /** Some time of day, so that nobody takes 0 for "no time". */
+    /** An arbitrary nonzero start, because 0 means "no time". */
     private static final long START_MS = 1_700_000_000_000L;
 
     private final long seed;
@@ -65,12 +65,12 @@ public final class World {
         return START_MS + nowUs / 1_000;
     }
 
-    /** By how much two wall clocks may differ: what one node writes down and another one decides may be early or late by so much. */
+    /** The maximum skew between wall clocks, by which a time that another node recorded may be early or late. */
     public long clockErrorMs() {
         return clockErrorMs;
     }
 
-    /** Not all wall clocks show the same. */
+    /** Sets the maximum clock skew. */
     public void letClocksDiffer(long mostMs) {
         clockErrorMs = mostMs;
     }
@@ -81,9 +81,9 @@ public final class World {
     }
 
     /**
-     * Chance of its own for one concern.
+     * A separate random generator for one concern.
      *
-     * @param concern a name not used before
+     * @param concern a unique name
      */
     public Chance chance(String concern) {
         if (!concerns.add(concern)) {
@@ -98,7 +98,7 @@ public final class World {
         return alarm;
     }
 
-    /** Lets time pass until then, until something is violated, or until nothing is left to happen. */
+    /** Runs events until the given time, a violation or an empty queue. */
     public void run(long untilUs) {
         while (violations.isEmpty()) {
             Alarm next = events.peek();
@@ -117,7 +117,7 @@ public final class World {
         }
     }
 
-    /** A rule is broken: the run ends after this event. */
+    /** Records a violation; the run ends after this event. */
     public void violated(String rule) {
         note("violated", rule, rule.hashCode());
         violations.add(rule);
@@ -136,11 +136,11 @@ public final class World {
     }
 
     /**
-     * Writes down what happened.
+     * Adds an event to the trace.
      *
      * @param what a constant
-     * @param detail who, where; shown by its {@code toString} if somebody wants to see the trace
-     * @param hash of the detail, the same in each run
+     * @param detail shown by its {@code toString} if the trace is kept
+     * @param hash a deterministic hash of the detail
      */
     public void note(String what, Object detail, long hash) {
         trace.note(nowUs, what, detail, hash);

@@ -1,4 +1,4 @@
-/** What a simulation is made of: virtual time, events in order, chance from a seed, a trace. */
+/** The simulator's core: virtual time, ordered events, seeded randomness and a trace. */
 @NullMarked
 package io.corduroy.simulation.world;
 
