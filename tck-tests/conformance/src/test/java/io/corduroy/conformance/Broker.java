@@ -56,7 +56,7 @@ final class Broker implements AutoCloseable {
         return String.valueOf(FIRST_ID + NUMBER.incrementAndGet());
     }
 
-    /** With so many logs side by side, to which destinations are spread by their names. */
+    /** A broker with this many log partitions, to which destinations are hashed by name. */
     static Broker withPartitions(int count) {
         return new Broker("&node.partitions=" + count);
     }

@@ -50,7 +50,7 @@ class CompressionTest {
         Session session = broker.connect().createSession();
         Queue queue = session.createQueue("orders");
         MessageProducer producer = sending.createProducer(queue);
-        String longText = TEXT.repeat(1_000); // in pieces, if it were not compressed
+        String longText = TEXT.repeat(1_000); // would be chunked without compression
         for (String text : new String[] {"short", TEXT, longText}) {
             TextMessage message = sending.createTextMessage(text);
             message.setIntProperty("length", text.length());

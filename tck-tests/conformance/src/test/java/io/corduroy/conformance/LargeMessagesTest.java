@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Messages that travel in pieces are messages like others. */
+/** Chunked messages behave like any others. */
 @Timeout(120)
 class LargeMessagesTest {
 

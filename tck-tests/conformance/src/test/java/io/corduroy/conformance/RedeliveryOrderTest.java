@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An only consumer gets what it gave back before any later message, with a backlog beyond its prefetch window (6.2.10). */
+/** A sole consumer gets its released messages before any later one, with a backlog beyond its prefetch (6.2.10). */
 @Timeout(60)
 class RedeliveryOrderTest {
     private static final int BACKLOG = 1_000;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The requestors of the API's own, which ask by a temporary destination for the answer (QueueRequestor, TopicRequestor). */
+/** The API's QueueRequestor and TopicRequestor, which receive replies on a temporary destination. */
 @Timeout(30)
 class RequestorTest {
 
@@ -35,7 +35,7 @@ class RequestorTest {
         broker.close();
     }
 
-    /** Answers each text with the same in capital letters. */
+    /** Replies to each text with its upper-case form. */
     private void answer(Destination asked) throws JMSException {
         Connection connection = broker.connect();
         Session session = connection.createSession();

@@ -119,7 +119,7 @@ class SeveralPartitionsTest {
             session.commit();
         }
 
-        // Commits that everybody has confirmed are forgotten after a second.
+        // Commits that all participants have confirmed are forgotten after a second.
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
         List<Map<String, String>> left = administer(connection, AdminVerb.TRANSACTION_LIST, Map.of());
         while (!left.isEmpty() && System.nanoTime() < deadlineNs) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A queue that is spread over all three partitions of a node, as its applications and its operator see it. */
+/** A queue partitioned over all three log partitions of a node, as applications and operators see it. */
 @Timeout(30)
 class SpreadQueueTest {
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Corduroy adds to messages holds in branches too: large ones that travel in pieces, and groups that stay with their holder. */
+/** Corduroy's extensions also work in XA branches: chunked large messages, and groups that stay with their consumer. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(Reach.class)
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

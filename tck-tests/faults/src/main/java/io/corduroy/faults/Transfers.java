@@ -83,7 +83,7 @@ final class Transfers implements AutoCloseable {
                 consumer.join();
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the threads end by themselves; nobody waits for them any more
+            Thread.currentThread().interrupt(); // the threads end by themselves
         }
     }
 

@@ -128,7 +128,7 @@ public final class Workload implements AutoCloseable {
                 consumer.join();
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the threads end by themselves; nobody waits for them any more
+            Thread.currentThread().interrupt(); // the threads end by themselves
         }
     }
 

@@ -31,7 +31,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Transactions move tokens between partitions, of one server or led by several, that are backed up meanwhile: wherever the copies cut them, each token is there, once. */
+/**
+ * Transactions move tokens between partitions, on one server or several, during backups. Every backup must have each
+ * token exactly once.
+ */
 class BackupTest {
     private static final int PARTITIONS = 3;
     private static final int TOKENS = 300;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Three servers that keep copies of everything; one after the other is killed with −9 while applications work.
+ * Three servers replicate everything and are killed in turn with −9 while applications work.
  *
  * <p>The long run: {@code mvn -pl tck-tests/faults -am verify -DleaderKills=200 -Dtest=LeaderKillLoopTest
  * -Dsurefire.failIfNoSpecifiedTests=false}.

@@ -73,7 +73,7 @@ class PartitionsKillLoopTest {
         assertThat(left).as(replay).isEmpty();
     }
 
-    /** What is neither committed nor rolled back, or not known to all, when everybody is gone. */
+    /** The transactions that are undecided or incompletely committed after all clients have gone. */
     private static List<Map<String, String>> transactionsLeft(CorduroyConnectionFactory factory) throws Exception {
         try (Connection connection = factory.createConnection()) {
             List<Map<String, String>> rows = List.of();

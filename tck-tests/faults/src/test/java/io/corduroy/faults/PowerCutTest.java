@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The power goes again and again, also during recovery, while applications work on a server in a process of its own: what it
- * did not force is lost, or kept page by page and sector by sector at random.
+ * Cuts a server process's power repeatedly, also during recovery, while applications work. Unsynced pages and sectors
+ * are lost or kept at random.
  *
  * <p>The long run: {@code mvn -pl tck-tests/faults -am verify -Dcuts=200 -Dtest=PowerCutTest
  * -Dsurefire.failIfNoSpecifiedTests=false}.

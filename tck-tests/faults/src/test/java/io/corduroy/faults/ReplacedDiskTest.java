@@ -92,7 +92,7 @@ class ReplacedDiskTest {
         }
     }
 
-    /** Several segments' worth of messages that nobody needs afterwards. */
+    /** Sends and consumes several segments' worth of messages. */
     private static void consumeMuch(JMSContext context) throws JMSException {
         Queue busy = context.createQueue("busy");
         byte[] body = new byte[64 << 10];

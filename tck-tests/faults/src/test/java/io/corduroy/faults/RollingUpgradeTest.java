@@ -126,7 +126,7 @@ class RollingUpgradeTest {
                             .hasMessageContaining("upgrade it first");
                 }
             }
-            replace(2, OLD); // there is a way back until somebody ends it
+            replace(2, OLD); // a downgrade is possible until the level is raised
             work(history);
             replace(2, NEW);
             fillSourceOfMove();
@@ -245,7 +245,7 @@ class RollingUpgradeTest {
         return status(List.of(url()), node, column);
     }
 
-    /** Empty if nobody answers, or knows it. */
+    /** Empty if no node responds or has the value. */
     private static String status(List<String> urls, int node, AdminColumn column) {
         return Leaders.ask(urls, AdminVerb.CLUSTER_STATUS).stream()
                 .filter(row -> Integer.toString(node).equals(row.get(AdminColumn.NODE.key())))

@@ -85,7 +85,7 @@ final class UnderFire {
         assertThat(transacted.violations()).as(replay).isEmpty();
     }
 
-    /** Until both queues are at work again: a kill that hits nobody proves nothing. */
+    /** Waits until both queues deliver again, because a kill without traffic proves nothing. */
     private void awaitWork() {
         long ofSingly = singly.deliveries();
         long ofTransacted = transacted.deliveries();

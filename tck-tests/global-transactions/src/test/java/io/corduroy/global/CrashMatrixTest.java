@@ -30,8 +30,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /**
- * Moves one message after the other from a broker into a second resource, each in a global transaction during which somebody
- * is killed, and looks after recovery whether both resources agree: each message is moved on both or on none, and nothing is in doubt.
+ * Moves messages from a broker into a second resource, each in a global transaction during which a process is killed.
+ * After recovery each message must have moved on both resources or on neither, and nothing may be in doubt.
  */
 class CrashMatrixTest {
 

@@ -1,6 +1,6 @@
 package io.corduroy.global;
 
-/** Where in the two phases over a first and a second resource somebody dies. */
+/** The point in the two-phase commit over two resources at which a process dies. */
 enum CrashPoint {
     BEFORE_FIRST_PREPARES(1, "prepare", Moment.BEFORE),
     WHILE_FIRST_PREPARES(1, "prepare", Moment.DURING),
@@ -19,7 +19,7 @@ enum CrashPoint {
     /** When, seen from a call. */
     enum Moment {
         BEFORE,
-        /** At a random moment: the call may or may not have been carried out, or answered. */
+        /** At a random moment: the call may or may not have been executed, or have returned. */
         DURING,
         AFTER
     }

@@ -38,8 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process with a transaction manager and an application that moves one message in each transaction: from a queue of the first
- * broker, and into a second resource. Reads commands from its input, one per line, answers each with one, and dies when told.
+ * A process with a transaction manager and an application that moves one message in each transaction: from a queue of
+ * the first broker, and into a second resource. Reads commands from its input, one per line, responds with one line
+ * each, and dies on command.
  *
  * <p>Arguments: directory of the transaction log, URL of the first broker, and URL of the second or {@code jdbc:h2:…}.
  */
@@ -47,7 +48,7 @@ final class Worker {
 
     private static final String NODE = "corduroy-crash-test";
 
-    /** About what a call that forces a disk takes here. */
+    /** The approximate duration of a call that fsyncs. */
     private static final long LONGEST_CALL_NS = TimeUnit.MILLISECONDS.toNanos(6);
 
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
@@ -186,7 +187,7 @@ final class Worker {
         dying = Optional.of(killer);
     }
 
-    /** Somebody is to die in each move, be it after its last call. */
+    /** Waits for this move's kill, which may come after its last call. */
     private void awaitDeath() {
         dying.ifPresent(Worker::join);
         dying = Optional.empty();

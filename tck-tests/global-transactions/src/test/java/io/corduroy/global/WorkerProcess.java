@@ -62,7 +62,7 @@ final class WorkerProcess implements AutoCloseable {
         }
     }
 
-    /** Moves a message while somebody is killed; returns what the application was told, or that it died. */
+    /** Moves a message while a process is killed; returns the application's result, or that it died. */
     String move(CrashPoint point, Victim victim) throws IOException, InterruptedException {
         ensureStarted();
         tell("move " + point + " " + victim);

@@ -58,7 +58,9 @@ record History(
         AUTO,
         DUPS_OK,
         CLIENT,
-        /** Not in the specification: each message is acknowledged alone, and an exception in a listener recovers. */
+        /**
+         * Not in the specification: each message is acknowledged individually, and an exception in a listener recovers.
+         */
         INDIVIDUAL,
         TRANSACTED,
         XA;

@@ -154,7 +154,7 @@ final class Model {
         session.running = false;
     }
 
-    /** Before consumers are closed, alone or with their session. */
+    /** Called before consumers are closed, individually or with their session. */
     synchronized void closing(Session session, List<Consumer> consumers, boolean withSession) {
         session.closing = withSession;
         consumers.forEach(consumer -> consumer.closing = true);

@@ -141,7 +141,7 @@ final class Corduroy implements Provider {
             create(AdminVerb.TOPIC_CREATE, Map.of("name", prefix + ".a.x", "stream", "true", "partitions", count));
         } else if (history.layout() == Layout.WILDCARD && history.groups() == 0) {
             for (List<String> topic :
-                    history.targets()) { // created before the patterns, they spread over the partitions
+                    history.targets()) { // created before the patterns, so they are hashed over the partitions
                 create(AdminVerb.TOPIC_CREATE, Map.of("name", prefix + "." + topic.get(0)));
             }
         } else if (history.partitioned()) {

@@ -58,7 +58,7 @@ final class ArtemisBroker implements RestartableBroker {
         return started;
     }
 
-    /** Lets in one user, and who gives none. */
+    /** Accepts one user and anonymous clients. */
     private static final class OneUser implements ActiveMQSecurityManager {
         @Override
         public boolean validateUser(String user, String password) {

@@ -52,7 +52,7 @@ public final class BranchName implements Xid {
         return new byte[] {1, 2, (byte) branch};
     }
 
-    /** The same branch as an object of a class that nobody knows. */
+    /** The same branch as an instance of a foreign Xid class. */
     public Xid asAnother() {
         BranchName name = this;
         return new Xid() {

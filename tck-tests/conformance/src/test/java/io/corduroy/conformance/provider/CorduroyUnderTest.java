@@ -39,7 +39,7 @@ abstract class CorduroyUnderTest implements ProviderUnderTest {
         }
     }
 
-    /** Known users and unnamed ones are let in. */
+    /** Accepts known users and anonymous clients. */
     final NodeConfig config() {
         return NodeConfig.defaults()
                 .with("login.users", users.toString(), "test")

@@ -30,14 +30,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * "InvalidDestinationException if an invalid destination is specified": each method of the interface that takes one, with none, and
- * with one of somebody else. Those of {@code unsubscribe}, of browsers, of requestors and of deleted temporary destinations are
- * asked in the sections 4.2.9, 4.1.6, 4.1.7, 4.2.10 and 6.2.2; {@code InvalidSelectorException} of each method in 3.8.1.1.
+ * "InvalidDestinationException if an invalid destination is specified": each method of the interface that takes one,
+ * with null and with a foreign destination. Those of {@code unsubscribe}, of browsers, of requestors and of deleted
+ * temporary destinations are tested in sections 4.2.9, 4.1.6, 4.1.7, 4.2.10 and 6.2.2; {@code InvalidSelectorException}
+ * of each method in 3.8.1.1.
  */
 @SuppressWarnings("NullAway") // that is the point
 class InvalidDestinationClausesTest extends SectionTest {
 
-    /** Queue and topic of somebody else. */
+    /** Another provider's queue and topic. */
     private static final class Foreign implements Queue, Topic {
         @Override
         public String getQueueName() {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Jakarta Messaging 3.1, 10.2 and 10.3: which exception is thrown where the specification demands one. */
 class Section10_3ExceptionsTest extends SectionTest {
 
-    /** A destination of somebody else. */
+    /** Another provider's destination. */
     private static final class ForeignQueue implements Queue {
         @Override
         public String getQueueName() {

@@ -9,7 +9,7 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Test;
 
-/** What a resource answers to a transaction manager that calls out of turn: the codes of X/Open XA. */
+/** The X/Open XA error codes that a resource returns for calls out of order. */
 class Section11_3_5ProtocolErrorsTest extends XASectionTest {
 
     private final BranchName a = BranchName.next();
@@ -182,7 +182,7 @@ class Section11_3_5ProtocolErrorsTest extends XASectionTest {
         sendIn(a, session, out, "1");
         resource.prepare(a);
 
-        assertFails(XAException.XAER_NOTA, () -> resource.forget(a)); // nobody has decided about it by hand
+        assertFails(XAException.XAER_NOTA, () -> resource.forget(a)); // it has no heuristic outcome
 
         assertThat(recovers(resource, a)).isTrue();
         resource.commit(a, false);

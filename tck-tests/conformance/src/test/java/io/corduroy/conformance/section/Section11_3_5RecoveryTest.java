@@ -11,7 +11,7 @@ import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 import org.junit.jupiter.api.Test;
 
-/** "Recovering a list of transactions in progress": what is prepared is listed until somebody decides about it. */
+/** "Recovering a list of transactions in progress": a prepared branch is listed until it is decided. */
 class Section11_3_5RecoveryTest extends XASectionTest {
 
     private static List<String> names(Xid[] found) {
@@ -104,7 +104,7 @@ class Section11_3_5RecoveryTest extends XASectionTest {
         assertUndone("a");
     }
 
-    /** The manager may have lost the answer to its commit, and says it again. */
+    /** The manager may have lost the response to its commit, and repeats it. */
     @Test
     void aCommitThatIsRepeatedChangesNothing() throws Exception {
         put("a");

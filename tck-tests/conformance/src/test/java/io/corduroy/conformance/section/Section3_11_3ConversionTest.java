@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class Section3_11_3ConversionTest extends SectionTest {
 
     /** A type of the table with a value of it. */
-    @SuppressWarnings("ImmutableEnumChecker") // nobody changes them
+    @SuppressWarnings("ImmutableEnumChecker") // the values are never modified
     private enum Type {
         BOOLEAN(true),
         BYTE((byte) 12),

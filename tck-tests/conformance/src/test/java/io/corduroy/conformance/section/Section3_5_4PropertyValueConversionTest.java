@@ -24,7 +24,7 @@ class Section3_5_4PropertyValueConversionTest extends SectionTest {
     private static final String NAME = "p";
 
     /** A type of the table: how it is read, and, of the values that can be read as such, what is read. */
-    @SuppressWarnings("ImmutableEnumChecker") // nobody changes them
+    @SuppressWarnings("ImmutableEnumChecker") // the values are never modified
     private enum Type {
         BOOLEAN(true, message -> message.getBooleanProperty(NAME)),
         BYTE((byte) 12, message -> message.getByteProperty(NAME)),

@@ -70,7 +70,7 @@ abstract class SectionTest {
 
     // Names
 
-    /** A name that nobody else has: of a destination, a subscription, a client. */
+    /** A unique name for a destination, subscription or client. */
     static String name(String word) {
         return word + "_" + NUMBER.incrementAndGet();
     }

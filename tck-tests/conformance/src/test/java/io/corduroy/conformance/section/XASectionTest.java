@@ -100,7 +100,7 @@ abstract class XASectionTest extends SectionTest {
 
     // What has come of it
 
-    /** What everybody sees. */
+    /** The queue's messages as a non-transacted browser sees them. */
     final List<String> waiting(Queue queue) throws JMSException {
         return browse(ordinary, queue);
     }

@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The bytes of one file: on the real disk what was forced, in this process' memory the pages that were written since.
+ * One file's bytes: fsynced data is on the real disk, and pages written since are in this process's memory.
  *
- * <p>Some of these reach the real file early, in any order and some only in part, sector by sector: a kernel writes back when it
- * likes, and a device promises no more than a sector. A kill then leaves a file in which old and new bytes are mixed.
+ * <p>Some dirty pages reach the real file early, in any order and possibly in part: a kernel writes back at any time,
+ * and a device guarantees atomicity only per sector. A kill then leaves a mix of old and new bytes.
  */
 final class ForgetfulInode {
     static final int PAGE_BYTES = 4_096;
@@ -119,7 +119,7 @@ final class ForgetfulInode {
         }
     }
 
-    /** The page, or some sectors of it; it stays in memory, for more of it may be written before the force. */
+    /** Writes back the page or some of its sectors. It stays in memory, since it may change before the fsync. */
     private void writeBack(long page) throws IOException {
         if (whims.tears()) {
             for (int sector = 0; sector < PAGE_BYTES; sector += SECTOR_BYTES) {

@@ -18,12 +18,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A real directory that has only what was forced. Writes, creations, renamings and deletions live in this process' memory
- * until they are forced, and some reach the directory before, by a seed's whims; so {@code kill -9} does to its files what a
- * power cut does.
+ * A real directory that keeps only what was fsynced. Writes, creations, renames and deletions stay in this process's
+ * memory until then, although a seed lets some through early. So {@code kill -9} acts like a power cut.
  *
- * <p>The order of operations on a name is kept, operations on different names overtake each other. A file whose name is not
- * forced yet lies in a second directory beside the first.
+ * <p>Operations on one name keep their order; those on different names may be reordered. A file whose name is not yet
+ * fsynced is kept in a second directory beside the first.
  */
 public final class ForgetfulStorage implements Storage {
     private final FileStorage real;
@@ -169,7 +168,7 @@ public final class ForgetfulStorage implements Storage {
         real.forceDirectory();
     }
 
-    /** As a process that ends: what was not forced is gone. */
+    /** Discards what was not fsynced, as the end of the process would. */
     @Override
     public void close() throws IOException {
         real.close();
@@ -199,7 +198,7 @@ public final class ForgetfulStorage implements Storage {
 
         @Override
         public void close() {
-            // the inode lives as long as the process: what was written and not forced is still visible
+            // the inode lives as long as the process, so unsynced writes stay visible
         }
     }
 }

@@ -1,4 +1,4 @@
-/** A real server on a disk that forgets at {@code kill -9} what was not forced, as a machine does when the power goes. */
+/** A real server on a disk that loses unsynced writes at {@code kill -9}, as in a power cut. */
 @NullMarked
 package io.corduroy.faults.power;
 

@@ -29,18 +29,19 @@ import org.slf4j.LoggerFactory;
  * A process with applications that know nothing of a cluster but its URL. Each has a thread, a connection and a {@link Diary} of its own, and is written as a careful one is: after a call that threw
  * it begins again with a new connection.
  *
- * <p>Arguments: what names of applications begin with, the file for the log, and the URLs of all nodes. Reads commands from its input, each with a number, and answers with that number:
+ * <p>Arguments: what names of applications begin with, the file for the log, and the URLs of all nodes. Reads
+ * numbered commands from its input, and responds with the same number:
  *
  * <pre>
  *   1 write DIRECTORY  diaries are written there from now on
  *   2 send             begins to send
- *   3 rest             sends no more; answers when the last call has returned
- *   4 leaders          answers with their numbers
- *   5 doubt            answers with how many branches of global transactions are prepared and not decided
+ *   3 rest             sends no more; responds when the last call has returned
+ *   4 leaders          returns their numbers
+ *   5 doubt            returns how many branches of global transactions are prepared and not decided
  *   6 subscribe        starts the {@link LogApplications}
  *   7 grow TOTAL       starts to add partitions
  *   8 use PARTITION    starts applications on an added partition
- *   9 audit            answers with the violations of streams and rewinds
+ *   9 audit            returns the violations of streams and rewinds
  * </pre>
  */
 final class Applications {
@@ -74,11 +75,11 @@ final class Applications {
         Applications applications = new Applications(args[0], List.of(args[2].split(",", -1)));
         applications.start();
         applications.serve();
-        Runtime.getRuntime().halt(0); // nobody waits for their last words
+        Runtime.getRuntime().halt(0); // exits without waiting for the application threads
     }
 
     private void start() {
-        String own = side + "ordered"; // nobody else receives from it
+        String own = side + "ordered"; // has no other consumers
         for (Sender sender : List.of(sender("plain", 8), sender(own, 8), sender("movable", 50))) {
             startSender(sender.who(), Session.AUTO_ACKNOWLEDGE, sender::sendSingly);
         }

@@ -18,9 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Nodes on hosts of their own are killed, stopped, cut off and starved while applications work; nobody may notice more than a pause. Needs root, or is skipped.
+ * Nodes on separate hosts are killed, stopped, cut off and starved while applications work; they may notice no more
+ * than a pause. Needs root, or is skipped.
  *
- * <p>The long run: {@code mvn -pl tck-tests/faults -am verify -Druns=100 -Dtest=ClusterFaultsTest -Dsurefire.failIfNoSpecifiedTests=false}. It leaves a picture in {@code target/faults.html}.
+ * <p>The long run: {@code mvn -pl tck-tests/faults -am verify -Druns=100 -Dtest=ClusterFaultsTest
+ * -Dsurefire.failIfNoSpecifiedTests=false}. It leaves a picture in {@code target/faults.html}.
  */
 class ClusterFaultsTest {
     private static final int NODES = Integer.getInteger("nodes", 3);

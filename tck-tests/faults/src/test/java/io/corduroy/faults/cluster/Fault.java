@@ -6,7 +6,7 @@ enum Fault {
     RESTARTED("killed with −9 and started at once", 0, 1, 2_000),
     ALL_KILLED("killed with −9 and started at once, as were all others", 0, 1, 0),
     STOPPED("stopped (SIGSTOP) and resumed", 3_000, 8_000, 5_000),
-    /** Some clients are on its side and reach nobody else. */
+    /** Some clients are on its side and reach no other node. */
     SPLIT("cut off from all nodes and from half of the clients", 3_000, 8_000, 5_500),
     ISOLATED("cut off from the other nodes, not from clients", 3_000, 8_000, 5_500),
     MUTE("not heard by the other nodes, which it hears", 3_000, 8_000, 5_500),
@@ -22,7 +22,7 @@ enum Fault {
 
     final int leastMs;
     final int mostMs;
-    /** How long a sender may have to wait for its next confirmation; 0: nothing is promised. */
+    /** How long a sender may have to wait for its next confirmation; 0: no guarantee. */
     final int pauseMs;
 
     Fault(String words, int leastMs, int mostMs, int pauseMs) {

@@ -40,7 +40,7 @@ final class FragileDisk implements AutoCloseable {
         Tool.run("mount", "-o", "loop", image.toString(), directory.toString());
     }
 
-    /** Takes all the space there is, as somebody else's file would. */
+    /** Fills the disk with a foreign file. */
     void fill() throws IOException {
         byte[] block = new byte[64 << 10];
         try (OutputStream out = Files.newOutputStream(ballast())) {
@@ -62,12 +62,12 @@ final class FragileDisk implements AutoCloseable {
         Files.delete(ballast());
     }
 
-    /** From now on every write and every force fails, as after an error of the device, where ext4 gives up. */
+    /** Makes every write and fsync fail, as ext4 does after a device error. */
     void fail() throws IOException {
         Tool.run("mount", "-o", "remount,abort", directory.toString());
     }
 
-    /** With what had been forced before it failed. Nobody may use it. */
+    /** Remounts the disk with what was fsynced before the failure. It must not be in use. */
     void repair() throws IOException {
         Tool.run("umount", directory.toString());
         mount();

@@ -27,16 +27,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A fourth node comes and copies a backlog from three that are at work: applications hardly notice, and no process needs more memory for it than its settings say.
+ * A fourth node comes and copies a backlog from three that are at work: applications hardly notice, and no process
+ * needs more memory for it than its settings say.
  *
- * <p>With figures that mean something, on a machine that does nothing else and has four times as much room: {@code mvn -Pfull -pl tck-tests/faults -am verify -Dtest=JoiningTest
- * -Dsurefire.failIfNoSpecifiedTests=false -Dcopy.mib=10240 -Dpatience=1}.
+ * <p>For meaningful timings, use an idle machine with free disk space of four times the backlog: {@code mvn -Pfull -pl
+ * tck-tests/faults -am verify -Dtest=JoiningTest -Dsurefire.failIfNoSpecifiedTests=false -Dcopy.mib=10240
+ * -Dpatience=1}.
  */
 @Tag("full")
 class JoiningTest {
     private static final int MIB = Integer.getInteger("copy.mib", 64);
     private static final String RATE = System.getProperty("copy.rate", "64MiB");
-    /** Times are judged where somebody wants them to be: with 1. */
+    /** Timings are checked only with {@code -Dpatience=1}. */
     private static final boolean JUDGE_TIMES = Integer.getInteger("patience", 3) == 1;
 
     private static final double PROMISED = 2;
@@ -164,7 +166,7 @@ class JoiningTest {
                 .reduce("", String::concat);
     }
 
-    /** Lets one node lead, by letting the others not: whoever does at the moment last, so that there is one change. */
+    /** Moves leadership to one node by draining the others, the current leader last, so that it changes once. */
     private static void lead(Servers servers, int node) throws JMSException {
         int leader = leader(servers);
         for (int other = 1; other <= FOUNDERS; other++) {
@@ -184,7 +186,7 @@ class JoiningTest {
         return Leaders.byPartition(servers.urls()).getOrDefault(1, -1);
     }
 
-    /** Who has all of the messages; nobody as long as something is under way. */
+    /** The nodes with a complete replica; empty while a reassignment is in progress. */
     private static Set<Integer> haveCopies(Servers servers) {
         return Leaders.ask(servers.urls(), AdminVerb.CLUSTER_PARTITIONS).stream()
                 .filter(row -> row.getOrDefault(AdminColumn.MOVE.key(), "").isEmpty())

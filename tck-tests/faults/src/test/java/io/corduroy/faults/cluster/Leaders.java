@@ -26,7 +26,7 @@ public final class Leaders {
         return byPartition(urls).values().stream().distinct().sorted().toList();
     }
 
-    /** Who leads each partition; those without a leader are missing, and all if nobody answers. */
+    /** The leader of each partition that has one; empty if no node responds. */
     public static NavigableMap<Integer, Integer> byPartition(List<String> urls) {
         NavigableMap<Integer, Integer> leaders = new TreeMap<>();
         for (Map<String, String> row : ask(urls, AdminVerb.CLUSTER_PARTITIONS)) {
@@ -39,7 +39,7 @@ public final class Leaders {
         return leaders;
     }
 
-    /** What the first node says that answers; nothing if none does. */
+    /** The rows from the first node that responds; empty if none does. */
     public static List<Map<String, String>> ask(List<String> urls, AdminVerb verb) {
         for (String url : urls) {
             try (Connection connection = new CorduroyConnectionFactory(url + IMPATIENT).createConnection()) {

@@ -117,7 +117,7 @@ final class Mover {
             if (e.errorCode == XAException.XAER_RMFAIL) {
                 throw e; // it has not heard, or we not what it says
             }
-            if (branch.commit) { // nobody mends that: the judge will see what it comes to
+            if (branch.commit) { // not retried; the final check shows the effect
                 log.error("{} cannot commit {}: code {}", who, branch.xid, e.errorCode, e);
             }
         }

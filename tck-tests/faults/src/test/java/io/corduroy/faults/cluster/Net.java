@@ -106,7 +106,7 @@ final class Net implements AutoCloseable {
         cut(other, one);
     }
 
-    /** Everybody reaches everybody. */
+    /** Restores all connectivity. */
     void openAll() throws IOException {
         for (int from = 1; from <= hosts; from++) {
             StringBuilder lines = new StringBuilder();
@@ -147,7 +147,7 @@ final class Net implements AutoCloseable {
         }
     }
 
-    /** With the processes in it, which nobody else would end. */
+    /** Also kills the namespace's processes, which would otherwise keep running. */
     private static void remove(String name) throws IOException {
         for (String pid : Tool.run("ip", "netns", "pids", name).lines().toList()) {
             ProcessHandle.of(Long.parseLong(pid)).ifPresent(process -> {

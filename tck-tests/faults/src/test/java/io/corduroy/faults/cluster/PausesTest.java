@@ -34,9 +34,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * How long applications wait when a leader is killed, whatever the backlog, and when one goes on purpose.
+ * How long applications wait when a leader is killed, whatever the backlog, and when one shuts down.
  *
- * <p>With figures that mean something, on a machine that does nothing else: {@code mvn -Pfull -pl tck-tests/faults -am verify -Dtest=PausesTest
+ * <p>For meaningful timings, use an idle machine: {@code mvn -Pfull -pl tck-tests/faults -am verify -Dtest=PausesTest
  * -Dsurefire.failIfNoSpecifiedTests=false -Dbacklog=10000000 -Dpartitions=100 -Drestarts=3 -Dpatience=1}.
  */
 @Tag("full")
@@ -195,7 +195,7 @@ class PausesTest {
         }
     }
 
-    /** Messages that nobody fetches. */
+    /** Sends a backlog that is not consumed. */
     private static void fill(String url, int count) throws InterruptedException {
         Semaphore window = new Semaphore(UNCONFIRMED);
         AtomicReference<Exception> failure = new AtomicReference<>();

@@ -72,7 +72,7 @@ final class Receiver {
         });
     }
 
-    /** Some at a time are received in one transaction, and now and then given back. */
+    /** Receives several messages per transaction, and occasionally rolls back. */
     void commit(Connection connection, Session session, Diary diary) throws JMSException {
         receiveSome(session, diary, last -> {
             if (random.nextInt(20) == 0) {

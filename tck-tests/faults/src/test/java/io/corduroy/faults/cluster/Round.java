@@ -9,15 +9,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One fault and what applications wrote down around it. Names of those on the side of the node that was hit, if it was a side, begin with {@link #STRANDED}, the others' with {@link #SAFE}.
+ * One fault and the applications' diaries around it. Applications on the affected node's side of a network partition
+ * have names that begin with {@link #STRANDED}, the others with {@link #SAFE}.
  *
- * @param fault what happened
- * @param node to which one
- * @param led whether it led anything then
- * @param fromNs when it began
- * @param toNs when it was over
- * @param reunitedNs when everybody reached everybody again; a node that was stopped and resumed is alone with its side for a moment
- * @param wholeNs when all nodes were in view of each other again
+ * @param fault the fault
+ * @param node the affected node
+ * @param led whether it led a partition then
+ * @param fromNs when the fault began
+ * @param toNs when it ended
+ * @param reunitedNs when full connectivity returned; a resumed node is briefly isolated with its side
+ * @param wholeNs when all nodes were in each other's view again
  * @param works what the applications did from a second before to the end
  */
 record Round(
@@ -25,14 +26,16 @@ record Round(
 
     static final String SAFE = "a-";
     static final String STRANDED = "b-";
-    /** A leader that hears nobody may serve until its lease is over, and what it said is read a little later. */
+    /** An isolated leader may serve until its lease ends, and its last frames are read a little later. */
     private static final long LEASE_NS = 1_200_000_000L;
 
     Round {
         works = List.copyOf(works);
     }
 
-    /** @param patience by what the promised pauses are multiplied on a machine that has other things to do */
+    /**
+     * @param patience multiplies the guaranteed pauses on a busy machine
+     */
     List<String> violations(int patience) {
         List<String> all = new ArrayList<>(new Judgment(works, fromNs).violations());
         if (mustStrandedStarve()) {
@@ -48,7 +51,10 @@ record Round(
         return all;
     }
 
-    /** Whether those who were alone with the node must not have been served: a node that was stopped for a moment may lead on if no other one does. */
+    /**
+     * Whether the applications isolated with the node must not have been served. A briefly stopped node may keep
+     * leading if no other node took over.
+     */
     private boolean mustStrandedStarve() {
         return fault == Fault.SPLIT
                 || (fault == Fault.STOPPED

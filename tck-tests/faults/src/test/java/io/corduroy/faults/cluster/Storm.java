@@ -32,7 +32,7 @@ final class Storm implements AutoCloseable {
     private static final long STANDSTILL_MS = 20_000;
     /** What was in flight may come a second time: it gets the chance to show itself. */
     private static final long QUIET_MS = 500;
-    /** For so long a node that was stopped is alone with the applications that it served. */
+    /** How long a resumed node stays isolated with the applications that it served. */
     private static final long ALONE_MS = 1_000;
 
     private final Path directory;
@@ -187,7 +187,7 @@ final class Storm implements AutoCloseable {
         }
     }
 
-    /** Returns when everybody began to reach everybody again. */
+    /** Ends a fault, and returns the time at which connectivity was restored. */
     private long mend(Fault fault, int victim) throws IOException {
         switch (fault) {
             case KILLED, RESTARTED -> servers.start(victim);
@@ -226,7 +226,7 @@ final class Storm implements AutoCloseable {
         }
     }
 
-    /** Leaves half of the applications alone with a node. */
+    /** Isolates half of the applications with a node. */
     private void strand(int node) throws IOException {
         for (int other : others(node)) {
             net.separate(nodes + 2, other);
@@ -266,7 +266,7 @@ final class Storm implements AutoCloseable {
                 .toList();
     }
 
-    /** How many branches of global transactions are prepared and nobody knows what becomes of them, when nobody works any more. */
+    /** The number of in-doubt XA branches after the applications have stopped. */
     String inDoubt() throws IOException {
         return ask(safe, "doubt");
     }

@@ -14,13 +14,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Whether queues have kept what they promise, by what all applications say together. Messages are named by who sent them and a number that rises.
+ * Checks the queues' guarantees against the diaries of all applications. A message is identified by its sender and an
+ * increasing number.
  *
- * <p>Whatever was under way has to be over: messages that nobody has received yet are lost.
+ * <p>All work must have ended: a message that has not been received counts as lost.
  */
 public final class Judgment {
 
-    /** A message as somebody got it. */
+    /** One delivery of a message. */
     private record Sight(Work work, Receipt receipt) {
         boolean isBySameSession(Sight other) {
             return work.who().equals(other.work.who()) && work.session() == other.work.session();
@@ -57,7 +58,7 @@ public final class Judgment {
         judgeOrder();
     }
 
-    /** One line each, with all that is known of the message; empty if everything is as promised. */
+    /** One line per violation, with all that is known of the message. */
     public List<String> violations() {
         return List.copyOf(violations);
     }
@@ -135,7 +136,7 @@ public final class Judgment {
         }
     }
 
-    /** Nobody knows whether it counts: then all of it does, or nothing. */
+    /** Work with an unknown outcome must take effect completely or not at all. */
     private void judgeWhole(Work work) {
         long sentCounts = work.sent().stream().filter(sights::containsKey).count();
         long receivedCounts = work.received().stream()

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class JudgmentTest {
     private final List<Work> works = new ArrayList<>();
 
-    /** What somebody has written; each line is one nanosecond after the one before, over all diaries. */
+    /** Adds an application's diary. Each line is one nanosecond after the previous one, across all diaries. */
     private void diary(String who, String... lines) {
         List<String> timed = new ArrayList<>();
         for (String line : lines) {

@@ -18,7 +18,7 @@ public final class Service {
         this.works = works.stream().filter(work -> work.who().startsWith(side)).toList();
     }
 
-    /** Somebody who sends waits for a confirmation. */
+    /** A sender's wait for a confirmation. */
     public record Pause(long fromNs, long toNs) {
         /** How long it lasts. */
         public long ms() {
@@ -50,7 +50,7 @@ public final class Service {
         return longest;
     }
 
-    /** Not of somebody who can only send what he gets. */
+    /** Excludes applications that send only after they receive. */
     private static boolean isSend(Work work) {
         return !work.sent().isEmpty() && work.received().isEmpty();
     }

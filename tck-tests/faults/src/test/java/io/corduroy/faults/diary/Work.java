@@ -36,7 +36,7 @@ public record Work(
     /** Whether it counts. */
     public enum Outcome {
         DONE,
-        /** Rolled back, refused, or nobody ever asked for it. */
+        /** Rolled back, rejected, or never requested. */
         UNDONE,
         /** The call threw, or has not returned. */
         UNKNOWN
@@ -103,7 +103,7 @@ public record Work(
             }
         }
 
-        /** What is to be thought of a work whose end is not told: nothing has effect that nobody asked for. */
+        /** The outcome of work without a recorded end: it has no effect unless it was requested. */
         Outcome asked() {
             return askedNs == 0 ? Outcome.UNDONE : Outcome.UNKNOWN;
         }

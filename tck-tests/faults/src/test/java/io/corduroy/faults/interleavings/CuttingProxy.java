@@ -26,7 +26,7 @@ final class CuttingProxy implements AutoCloseable {
         return listening.getLocalPort();
     }
 
-    /** Ends all links by a reset: nobody is told what has arrived. */
+    /** Resets all links, so that neither side knows what has arrived. */
     void cut() {
         for (Socket socket : open) {
             reset(socket);

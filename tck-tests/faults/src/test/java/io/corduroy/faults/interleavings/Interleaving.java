@@ -347,7 +347,7 @@ final class Interleaving {
         return text.toString();
     }
 
-    /** Receives what is left; what was with somebody whose link was lost comes when the server gives him up. */
+    /** Receives the remaining messages. Those of a disconnected client come after its grace period. */
     private void drain() throws JMSException {
         Sink sink = new Sink();
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);

@@ -130,7 +130,7 @@ final class Ledger {
         });
     }
 
-    /** They were given back. */
+    /** Records that the messages were released. */
     void returned(Collection<Received> messages, String why) {
         forEach(messages, (message, entry) -> note(entry, "returned, " + why));
     }
@@ -146,7 +146,7 @@ final class Ledger {
 
     // The end
 
-    /** Whether everything that was confirmed has been acknowledged, as far as anybody can know. */
+    /** Whether every confirmed message is known or presumed to be acknowledged. */
     boolean isComplete() {
         return entries.values().stream().noneMatch(Ledger::isOwed);
     }

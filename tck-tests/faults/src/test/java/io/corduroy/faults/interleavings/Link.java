@@ -7,7 +7,9 @@ import jakarta.jms.JMSException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A connection of the application, or the one beneath its contexts; whoever wants to close it says so before. */
+/**
+ * A connection of the application, or the one beneath its contexts. A thread sets {@link #closing} before it closes it.
+ */
 final class Link {
 
     final int number;

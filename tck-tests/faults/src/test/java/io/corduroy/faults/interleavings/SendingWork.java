@@ -181,7 +181,7 @@ final class SendingWork extends Work {
         });
     }
 
-    /** A reply that nobody else can see; in a transaction nothing would come. */
+    /** A round trip through a private temporary queue; in a transaction nothing would arrive. */
     private void talkToMyself() {
         attempt("temporary queue", () -> {
             TemporaryQueue mine = session().createTemporaryQueue();

@@ -18,9 +18,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one session does, and what may be done to it. Works in the one thread that it has, or in its listeners; may be closed
- * by any thread. A call may fail only once somebody has begun to close the session or its connection, and then only with
- * IllegalStateException (Jakarta Messaging 3.1, 6.1.8 and 6.2.15).
+ * What one session does, and what may be done to it. Works in the one thread that it has, or in its listeners; may be
+ * closed by any thread. A call may fail only once a thread has begun to close the session or its connection, and then
+ * only with IllegalStateException (Jakarta Messaging 3.1, 6.1.8 and 6.2.15).
  */
 abstract class Work implements Runnable {
 
@@ -39,7 +39,7 @@ abstract class Work implements Runnable {
     final int number;
     private volatile boolean closing;
     private int sent;
-    /** Received, and neither acknowledged nor given back. */
+    /** Received, and neither acknowledged nor released. */
     private List<Received> held = new ArrayList<>();
 
     Work(Interleaving application, Link link, int mode, int number) throws JMSException {

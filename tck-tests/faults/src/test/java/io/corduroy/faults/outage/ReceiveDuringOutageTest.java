@@ -72,7 +72,7 @@ class ReceiveDuringOutageTest extends OutageFixture {
         send(2, 3, "");
         receiveUntil(1, consumer);
         Enumeration<?> roundTrip = session.createBrowser(queue).getEnumeration();
-        roundTrip.hasMoreElements(); // the other deliveries have arrived before its answer
+        roundTrip.hasMoreElements(); // the other deliveries arrive before its response
         proxy.begin(outage);
 
         pollRepeatedly(consumer);

@@ -11,7 +11,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Brokers where the application's server looks for them, which let in that server and the tests. */
+/** Starts brokers at the addresses that the application server uses, with logins for it and for the tests. */
 final class Brokers {
 
     private static final String TEST = "test";
@@ -28,7 +28,7 @@ final class Brokers {
         return factory;
     }
 
-    /** One alone. */
+    /** A standalone broker. */
     static BrokerProcess one() throws IOException {
         return at(0, List.of());
     }

@@ -33,7 +33,7 @@ final class Database {
         change("create table done (what varchar(200))");
     }
 
-    /** From now on nobody can write to it. */
+    /** Makes all writes fail. */
     static void refuse() throws SQLException {
         change("rename table done to hidden");
     }

@@ -7,7 +7,7 @@ import jakarta.jms.JMSContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A bean that fails whatever it gets, since its database takes nothing, is left alone, and the orders wait for both. */
+/** A bean that fails on every message because its database rejects writes is paused, and no order is lost. */
 @Timeout(300)
 class FailingBeanTest {
 

@@ -4,7 +4,10 @@ import io.corduroy.harness.BrokerProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A bean takes an order, writes to a database and answers, all in one transaction, while one of the three ends by {@code kill -9}. */
+/**
+ * A bean takes an order, writes to a database and replies, all in one transaction, while one of the three ends by
+ * {@code kill -9}.
+ */
 @Timeout(600)
 class KilledBrokerTest {
 

@@ -71,7 +71,7 @@ final class Orders implements AutoCloseable {
         }
     }
 
-    /** The longest time without any answer. */
+    /** The longest time without a reply. */
     synchronized long longestPauseMs() {
         return TimeUnit.NANOSECONDS.toMillis(longestPauseNs);
     }
@@ -80,7 +80,7 @@ final class Orders implements AutoCloseable {
         longestPauseNs = 0;
     }
 
-    /** Waits until so many more are answered. */
+    /** Waits for this many more replies. */
     synchronized void awaitAnswers(int more) throws InterruptedException {
         awaitAnswered(answers.size() + more);
     }
@@ -96,7 +96,9 @@ final class Orders implements AutoCloseable {
         }
     }
 
-    /** Sends no more, and checks that the answers and the database have each order once, and that nothing is in doubt. */
+    /**
+     * Sends no more, and checks that the replies and the database have each order once, and that nothing is in doubt.
+     */
     void finish() throws Exception {
         stopping = true;
         free.release();

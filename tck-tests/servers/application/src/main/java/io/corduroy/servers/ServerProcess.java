@@ -45,7 +45,10 @@ final class ServerProcess implements AutoCloseable {
     /** What has to be served: GlassFish serves at its start what it remembers, until it looks. */
     private String build = NONE;
 
-    /** Starts it without a memory of transactions, whose broker and database are gone, and waits until the application answers. */
+    /**
+     * Starts the server without its old transaction log, whose broker and database are gone, and waits until the
+     * application responds.
+     */
     void start() throws IOException {
         deleteAll(Path.of(System.getProperty("server.transactions")));
         deleteAll(deployed.resolveSibling("orders")); // which TomEE has unpacked, and would go on with
@@ -175,7 +178,7 @@ final class ServerProcess implements AutoCloseable {
         process = null;
     }
 
-    /** Takes the application away, and kills it when it knows that: GlassFish would have it at the next start, whoever begins that. */
+    /** Undeploys the application before the kill, because GlassFish would otherwise deploy it at its next start. */
     @Override
     public void close() throws IOException {
         Files.deleteIfExists(deployed);

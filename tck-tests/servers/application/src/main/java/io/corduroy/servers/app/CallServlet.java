@@ -12,8 +12,8 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Makes a call that may find the broker gone, and says how it has ended. It says "calling" before, so that somebody can see to that, and a
- * commit waits for a word that he has.
+ * Makes a call that may find the broker gone, and reports the result. It first prints "calling", so that the test can
+ * stop the broker; a commit waits for the test's signal.
  */
 @WebServlet("/calls")
 public class CallServlet extends HttpServlet {

@@ -13,7 +13,7 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 import org.jboss.ejb3.annotation.ResourceAdapter;
 
-/** Writes each order down and answers it, in the transaction in which it has received it; an order that says so fails, the first time or always. */
+/** Stores each order and replies to it, in the transaction that received it. A marked order fails, once or always. */
 @MessageDriven(
         activationConfig = {
             @ActivationConfigProperty(propertyName = "destination", propertyValue = "orders"),
