@@ -4,8 +4,8 @@ package io.corduroy.log;
 public enum Admission {
     /** Anything may be appended. */
     OPEN,
-    /** The disk is behind: hold new work back until the next {@code onFlushed} or {@code onMaintained}. It ends by itself. */
+    /** Flushing or segment preparation lags. Hold new work until the next {@code onFlushed} or {@code onMaintained}. */
     BUSY,
-    /** No further segment could be prepared, most likely because the disk is full: refuse new work, append only what frees space. */
+    /** No segment could be prepared, probably because the disk is full. Append only records that free space. */
     RESERVE_ONLY
 }

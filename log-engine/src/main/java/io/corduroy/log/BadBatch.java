@@ -1,12 +1,15 @@
 package io.corduroy.log;
 
-/** Says why bytes are not the batch that was looked for; whether that is an end, a tear or damage is for the reader of the log to decide. */
+/**
+ * Invalid bytes where a batch was expected. The caller decides whether that is the log's end, a torn write or
+ * corruption.
+ */
 public final class BadBatch extends Exception {
     private static final long serialVersionUID = 1;
 
     final String found;
     final String expected;
-    /** Whether the bytes are whole, and of a format that only later versions know: neither torn nor damaged. */
+    /** Whether the bytes are intact but in a newer format. */
     final boolean isLater;
 
     BadBatch(String found, String expected) {
@@ -24,7 +27,7 @@ public final class BadBatch extends Exception {
         return new BadBatch(found, expected, true);
     }
 
-    /** Who takes a batch of a later version for the end of the log would cut off what was confirmed. */
+    /** Throws for a newer format: treating such a batch as the end of the log would truncate confirmed records. */
     void refuseLater(String file, long position) throws LaterFormatException {
         if (isLater) {
             throw new LaterFormatException(file, position, found, expected);

@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches in memory: those appended last (the tail) and those read last, each within its bound.
+ * Bounded caches of the most recently appended batches (the tail) and the most recently read ones.
  *
- * <p>Who asks for a batch and then for the one that follows it goes through the log in sequence, and will hardly come back. Of what was passed so, a
- * small part of the room is kept for others who may be close behind; the rest would only be copied by the garbage collector.
+ * <p>A batch counts as passed when its successor is requested next. Sequential readers rarely return, so passed batches
+ * get only a small part of the cache, for readers close behind. Keeping more would only cost GC time.
  */
 final class BatchCache {
     private static final int PASSED_PART = 8;
@@ -24,7 +24,7 @@ final class BatchCache {
 
     /** Requested and not yet used. Another reader's read-ahead must not evict them, or their readers could starve. */
     private final RecentlyUsed awaited = new RecentlyUsed();
-    /** Asked for last: records are looked at one after the other, so mostly the next question is for the same batch. */
+    /** The batch requested last. Records are read in order, so the next lookup usually hits it. */
     private @Nullable RecordBatch latest;
 
     BatchCache(long tailLimitBytes, long readLimitBytes) {
@@ -36,7 +36,7 @@ final class BatchCache {
         tail.addLast(batch);
     }
 
-    /** Drops the oldest batches of the tail while it is too large, but none that ends behind the position. */
+    /** Evicts the oldest tail batches while over the limit, except those that end after the position. */
     void trimTail(long expendableBelow) {
         while (tail.footprintBytes() > tailLimitBytes && tail.firstEndPosition() <= expendableBelow) {
             tail.removeFirst();
@@ -44,8 +44,8 @@ final class BatchCache {
     }
 
     /**
-     * Keeps what a read has brought, as far as there is room. The first batch is what somebody waits for: it goes last, and it is kept even if it
-     * is larger than all the room there is, since whoever does not find it would have it read again, for ever.
+     * Caches the result of a read. The first batch is the requested one: it is evicted last, and kept even if it
+     * exceeds the limit, because its reader would otherwise request it again forever.
      */
     void wereRead(List<RecordBatch> batches) {
         for (int i = batches.size() - 1; i >= 0; i--) {
@@ -96,23 +96,23 @@ final class BatchCache {
         }
     }
 
-    /** Whether a batch is in memory; asking is no use of it. */
+    /** Whether a batch is cached. Does not affect the eviction order. */
     boolean has(long position) {
         return tail.get(position) != null || read.has(position) || passed.has(position) || awaited.has(position);
     }
 
-    /** Shows batches of the tail from a position on, for as long as they end at or below the other. */
+    /** Visits the tail batches that lie entirely between the two positions. */
     void forEachInTail(long fromPosition, long endPosition, Consumer<RecordBatch> action) {
         tail.forEachBetween(fromPosition, endPosition, action);
     }
 
-    /** Drops everything from a position on, where a batch begins or the log ends: others will take its place. */
+    /** Drops all batches from a batch boundary on. */
     void truncate(long position) {
         tail.truncate(position);
         forget(position, Long.MAX_VALUE);
     }
 
-    /** Drops what was read of a segment that is being deleted; its batches in the tail leave by age. */
+    /** Drops the read batches of a deleted segment. Its tail batches age out. */
     void forget(long fromPosition, long endPosition) {
         latest = null;
         read.removeBetween(fromPosition, endPosition);
@@ -120,7 +120,7 @@ final class BatchCache {
         passed.removeBetween(fromPosition, endPosition);
     }
 
-    /** Batches by position, in the order in which they were used last. */
+    /** Batches by position, in LRU order. */
     private static final class RecentlyUsed {
         private final Map<Long, RecordBatch> batches = new LinkedHashMap<>(16, 0.75f, true);
         private long footprint;
@@ -151,7 +151,7 @@ final class BatchCache {
             return removed;
         }
 
-        /** Drops those that were not used for longest, but keeps a minimum number. */
+        /** Evicts the least recently used batches, but keeps a minimum number. */
         void trim(long limitBytes, int least, Consumer<RecordBatch> dropped) {
             var oldest = batches.values().iterator();
             while (footprint > limitBytes && batches.size() > least) {
@@ -174,8 +174,8 @@ final class BatchCache {
     }
 
     /**
-     * A deque of neighbouring batches that can be searched by position. What it has to know of them lies beside them: the oldest have
-     * long left the processor's caches.
+     * A deque of consecutive batches, searchable by position. Positions and sizes are in parallel arrays to avoid CPU
+     * cache misses on old batches.
      */
     private static final class TailRing {
         private RecordBatch[] ring = new RecordBatch[64];
@@ -222,7 +222,7 @@ final class BatchCache {
             head = 0;
         }
 
-        @SuppressWarnings("NullAway") // an empty slot is never looked at
+        @SuppressWarnings("NullAway") // empty slots are never read
         void removeFirst() {
             footprint -= footprints[head];
             ring[head] = null;
@@ -230,7 +230,7 @@ final class BatchCache {
             count--;
         }
 
-        @SuppressWarnings("NullAway") // an empty slot is never looked at
+        @SuppressWarnings("NullAway") // empty slots are never read
         void truncate(long position) {
             while (count > 0 && positionAt(count - 1) >= position) {
                 int slot = slot(--count);
@@ -256,7 +256,9 @@ final class BatchCache {
             }
         }
 
-        /** Index of the first batch at or behind the position, or the count. Sought from the end: mostly it is one of the last. */
+        /**
+         * Index of the first batch at or after the position, or the count. Searches from the end, where most hits are.
+         */
         private int indexOf(long position) {
             int low = 0;
             int high = count;

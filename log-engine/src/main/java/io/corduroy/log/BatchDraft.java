@@ -4,23 +4,23 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory in which one batch after the other of a log is put together: batches of a hundred bytes and of sixteen thousand take turns, so
- * that whatever size an array of their own would begin with were wrong for half of them.
+ * Reusable buffer for building batches. Batch sizes alternate between about 100 bytes and 16 KiB, so no initial size
+ * would suit an array per batch.
  */
 final class BatchDraft {
-    /** What is longer is given back after the batch that needed it. */
+    /** A larger array is released after the batch that needed it. */
     private static final int KEPT_BYTES = 256 << 10;
 
-    /** A batch keeps an array that is longer than itself by at most this part. */
+    /** A batch keeps its array if at most 1/n of it is spare. */
     private static final int SPARE_PART = 16;
 
-    /** The reusable array, while a large batch has one of its own. */
+    /** The reusable array, while a large batch uses a separate one. */
     private byte @Nullable [] kept;
 
     byte[] bytes = new byte[4 << 10];
     int[] offsets = new int[64];
 
-    /** Makes room for a number of bytes, in a batch that will not grow beyond a limit. */
+    /** Ensures capacity for {@code count} bytes of a batch that will not exceed the limit. */
     void ensureBytes(int count, int limitBytes) {
         if (count <= bytes.length) {
             return;
@@ -39,7 +39,9 @@ final class BatchDraft {
         }
     }
 
-    /** The finished batch, padded with zeros, in an array of its own. A large batch that fills its array is not copied. */
+    /**
+     * Returns the finished batch, zero-padded, in an unshared array. A large batch that fills its array is not copied.
+     */
     byte[] take(int lengthBytes, int alignedBytes) {
         byte[] full = bytes;
         byte[] small = kept;

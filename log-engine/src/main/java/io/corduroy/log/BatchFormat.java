@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
-/** The bytes of a batch, as drawn in the package comment: writes headers, checks batches, codes varints. */
+/** The batch layout from the package documentation: header access, validation and varints. */
 final class BatchFormat {
     static final int HEADER_BYTES = 40;
     static final int LENGTH_OFFSET = 4;
@@ -13,7 +13,7 @@ final class BatchFormat {
     static final byte VERSION = 1;
     static final byte FLAG_FORCED = 1;
     static final int MAX_RECORDS = 0xFFFF;
-    /** No batch is longer whatever the settings were when it was written, so that a garbage length allocates no more than this. */
+    /** Upper bound under any configuration. Limits the allocation that a corrupt length can cause. */
     static final int MAX_BATCH_BYTES = 32 << 20;
 
     static final String FOUND_ZEROS = "zeros";
@@ -70,17 +70,17 @@ final class BatchFormat {
         return (long) LONG.get(bytes, offset + 32);
     }
 
-    /** The position below which everything was forced when the batch was sealed; 0 if the batch does not say. */
+    /** The fsynced position when the batch was sealed, or 0 if unknown. */
     static long forcedPosition(byte[] bytes, int offset) {
         long delta = (int) INT.get(bytes, offset + 12) & 0xFFFF_FFFFL;
         return delta == UNKNOWN_FORCED ? 0 : position(bytes, offset) - delta;
     }
 
     /**
-     * Checks the header alone.
+     * Validates only the header.
      *
-     * @param expectedPosition where in the log these bytes were found
-     * @param limitBytes how many bytes there are from the offset to the end of the file
+     * @param expectedPosition log position of these bytes
+     * @param limitBytes bytes from the offset to the end of the file
      * @return the length of the batch, which is within the limit
      */
     static int checkHeader(byte[] bytes, int offset, long limitBytes, long expectedPosition) throws BadBatch {
@@ -99,7 +99,7 @@ final class BatchFormat {
         return length;
     }
 
-    /** Checks a batch whose header was checked: the CRC first, since nothing else means anything without it. */
+    /** Validates a batch after {@link #checkHeader}. The CRC comes first, since the other fields depend on it. */
     static void checkBody(byte[] bytes, int offset, int length) throws BadBatch {
         int stored = (int) INT.get(bytes, offset);
         int computed = crc(bytes, offset, length);
@@ -116,7 +116,7 @@ final class BatchFormat {
         }
     }
 
-    /** Walks the records of a checked batch; returns where each one's length prefix begins, relative to the batch. */
+    /** Returns the offset of each record's length prefix within a validated batch. */
     static int[] recordOffsets(byte[] bytes, int offset, int length) throws BadBatch {
         int[] offsets = new int[recordCount(bytes, offset)];
         int at = offset + HEADER_BYTES;
@@ -153,7 +153,7 @@ final class BatchFormat {
         return value < 1 << 7 ? 1 : value < 1 << 14 ? 2 : value < 1 << 21 ? 3 : value < 1 << 28 ? 4 : 5;
     }
 
-    /** Returns the offset behind the varint. */
+    /** Returns the offset after the varint. */
     static int putVarint(byte[] bytes, int offset, int value) {
         int at = offset;
         int rest = value;

@@ -7,24 +7,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log itself knows at a checkpoint; the file begins with it.
+ * The log's metadata at the start of a checkpoint file. The file layout:
  *
  * <pre>
  * offset  bytes
  *      0      8  "CRDYCKP1", or "CRDYCKP2" if it refers to older checkpoints
  *      8      8  generation: 1, 2, 3…; the highest valid one counts
- *     16      8  applied position: the state covers everything below, and all of that was forced before this file was
- *     24      8  forced position: everything below was known to be on the device
+ *     16      8  applied position: the state covers everything below, all of it fsynced before this file
+ *     24      8  fsynced position
  *     32      8  epoch of the last applied batch
  *     40      4  number of segments n
  *    (44      4  number of references m)
- *    (48    8·m  generations of older checkpoints that keep something for this one: these must exist as well)
+ *    (48    8·m  generations of older checkpoints whose kept entries this one uses; they must exist)
  *      .   41·n  segments that must exist: base, end, size, live records, total records (8 each), sealed (1)
  *      .      .  entries of the owner's state: length (4), its highest bit set if it is kept, and bytes; then length 0xFFFFFFFF
  *      .      4  CRC32C of everything before it; the file ends here
  * </pre>
  *
- * Another last digit in the first field is a later version's; the checksum at the end of the file stays as it is.
+ * <p>Any other last digit in the magic means a newer format. Every format ends in the same checksum.
  */
 record CheckpointHeader(
         long generation,
@@ -33,7 +33,7 @@ record CheckpointHeader(
         long epoch,
         List<SegmentInfo> segments,
         List<Long> references) {
-    /** Enough of any file to know how long its header is. */
+    /** Bytes needed to compute the header length. */
     static final int PREFIX_BYTES = 48;
 
     private static final int FIXED_BYTES = 44;
@@ -42,7 +42,7 @@ record CheckpointHeader(
     private static final long MAGIC = 0x4352_4459_434B_5031L;
     private static final long MAGIC_WITH_REFERENCES = 0x4352_4459_434B_5032L;
 
-    /** Whether a file that begins so is a checkpoint that only later versions can read. */
+    /** Whether the prefix belongs to a checkpoint in a newer format. */
     static boolean isOfLaterVersion(ByteBuffer prefix) {
         long magic = prefix.getLong(0);
         return magic >>> 8 == MAGIC >>> 8 && magic != MAGIC && magic != MAGIC_WITH_REFERENCES;
@@ -71,7 +71,7 @@ record CheckpointHeader(
         return buffer.flip();
     }
 
-    /** Reads a header whose checksum was right; null if it is of another format. */
+    /** Decodes a header after the checksum was verified. Returns null for another format. */
     static @Nullable CheckpointHeader decode(ByteBuffer buffer) {
         try {
             long magic = buffer.getLong();
@@ -103,7 +103,7 @@ record CheckpointHeader(
         }
     }
 
-    /** How many bytes the header has that begins so. */
+    /** Header length, computed from its prefix. */
     static long lengthBytes(ByteBuffer prefix) {
         long segmentBytes = SEGMENT_BYTES * Math.max(0L, prefix.getInt(40));
         return prefix.getLong(0) == MAGIC_WITH_REFERENCES

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a checkpoint file twice: to its end for the checksum, so that nobody sees half of a bad one, then what is asked for. */
+/** Reads a checkpoint file. Verifies the checksum first, so that callers never see part of a corrupt file. */
 final class CheckpointReader {
     private static final int BUFFER_BYTES = 256 << 10;
     private static final int CRC_BYTES = 4;
@@ -29,7 +29,7 @@ final class CheckpointReader {
         }
     }
 
-    /** Hands over all entries of a checkpoint that was found valid. */
+    /** Passes the entries of a verified checkpoint, except kept ones, to the consumer. */
     static void readEntries(Storage storage, String name, OpenedLog.EntryConsumer consumer) throws IOException {
         try (LogFile file = storage.open(name)) {
             CheckpointReader reader = new CheckpointReader(file);
@@ -65,7 +65,7 @@ final class CheckpointReader {
             file.read(at, buffer);
             crc.update(buffer.flip());
             if (buffer.limit() == 0) {
-                return false; // became shorter meanwhile
+                return false; // the file shrank
             }
         }
         offset = end;

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file of zeros that is given up when a checkpoint finds the disk full: without a checkpoint no segment could be deleted, and
- * the disk would stay full however much was consumed. It is as large as the newest checkpoint, and made again when there is room.
+ * A zero-filled file that is deleted when a checkpoint finds the disk full. Without a checkpoint no segment can be
+ * deleted, so the disk would stay full. It is sized for the newest checkpoint and recreated when space is free.
  */
 final class CheckpointReserve {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointReserve.class);
@@ -21,18 +21,18 @@ final class CheckpointReserve {
     private final Storage storage;
     private final long leastBytes;
 
-    /** @param leastBytes how large it is when the newest checkpoint is small, or there is none */
+    /** @param leastBytes minimum size of the reserve */
     CheckpointReserve(Storage storage, long leastBytes) {
         this.storage = storage;
         this.leastBytes = leastBytes;
     }
 
-    /** For a log with such segments: an empty state and a list of segments fit. */
+    /** Creates a reserve whose minimum size holds an empty state and a segment list. */
     static CheckpointReserve of(Storage storage, LogConfig config) {
         return new CheckpointReserve(storage, Math.min(64 << 10, config.segmentBytes() / 4));
     }
 
-    /** Makes it large enough for a checkpoint like the newest, if that is possible now. */
+    /** Grows the reserve to the given checkpoint size if the disk has room. */
     void ensure(long checkpointBytes) {
         try {
             grow(checkpointBytes);
@@ -75,7 +75,6 @@ final class CheckpointReserve {
         }
     }
 
-    /** Gives its space up. */
     void release() throws IOException {
         storage.delete(FILE);
     }

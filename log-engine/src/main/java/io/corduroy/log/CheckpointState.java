@@ -5,43 +5,43 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The owner's state as it was when the checkpoint was asked for: immutable, since it is written on another thread while the owner goes on.
+ * An immutable snapshot of the owner's state, written on the background thread.
  *
- * <p>It is a sequence of entries, of which the log knows nothing; {@link OpenedLog#restore} gives back the same entries in the same order.
+ * <p>It is a sequence of entries that are opaque to the log. {@link OpenedLog#restore} returns them in the same order.
  */
 @FunctionalInterface
 public interface CheckpointState {
 
-    /** Takes the entries of a state one by one. */
+    /** Receives the entries of a state. */
     @FunctionalInterface
     interface Sink {
         /**
-         * Takes the next entry.
+         * Writes the next entry.
          *
-         * @param entry up to {@link CheckpointTask#MAX_ENTRY_BYTES} bytes, which are copied; its position is left alone
+         * @param entry up to {@link CheckpointTask#MAX_ENTRY_BYTES} bytes, which are copied; its position is unchanged
          */
         void write(ByteBuffer entry) throws IOException;
 
         /**
-         * Takes an entry that the owner will read again by itself: {@link OpenedLog#restore} leaves it out.
+         * Writes a kept entry: the owner reads it on demand, and {@link OpenedLog#restore} skips it.
          *
-         * @return where it is, once the checkpoint has succeeded
+         * @return its location, valid once the checkpoint has succeeded
          */
         default KeptEntry keep(ByteBuffer entry) throws IOException {
             throw new IllegalStateException("only a checkpoint keeps entries; write the state as a whole");
         }
 
         /**
-         * Takes over what an older checkpoint keeps, so that its file can go.
+         * Copies a kept entry from an older checkpoint, so that the older file can be deleted.
          *
-         * @return where it is, once the checkpoint has succeeded
+         * @return its new location, valid once the checkpoint has succeeded
          */
         default KeptEntry keep(KeptEntry older) throws IOException {
             throw new IllegalStateException("only a checkpoint keeps entries; write the state as a whole");
         }
     }
 
-    /** Generations of the older checkpoints whose kept entries it refers to: without their files it is worth nothing. */
+    /** Generations of the older checkpoints whose kept entries this state refers to. Recovery needs their files. */
     default List<Long> references() {
         return List.of();
     }

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A checkpoint on its way to the disk. Run it once, on the background thread, and hand the result to {@link PartitionLog#onCheckpointed} on the owner's thread. It
- * never throws an {@link IOException}: what failed is in the result.
+ * Writes one checkpoint. Run it once on the background thread and pass the result to
+ * {@link PartitionLog#onCheckpointed} on the owner's thread. An {@link IOException} is reported in the result.
  */
 public final class CheckpointTask {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointTask.class);
@@ -25,7 +25,7 @@ public final class CheckpointTask {
     private final List<String> obsolete;
     private final CheckpointReserve reserve;
 
-    /** How it went. */
+    /** The outcome of the task. */
     public static final class Result {
         private final CheckpointHeader header;
         private final Optional<IOException> failure;
@@ -45,7 +45,7 @@ public final class CheckpointTask {
             return header.appliedPosition();
         }
 
-        /** Why there is no new checkpoint; the one before still counts. */
+        /** The error, if the checkpoint failed. The previous checkpoint then remains valid. */
         public Optional<IOException> failure() {
             return failure;
         }
@@ -58,15 +58,15 @@ public final class CheckpointTask {
             return logForceFailed;
         }
 
-        /** Older checkpoints that are gone, if this one succeeded. */
+        /** The older checkpoints that were deleted on success. */
         List<String> deleted() {
             return deleted;
         }
     }
 
     /**
-     * @param forceFirst segments with bytes that the state knows and the device may not
-     * @param obsolete older checkpoints that will not be needed beside the one before this
+     * @param forceFirst segments with applied records that may not be fsynced yet
+     * @param obsolete older checkpoints that neither this one nor its predecessor needs
      */
     CheckpointTask(
             Storage storage,
@@ -83,10 +83,10 @@ public final class CheckpointTask {
         this.reserve = reserve;
     }
 
-    /** Writes, forces, renames. Blocks on the disk. */
+    /** Writes, fsyncs and renames the file. Blocks on the disk. */
     public Result run() {
         try {
-            for (SegmentFile file : forceFirst) { // or a power cut would leave a state that knows more than the log
+            for (SegmentFile file : forceFirst) { // after a power loss the state must not be ahead of the log
                 file.open().force();
             }
         } catch (IOException e) {
@@ -122,11 +122,11 @@ public final class CheckpointTask {
         }
     }
 
-    /** Returns how much of it is no copy of what an older one keeps. */
+    /** Returns the file size without the entries copied from older checkpoints. */
     private long write() throws IOException {
         String name = FileNames.checkpoint(header.generation());
         String temporary = name + FileNames.TEMPORARY;
-        storage.delete(temporary); // of an attempt that failed
+        storage.delete(temporary); // left by a failed attempt
         long ownBytes;
         try (LogFile file = storage.create(temporary);
                 KeptEntries older = new KeptEntries(storage)) {

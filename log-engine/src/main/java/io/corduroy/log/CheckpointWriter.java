@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Writes a checkpoint file as {@link CheckpointHeader} draws it, gathering small entries. */
+/** Buffered writer for the file layout described in {@link CheckpointHeader}. */
 final class CheckpointWriter implements CheckpointState.Sink {
     static final int END_OF_ENTRIES = -1;
-    /** Of the length of an entry that is not restored. */
+    /** Flag in the length field of an entry that restore skips. */
     static final int KEPT = 1 << 31;
 
     private static final int BUFFER_BYTES = 256 << 10;
@@ -23,7 +23,7 @@ final class CheckpointWriter implements CheckpointState.Sink {
     private long offset;
     private long takenOverBytes;
 
-    /** @param older what earlier checkpoints keep */
+    /** @param older reader for the kept entries of older checkpoints */
     CheckpointWriter(LogFile file, long generation, KeptEntries older) {
         this.file = file;
         this.steps = new StepwiseForce(file);
@@ -62,7 +62,7 @@ final class CheckpointWriter implements CheckpointState.Sink {
         return keep(older.read(from));
     }
 
-    /** How much of the file was in older ones. */
+    /** Bytes copied from older checkpoints. */
     long takenOverBytes() {
         return takenOverBytes;
     }

@@ -59,7 +59,7 @@ final class Checkpointer {
                 .filter(s -> s.placed && s.base <= appliedPosition && !s.isDead(appliedPosition))
                 .map(Segment::info)
                 .toList();
-        long forced = replicated // of what is not committed some may be taken back later
+        long forced = replicated // uncommitted batches may still be truncated
                 ? appliedPosition
                 : Math.max(flushes.forcedPosition(), appliedPosition);
         CheckpointHeader header = new CheckpointHeader(

@@ -7,10 +7,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two newest durable checkpoints and what they promise. Older ones stay as long as they keep something for the newest.
+ * Tracks the two newest durable checkpoints. Older ones remain while the newest refers to their kept entries.
  *
- * <p>A segment may be deleted when the <em>older</em> of the two knew it as dead. Recovery then never misses a segment that its checkpoint lists, and it can still
- * start from the older checkpoint should the newer one turn out to be damaged.
+ * <p>A segment may be deleted once it is dead in the <em>older</em> of the two. Recovery then finds every segment that
+ * its checkpoint lists, even if it falls back from a damaged newer checkpoint.
  */
 final class Checkpoints {
     private final boolean needed;
@@ -20,12 +20,12 @@ final class Checkpoints {
     private Set<Long> listedByOlder = Set.of();
     private long lastGeneration;
 
-    /** @param needed false for a log that has no checkpoints, and deletes what is dead at once */
+    /** @param needed false for a log without checkpoints, which deletes dead segments immediately */
     Checkpoints(boolean needed) {
         this.needed = needed;
     }
 
-    /** A file was found, valid or not; it will be deleted when it is obsolete. */
+    /** Registers a checkpoint file, valid or not, for deletion once it is obsolete. */
     void found(String name, long generation) {
         files.add(name);
         lastGeneration = Math.max(lastGeneration, generation);
@@ -40,7 +40,7 @@ final class Checkpoints {
         }
     }
 
-    /** @param deleted what was {@link #obsolete} when it was begun */
+    /** @param deleted the files that were {@link #obsolete} when the checkpoint began */
     void onWritten(CheckpointHeader header, List<String> deleted) {
         files.removeAll(deleted);
         found(FileNames.checkpoint(header.generation()), header.generation());
@@ -56,7 +56,7 @@ final class Checkpoints {
         return ++lastGeneration;
     }
 
-    /** Files that are not needed once there is one more beside the newest, and not for a copy either. */
+    /** Files that are unneeded after the next checkpoint and that no {@link LogCopy} holds. */
     List<String> obsolete(HeldCopies copies) {
         Set<String> kept = new HashSet<>();
         inUse().forEach(generation -> kept.add(FileNames.checkpoint(generation)));
@@ -65,7 +65,7 @@ final class Checkpoints {
                 .toList();
     }
 
-    /** The newest one and those that it refers to. */
+    /** Generations of the newest checkpoint and of those it refers to. */
     List<Long> inUse() {
         List<Long> generations = new ArrayList<>();
         if (newest != null) {
@@ -75,7 +75,7 @@ final class Checkpoints {
         return generations;
     }
 
-    /** Whether no recovery will miss the segment. */
+    /** Whether recovery can do without the segment. */
     boolean coverDeletionOf(Segment segment) {
         if (!needed) {
             return true;

@@ -1,9 +1,9 @@
 package io.corduroy.log;
 
 /**
- * A file that a copy of a log consists of.
+ * One file of a {@link LogCopy}.
  *
- * @param name as in the log's directory
- * @param lengthBytes how much of it is copied; of a segment, the rest is zeros
+ * @param name file name in the log's directory
+ * @param lengthBytes bytes to copy; the remainder of a segment is zeros
  */
 public record CopiedFile(String name, long lengthBytes) {}

@@ -2,7 +2,7 @@ package io.corduroy.log;
 
 import java.io.IOException;
 
-/** Bytes on the disk are not what was once made durable there. Nothing was changed: what is left is evidence. */
+/** Data that was durable is damaged or missing. The files are left unchanged for inspection. */
 public final class CorruptLogException extends IOException {
     private final String file;
     private final long position;

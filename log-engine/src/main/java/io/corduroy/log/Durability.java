@@ -1,9 +1,9 @@
 package io.corduroy.log;
 
-/** What a record waits for before its batch counts as flushed. */
+/** What must happen before a record's batch counts as flushed. */
 public enum Durability {
-    /** Forced to the device: it survives a power cut. */
+    /** Fsynced: the record survives a power loss. */
     FORCED,
-    /** Handed to the operating system: it survives the death of the process only. */
+    /** Written to the page cache: the record survives only a process crash. */
     WRITTEN
 }

@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The bytes behind the last batch, drawn in the package comment. The next flush overwrites them, so a mark further on shows how
- * far a damaged write reached, and a missing one shows that the end is damaged. Older releases read a mark as zeros.
+ * The marker after the last batch; see the package documentation. The next flush overwrites it, so a later mark shows
+ * how far a damaged write reached, and a missing one shows that the end is damaged. Older releases read a mark as
+ * zeros.
  */
 final class EndMark {
     static final int BYTES = BatchFormat.HEADER_BYTES;
@@ -17,7 +18,7 @@ final class EndMark {
     private static final Logger LOG = LoggerFactory.getLogger(EndMark.class);
     private static final long MAGIC = 0x454E_444F_464C_4F47L; // "ENDOFLOG"
 
-    /** An empty file that says that this log ends in a mark. */
+    /** An empty file that records that this log uses end marks. */
     private static final String IN_USE = "end-marks";
 
     private EndMark() {}
@@ -39,7 +40,7 @@ final class EndMark {
         return storage.list().contains(IN_USE);
     }
 
-    /** Call it when the mark at the end of the log is durable. */
+    /** Call once the mark at the end of the log is durable. */
     static void recordUse(Storage storage) throws IOException {
         try {
             storage.create(IN_USE).close();

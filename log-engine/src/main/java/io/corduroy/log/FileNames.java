@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Names of the files in a log's directory. */
 final class FileNames {
     static final String TEMPORARY = ".tmp";
-    /** Behind the name that a file will have when all of the copy is there. */
+    /** Suffix of a received file until the whole copy is installed. */
     static final String COPY = ".copy";
 
     // A first digit below 9 keeps every match within a long.
@@ -59,7 +59,7 @@ final class FileNames {
         return number(CHECKPOINT, name, 1);
     }
 
-    /** Whether a file is a log's own; an owner may have others beside them. */
+    /** Whether a file belongs to the log. The owner may keep other files in the directory. */
     static boolean isOfLog(String name) {
         return isSegment(name)
                 || name.equals(CheckpointReserve.FILE)

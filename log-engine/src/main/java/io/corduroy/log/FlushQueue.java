@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Sealed batches that are not written yet, the one flush in flight, and how far the disk has come. */
+/** Sealed batches waiting to be written, the single flush in flight, and the written and fsynced positions. */
 final class FlushQueue {
     private final Deque<Entry> waiting = new ArrayDeque<>();
     private final List<Entry> inFlight = new ArrayList<>();
@@ -23,7 +23,7 @@ final class FlushQueue {
 
     private record Entry(RecordBatch batch, Segment segment) {}
 
-    /** What the disk holds, or is being written, behind a place where the log ends now; it has to go before anything else is written. */
+    /** A pending on-disk truncation. It must complete before anything else is written. */
     private record Erasure(long position, Segment last, long writtenEnd, List<Segment> behind) {
 
         Erasure and(Erasure later) {
@@ -61,17 +61,17 @@ final class FlushQueue {
         return forcedPosition;
     }
 
-    /** Takes what waits, up to a size; null if nothing would be done, or must not be done yet. */
+    /** Builds the next flush of up to {@code maxBytes}. Returns null if there is no work or it must wait. */
     @Nullable
     FlushTask take(Storage storage, int maxBytes, boolean mayForce, boolean forceAnyway) {
         Erasure first = erasure;
         if (first != null && first.behind.stream().anyMatch(segment -> segment.pendingReads > 0)) {
-            return null; // somebody has the file open
+            return null; // a read has the file open
         }
         int lengthBytes = 0;
         int recordCount = 0;
-        // What it says was forced has to be so here, too, before it is written: else a loss of power would look like
-        // damage.
+        // The batch's fsynced position must hold locally before it is written, or a power loss would look like
+        // corruption.
         boolean isForceFirst =
                 !waiting.isEmpty() && waiting.getFirst().batch.forcedPosition() > forcedPosition && !dirty.isEmpty();
         boolean force = forceAnyway || isForceFirst;
@@ -101,7 +101,10 @@ final class FlushQueue {
         return flushing;
     }
 
-    /** A batch that was sealed elsewhere may say that something was forced which is only being written here: it comes to the disk later, or it would turn a torn write into damage. */
+    /**
+     * A replicated batch may declare data fsynced that this flush is only writing. It waits for a later flush, or a
+     * torn write would look like corruption.
+     */
     private boolean mayJoin(RecordBatch batch, int bytesLeft) {
         return batch.lengthBytes() <= bytesLeft && batch.forcedPosition() <= forcedPosition;
     }
@@ -154,7 +157,7 @@ final class FlushQueue {
         }
     }
 
-    /** Puts the batches of a failed flush back where they were; only where a repeated write is honest, which a repeated force never is. */
+    /** Requeues the batches of a failed flush. Only for failed writes: retrying an fsync proves nothing. */
     void putBack() {
         flushing = null;
         for (int i = inFlight.size() - 1; i >= 0; i--) {
@@ -163,7 +166,7 @@ final class FlushQueue {
         inFlight.clear();
     }
 
-    /** Forgets waiting batches from the oldest on as long as their segment is dead; they need never be written. */
+    /** Drops the oldest waiting batches while their segment is dead. They need not be written. */
     void skipDead(Predicate<Segment> dead) {
         while (flushing == null && !waiting.isEmpty() && dead.test(waiting.getFirst().segment)) {
             RecordBatch batch = waiting.removeFirst().batch;
@@ -172,22 +175,22 @@ final class FlushQueue {
         }
     }
 
-    /** Whether the flush in flight forces a segment's file, which has to be there for that, whatever has been forced by others meanwhile. */
+    /** Whether the flush in flight fsyncs the segment, whose file must then remain even if a checkpoint fsynced it. */
     boolean isForcing(Segment segment) {
         FlushTask task = flushing;
         return task != null && task.forces(segment.file);
     }
 
-    /** Whether a segment has its file, or is getting it. */
+    /** Whether the segment's file exists or the flush in flight creates it. */
     boolean hasReached(Segment segment) {
         return segment.placed || inFlight.stream().anyMatch(entry -> entry.segment == segment);
     }
 
     /**
-     * Forgets what begins at a position or behind it.
+     * Drops the batches from a position on and schedules the on-disk truncation.
      *
-     * @param last the segment in which the log ends now
-     * @param behind the segments behind it that the disk has or is getting
+     * @param last the new last segment
+     * @param behind later segments whose files exist or are being created
      */
     void truncate(long position, Segment last, List<Segment> behind) {
         while (!waiting.isEmpty() && waiting.getLast().batch.position() >= position) {
@@ -203,17 +206,17 @@ final class FlushQueue {
         forcedPosition = Math.min(forcedPosition, position);
     }
 
-    /** Whether the disk may still hold what was taken back. */
+    /** Whether the disk may still hold truncated batches. */
     boolean isErasing() {
         return erasing || erasure != null;
     }
 
-    /** Files with bytes below the position that were written and not forced since. */
+    /** Files with unsynced writes below the position. */
     List<SegmentFile> dirtyBelow(long position) {
         return dirty.stream().filter(s -> s.base < position).map(s -> s.file).toList();
     }
 
-    /** A checkpoint has forced everything that was written below a position. */
+    /** Records that a checkpoint has fsynced everything below a position. */
     void onForced(long position) {
         forcedPosition = Math.max(forcedPosition, position);
         for (Iterator<Segment> i = dirty.iterator(); i.hasNext(); ) {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sealed batches on their way to the disk. Immutable; run it once, on the thread that flushes this log, and hand what comes of it to
+ * Writes sealed batches. Immutable. Run it once on the flush thread and pass the outcome to
  * {@link PartitionLog#onFlushed} or {@link PartitionLog#onFlushFailed} on the owner's thread.
  */
 public final class FlushTask {
@@ -19,7 +19,7 @@ public final class FlushTask {
     private final int batchCount;
     private final int recordCount;
 
-    /** Neighbouring batches of one segment, written with one gathering write. */
+    /** Consecutive batches of one segment, written with one gathering write. */
     record Part(SegmentFile file, String placeFrom, long offset, long limitOffset, List<RecordBatch> batches) {
 
         /** The batches, then an {@link EndMark}. */
@@ -36,10 +36,10 @@ public final class FlushTask {
     }
 
     /**
-     * The batches up to a position are where they should be.
+     * A completed flush.
      *
-     * @param endPosition position behind the last batch of the task
-     * @param forced whether they are on the device, and everything before them
+     * @param endPosition position after the task's last batch
+     * @param forced whether everything below that position is fsynced
      */
     public record Result(long endPosition, boolean forced) {}
 
@@ -60,27 +60,27 @@ public final class FlushTask {
         this.recordCount = recordCount;
     }
 
-    /** Position behind its last batch. */
+    /** Position after the last batch. */
     public long endPosition() {
         return endPosition;
     }
 
-    /** Bytes that it writes. */
+    /** Bytes to write. */
     public int lengthBytes() {
         return lengthBytes;
     }
 
-    /** How many batches it writes. */
+    /** Number of batches to write. */
     public int batchCount() {
         return batchCount;
     }
 
-    /** How many records are in them. */
+    /** Number of records in the batches. */
     public int recordCount() {
         return recordCount;
     }
 
-    /** Whether it will force. */
+    /** Whether the task fsyncs. */
     public boolean forces() {
         return !forces.isEmpty();
     }
@@ -90,9 +90,9 @@ public final class FlushTask {
     }
 
     /**
-     * Writes, and forces if a record asked for it. Blocks on the disk.
+     * Writes the batches and fsyncs if required. Blocks on the disk.
      *
-     * @throws IOException if any of it failed; the task must not be run again
+     * @throws IOException if any step failed; the task must not be run again
      */
     public Result run() throws IOException {
         if (truncation != null) {

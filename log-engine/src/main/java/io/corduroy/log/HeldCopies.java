@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The copies of a log that are being made, and the files that stay for them. */
+/** The {@link LogCopy} instances in use, whose files must not be deleted. */
 final class HeldCopies {
-    /** Each may keep as much space as the log had when it was taken. */
+    /** Each copy can retain as much disk space as the log used when it was taken. */
     private static final int MOST = 4;
 
     private final Storage storage;
@@ -19,7 +19,7 @@ final class HeldCopies {
         this.storage = storage;
     }
 
-    /** Takes one up to a position; null if there are too many. */
+    /** Takes a copy up to a position. Returns null if too many are held. */
     @Nullable
     LogCopy take(SegmentTable segments, Checkpoints checkpoints, long appliedPosition) {
         if (held.size() == MOST) {
@@ -34,7 +34,7 @@ final class HeldCopies {
         List<CopiedFile> parts = new ArrayList<>();
         for (Segment segment : segments.all()) {
             boolean readFromThere = segment.placed && segment.base >= from && segment.base < end;
-            if (readFromThere || listed.contains(segment.base)) { // others are dead, and only wait for their deletion
+            if (readFromThere || listed.contains(segment.base)) { // the others are dead and await deletion
                 parts.add(new CopiedFile(segment.file.name(), Math.min(segment.end, end) - segment.base));
             }
         }

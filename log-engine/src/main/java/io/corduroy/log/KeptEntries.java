@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
-/** Reads what checkpoints keep; their files stay open meanwhile. For one thread at a time. */
+/** Reads kept entries from checkpoint files, which it holds open. Not thread-safe. */
 final class KeptEntries implements AutoCloseable {
     private final Storage storage;
     private final Map<Long, LogFile> files = new TreeMap<>();
@@ -19,7 +19,7 @@ final class KeptEntries implements AutoCloseable {
         this.storage = storage;
     }
 
-    /** @throws CorruptLogException if the bytes are not what was kept */
+    /** @throws CorruptLogException if the length or checksum does not match */
     ByteBuffer read(KeptEntry entry) throws IOException {
         LogFile file = files.get(entry.generation());
         if (file == null) {
@@ -47,7 +47,7 @@ final class KeptEntries implements AutoCloseable {
         return (int) crc.getValue();
     }
 
-    /** Closes the files of all checkpoints but these: they may be deleted soon. */
+    /** Closes the files of all other checkpoints, which may be deleted soon. */
     void closeAllBut(Collection<Long> generations) throws IOException {
         for (long generation : List.copyOf(files.keySet())) {
             LogFile file = generations.contains(generation) ? null : files.remove(generation);

@@ -2,7 +2,7 @@ package io.corduroy.log;
 
 import java.io.IOException;
 
-/** A later version has written this directory in a way that this one cannot read. Nothing was changed: the later one goes on with it. */
+/** The directory is in a newer format. It is left unchanged, so the newer release can still open it. */
 public final class LaterFormatException extends IOException {
 
     LaterFormatException(String file, long position, String found, String expected) {

@@ -1,25 +1,26 @@
 package io.corduroy.log;
 
 /**
- * The settings of one log. Immutable; begin with {@link #durable()} or {@link #transientLog()} and change what differs.
+ * Immutable settings of one log. Start from {@link #durable()} or {@link #transientLog()}.
  *
  * @param segmentBytes size of a segment file
- * @param firstSegmentBytes size of the first segment of a new log, smaller so that a fresh start need not wait for a large file of zeros
- * @param maxBatchBytes a batch is sealed rather than grow beyond this; a longer record gets a batch of its own. A batch is read whole for any of
- *     its records, so small ones make a lane among many cheap to read; a flush takes as many as wait, so large ones would not save a force
+ * @param firstSegmentBytes size of a new log's first segment, smaller so that startup need not zero a large file
+ * @param maxBatchBytes batch size limit; a longer record gets a separate batch. Reading a record reads its whole batch,
+ *     so small batches make interleaved lanes cheap to read. A flush takes many batches, so large ones save no fsync
  * @param maxRecordBytes longest record
- * @param alignmentBytes batches end at multiples of this: 1 wastes nothing, 4096 suits a device that may spoil a block while rewriting it
- * @param tailCacheBytes memory for the batches appended last; what is unflushed or unapplied is kept beyond it
- * @param readCacheBytes memory for the batches read last
- * @param maxUnwrittenBytes when more waits for the disk, {@link PartitionLog#admission()} is {@link Admission#BUSY}
- * @param maxFlushBytes a flush takes no more batches than this, and at least one
+ * @param alignmentBytes batches end at multiples of this: 1 wastes nothing, 4096 suits a device that may corrupt a
+ *     block while rewriting it
+ * @param tailCacheBytes cache for recently appended batches; unflushed or unapplied ones may exceed it
+ * @param readCacheBytes cache for recently read batches
+ * @param maxUnwrittenBytes unwritten bytes above which {@link PartitionLog#admission()} is {@link Admission#BUSY}
+ * @param maxFlushBytes size limit of a flush, which takes at least one batch
  * @param writeBehindBytes a flush is offered only when more than this waits; 0 unless the log is transient
  * @param spareSegments segments prepared ahead of use
- * @param maxSpareSegments deleted segments kept for use again
+ * @param maxSpareSegments deleted segments kept for reuse
  * @param reserveBytes prepared space below which {@link PartitionLog#admission()} is no longer {@link Admission#OPEN}
  * @param relocateBelowShare sealed segments with a smaller share of live records are candidates for relocation
  * @param diskFullRetryMs pause between attempts to prepare a segment on a full disk
- * @param isTransient nothing is forced or checkpointed, and opening empties the directory
+ * @param isTransient nothing is fsynced or checkpointed, and opening empties the directory
  */
 public record LogConfig(
         long segmentBytes,
@@ -41,7 +42,7 @@ public record LogConfig(
 
     private static final long MIB = 1 << 20;
 
-    /** @throws IllegalArgumentException if a setting is out of range or does not fit another one; the text names both */
+    /** @throws IllegalArgumentException if a setting is out of range or conflicts with another */
     public LogConfig {
         require(
                 maxRecordBytes >= 1 && maxRecordBytes <= 16 * MIB,
@@ -79,7 +80,7 @@ public record LogConfig(
         require(diskFullRetryMs >= 0, "diskFullRetryMs must not be negative: " + diskFullRetryMs);
     }
 
-    /** The defaults of a log that survives. */
+    /** Defaults for a durable log. */
     public static LogConfig durable() {
         return new LogConfig(
                 64 * MIB,
@@ -100,7 +101,7 @@ public record LogConfig(
                 false);
     }
 
-    /** The defaults of a log that is empty after a restart: nothing is forced, and nothing is written that dies young. */
+    /** Defaults for a log that is empty after a restart. It never fsyncs and does not write short-lived records. */
     public static LogConfig transientLog() {
         return new LogConfig(
                 8 * MIB,

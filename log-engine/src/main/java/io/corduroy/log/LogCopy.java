@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Everything that makes up a log up to a position: its newest checkpoint, the older ones that this refers to, and the segments. From {@link PartitionLog#copy} until
- * {@link PartitionLog#release} none of these files is deleted, written over or used again, while the log goes on.
+ * A snapshot of a log up to a position: its newest checkpoint, the checkpoints that one refers to, and the segments.
+ * Between {@link PartitionLog#copy} and {@link PartitionLog#release} the log keeps running but does not delete,
+ * overwrite or recycle these files.
  *
- * <p>Immutable. Its methods block on the disk and are for threads that may, several at once. {@link ReceivedCopy} is the other end.
+ * <p>Immutable and thread-safe. Methods block on the disk. {@link ReceivedCopy} is the receiving side.
  */
 public final class LogCopy {
     private final Storage storage;
@@ -31,12 +32,12 @@ public final class LogCopy {
         segments.forEach(segment -> names.add(segment.name()));
     }
 
-    /** Where the copy will end; all below was applied when it was taken. */
+    /** End of the copy. Everything below was applied when it was taken. */
     public long endPosition() {
         return endPosition;
     }
 
-    /** Whether a file has to stay as it is. */
+    /** Whether the copy includes the file. */
     boolean needs(String name) {
         return names.contains(name);
     }
@@ -54,10 +55,10 @@ public final class LogCopy {
     }
 
     /**
-     * Reads a piece of a file.
+     * Reads a chunk of a file.
      *
      * @param file index in {@link #files()}
-     * @return so many bytes, or fewer if the file does not have them
+     * @return {@code lengthBytes} bytes, or fewer at the end of the file
      * @throws IndexOutOfBoundsException if there is no such file
      */
     public ByteBuffer read(int file, long offset, int lengthBytes) throws IOException {

@@ -1,9 +1,10 @@
 package io.corduroy.log;
 
 /**
- * The disk failed under this log, for good: nothing can be appended or flushed any more.
+ * A disk error has failed this log permanently: it accepts no more appends or flushes.
  *
- * <p>After a failed force the page cache may have dropped what it could not write, so a second force proves nothing. Close the log and open it again.
+ * <p>After a failed fsync the page cache may have dropped the unwritten pages, so a retry proves nothing. Close the log
+ * and reopen it.
  */
 public final class LogFailedException extends RuntimeException {
     LogFailedException(String message, Throwable cause) {

@@ -11,27 +11,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Looks at a log's directory from outside: dumps, verifies and counts, without the process that owns it and without changing anything.
+ * Dumps, verifies and summarizes a log directory. Read-only, and independent of the process that owns the log.
  *
- * <p>If a process is writing meanwhile ({@link io.corduroy.log.storage.FileStorage#isLocked} tells), the end of the log and freshly deleted segments may show up as
- * problems that are none.
+ * <p>If a process is writing to the log (see {@link io.corduroy.log.storage.FileStorage#isLocked}), its end and
+ * recently deleted segments may be reported as false problems.
  */
 public final class LogInspector {
     private static final int WINDOW_BYTES = 1 << 20;
 
     private final Storage storage;
 
-    /** What is wrong, from harmless to bad. */
+    /** Kinds of problem, in increasing severity. */
     public enum Severity {
-        /** An interrupted write at the end: the next start cuts it. */
+        /** An interrupted write at the end, which the next start truncates. */
         TORN_TAIL,
-        /** A checkpoint that cannot be used; the other one can be. */
+        /** An unusable checkpoint. Recovery falls back to the other one. */
         DAMAGED_CHECKPOINT,
-        /** Bytes that were durable once are damaged or missing. */
+        /** Data that was durable is damaged or missing. */
         DAMAGE
     }
 
-    /** One thing that is wrong. */
+    /** A problem found in a file. */
     public record Problem(Severity severity, String file, long position, String found, String expected) {
         @Override
         public String toString() {
@@ -40,12 +40,13 @@ public final class LogInspector {
     }
 
     /**
-     * What a log holds.
+     * Summary of a log's contents.
      *
-     * @param recordBytes bytes of the records themselves
-     * @param batchBytes bytes of the batches, so {@code batchBytes - recordBytes} is what the log adds
-     * @param endPosition position behind the last readable batch
-     * @param liveRecords live records in the segments that the newest checkpoint lists, as of that checkpoint; 0 without one
+     * @param recordBytes total length of the records
+     * @param batchBytes total length of the batches; {@code batchBytes - recordBytes} is the log's overhead
+     * @param endPosition position after the last readable batch
+     * @param liveRecords live records in the segments that the newest checkpoint lists, as of that checkpoint; 0
+     *     without one
      */
     public record Statistics(
             int segmentFiles,
@@ -72,26 +73,26 @@ public final class LogInspector {
             return records == 0 ? 0 : (double) (batchBytes - recordBytes) / records;
         }
 
-        /** Records per batch, which is per force at the most. */
+        /** Average records per batch. One fsync can cover several batches. */
         public double recordsPerBatch() {
             return batches == 0 ? 0 : (double) records / batches;
         }
     }
 
-    /** Takes the batches of a dump one by one. */
+    /** Receives the batches of a dump. */
     @FunctionalInterface
     public interface BatchVisitor {
-        /** Takes a batch; returns whether to go on. */
+        /** Visits a batch and returns whether to continue. */
         boolean visit(String file, RecordBatch batch) throws IOException;
     }
 
-    /** Is told now and then how far the inspection has come. */
+    /** Receives periodic progress reports. */
     @FunctionalInterface
     public interface Progress {
-        /** Nobody wants to know. */
+        /** Ignores progress. */
         Progress NONE = (doneBytes, totalBytes) -> {};
 
-        /** Takes how many bytes of segment files have been looked at, of how many. */
+        /** Reports how many bytes of the segment files have been scanned. */
         void at(long doneBytes, long totalBytes);
     }
 
@@ -101,20 +102,20 @@ public final class LogInspector {
     }
 
     /**
-     * Hands over every readable batch from a position on, in order, also those behind a damaged place.
+     * Visits every readable batch from a position on, in order, continuing past damage.
      *
-     * @return what could not be read on the way
+     * @return the problems found
      */
     public List<Problem> dump(long fromPosition, BatchVisitor visitor, Progress progress) throws IOException {
         return walk(fromPosition, visitor, progress).problems();
     }
 
-    /** Reads everything and returns all that is wrong; an empty list means that the log is sound. */
+    /** Reads the whole log and returns its problems; empty if it is intact. */
     public List<Problem> verify(Progress progress) throws IOException {
         return walk(0, (file, batch) -> true, progress).problems();
     }
 
-    /** Reads everything and counts. */
+    /** Reads the whole log and summarizes it. */
     public Statistics statistics(Progress progress) throws IOException {
         StatisticsCounter counter = new StatisticsCounter();
         Walk walk = walk(0, counter, progress);
@@ -127,7 +128,7 @@ public final class LogInspector {
         return walk;
     }
 
-    /** One way through all files. */
+    /** One scan of all files. */
     private final class Walk {
         private final long fromPosition;
         private final BatchVisitor visitor;
@@ -257,7 +258,7 @@ public final class LogInspector {
             }
         }
 
-        /** The next position at which there is a whole batch, or -1. */
+        /** Position of the next valid batch, or -1. */
         private static long nextReadable(SegmentScanner scanner, long from) throws IOException {
             long position = scanner.nextClaim(from);
             while (position >= 0 && !isReadable(scanner, position)) {
@@ -275,7 +276,7 @@ public final class LogInspector {
             }
         }
 
-        /** Every place where no batch could be read is the end of a segment, the end of the log, or damage; only after everything was read is it clear which. */
+        /** Classifies each unreadable position as a segment end, the log end or corruption. Needs a completed scan. */
         private void judgeOpenEnds() {
             for (Problem end : openEnds) {
                 Optional<SegmentInfo> listed = checkpoint.stream()
@@ -291,7 +292,7 @@ public final class LogInspector {
                 boolean clean = end.found().equals(BatchFormat.FOUND_ZEROS)
                         || end.found().equals(BatchFormat.FOUND_END_OF_FILE);
                 if (known || (clean && belowCheckpoint && listed.isEmpty())) {
-                    continue; // the end of a sealed segment, or of one that is dead and only waits for its deletion
+                    continue; // the end of a sealed segment, or of a dead one that awaits deletion
                 }
                 if (highestForced > end.position()) {
                     problems.add(new Problem(Severity.DAMAGE, end.file(), end.position(), end.found(), end.expected()));

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The end of a log: the reign, the batch that is being filled, the segment it goes to, and what is taken back. */
+/** The write end of a log: the epoch, the open batch, the active segment and truncation. */
 final class LogTail {
     private final Storage storage;
     private final LogConfig config;
@@ -37,14 +37,14 @@ final class LogTail {
         lastEpoch = recovered.epoch();
     }
 
-    // Reigns
+    // Epochs
 
     void beginEpoch(long epoch) {
         if (epoch <= lastEpoch) {
             throw new IllegalArgumentException("epoch " + epoch + " is not higher than " + lastEpoch);
         }
         seal();
-        open = null; // begun and still empty: it would have the old number
+        open = null; // an empty open batch would keep the old epoch
         lastEpoch = epoch;
         epochBegun = true;
     }
@@ -138,7 +138,7 @@ final class LogTail {
         return open == null || open.isEmpty() ? sealedEnd : open.endPosition();
     }
 
-    /** Bytes of the active segment that are not used; 0 if there is none. */
+    /** Unused bytes of the active segment; 0 if there is none. */
     long remainingBytes() {
         return active == null ? 0 : active.base + active.sizeBytes - endPosition();
     }
@@ -148,7 +148,7 @@ final class LogTail {
         return active == null ? 0 : active.sizeBytes;
     }
 
-    // What replicas need
+    // Replication
 
     void onForcedElsewhere(long position) {
         forcedElsewhere = position;
@@ -158,7 +158,7 @@ final class LogTail {
         keptFrom = position;
     }
 
-    /** Below this position, what is dead may be deleted. */
+    /** Dead segments may be deleted only below this position. */
     long keptFrom() {
         return keptFrom;
     }
@@ -178,7 +178,7 @@ final class LogTail {
         add(batch, segment);
     }
 
-    /** Ends the log at the end of an earlier batch. What of the rest is on the disk goes with the next flush, or before it is written over. */
+    /** Truncates the log at a batch boundary. The next flush truncates the files before it writes. */
     void truncate(long position, long epoch) {
         open = null;
         epochBegun = false;

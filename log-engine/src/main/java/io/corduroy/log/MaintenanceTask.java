@@ -11,11 +11,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes or recycles dead segments, then prepares the next one. Immutable; run it once, on the background thread, and hand the result to
- * {@link PartitionLog#onMaintained} on the owner's thread. It never throws: what could not be done is in the result.
+ * Deletes or recycles dead segments, then prepares the next one. Immutable. Run it once on the background thread and
+ * pass the result to {@link PartitionLog#onMaintained} on the owner's thread. Errors are reported in the result.
  */
 public final class MaintenanceTask {
-    /** The system keeps what is written at once in pages as large, and a force of a few bytes then takes longer. */
+    /** Larger writes create equally large page cache pages, which slows a later fsync of a few bytes. */
     private static final int ZEROS_BYTES = 64 << 10;
 
     private final Storage storage;
@@ -23,13 +23,13 @@ public final class MaintenanceTask {
     private final @Nullable Spare toPrepare;
     private final boolean preallocate;
 
-    /** A dead segment; an empty name to recycle as means that it is deleted. */
+    /** A dead segment. It is deleted if {@code recycleAs} is empty. */
     record Condemned(Segment segment, String recycleAs) {}
 
-    /** A file that waits to become a segment. */
+    /** A preallocated segment file. */
     record Spare(String name, long sizeBytes) {}
 
-    /** What was done. */
+    /** The outcome of the task. */
     public static final class Result {
         private final List<Segment> removed = new ArrayList<>();
         private final List<Spare> spares = new ArrayList<>();
@@ -39,12 +39,12 @@ public final class MaintenanceTask {
 
         private Result() {}
 
-        /** Base positions of the segments that are gone. */
+        /** Base positions of the deleted or recycled segments. */
         public List<Long> deletedSegments() {
             return removed.stream().map(segment -> segment.base).toList();
         }
 
-        /** Why something could not be done; the log has it tried again later. */
+        /** The error, if a step failed. The log retries later. */
         public Optional<IOException> failure() {
             return failure;
         }
@@ -74,7 +74,7 @@ public final class MaintenanceTask {
         this.preallocate = preallocate;
     }
 
-    /** Blocks on the disk, for as long as it takes to write a segment full of zeros. */
+    /** Runs the task. Blocks on the disk for as long as zeroing a segment takes. */
     public Result run() {
         Result result = new Result();
         try {
@@ -112,14 +112,13 @@ public final class MaintenanceTask {
         if (!condemned.isEmpty()) {
             storage.forceDirectory();
         }
-        result.spares.addAll(
-                recycled); // usable only now: the old name must not come back once the file is written again
+        result.spares.addAll(recycled); // usable only now: a crash must not restore the old name after reuse
     }
 
-    /** Fills a file with zeros under a temporary name, forces it, and only then lets it be seen. */
+    /** Zero-fills a file under a temporary name, fsyncs it and renames it. */
     static void prepare(Storage storage, Spare spare, boolean preallocate) throws IOException {
         String temporary = spare.name + FileNames.TEMPORARY;
-        storage.delete(temporary); // of an attempt that failed
+        storage.delete(temporary); // left by a failed attempt
         try (LogFile file = storage.create(temporary)) {
             StepwiseForce steps = new StepwiseForce(file);
             ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(ZEROS_BYTES, spare.sizeBytes));
@@ -138,11 +137,11 @@ public final class MaintenanceTask {
             storage.rename(temporary, spare.name);
             storage.forceDirectory();
         } else {
-            storage.delete(temporary); // only asked whether there is room
+            storage.delete(temporary); // only a probe for free space
         }
     }
 
-    /** Makes room on the full disk again. */
+    /** Deletes the partial file to free its space. */
     private static void giveBack(Storage storage, String temporary, IOException cause) {
         try {
             storage.delete(temporary);

@@ -3,7 +3,10 @@ package io.corduroy.log;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** The batch that is being filled, in a draft that all batches of the log share; sealed it has an array of its length, which is written, cached and read from. */
+/**
+ * The batch being filled, in the log's shared {@link BatchDraft}. Sealing gives it a separate array, which is written,
+ * cached and read.
+ */
 final class OpenBatch {
     private final long position;
     private final long epoch;
@@ -17,8 +20,8 @@ final class OpenBatch {
     private boolean forced;
 
     /**
-     * @param limitBytes it accepts no record that would make it longer, except for a first record
-     * @param draft nobody else uses it until this is sealed or given up
+     * @param limitBytes size limit, which only the first record may exceed
+     * @param draft used exclusively until this batch is sealed or discarded
      */
     OpenBatch(long position, long epoch, long baseTimestampMs, Segment segment, int limitBytes, BatchDraft draft) {
         this.position = position;
@@ -72,7 +75,7 @@ final class OpenBatch {
         return segment;
     }
 
-    /** Completes the header; the batch must not be added to any more. */
+    /** Completes the header. No record may be added afterwards. */
     RecordBatch seal(long forcedPosition, int alignmentBytes) {
         int aligned = (lengthBytes + alignmentBytes - 1) / alignmentBytes * alignmentBytes;
         byte[] bytes = draft.take(lengthBytes, aligned);

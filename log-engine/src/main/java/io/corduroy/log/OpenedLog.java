@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A recovered log and the report of its recovery. The owner restores its state from the checkpoint if there is one, then has the batches after it replayed, and only
- * then appends.
+ * A recovered log and its recovery report. The owner restores the checkpoint, if any, and replays the later batches
+ * before it appends.
  */
 public final class OpenedLog {
     private static final int WINDOW_BYTES = 1 << 20;
@@ -23,23 +23,23 @@ public final class OpenedLog {
     private boolean restored;
 
     /**
-     * The end that recovery cut off: what was being written when the process or the machine died, and nothing that was ever known to be forced.
+     * A torn tail that recovery truncated: a write that a crash interrupted and that was never known to be fsynced.
      *
      * @param file name of the segment
-     * @param position first position that was cut; the log ends here now
+     * @param position first truncated position, the new end of the log
      * @param found what was found there instead of a batch
      * @param expected what a batch there would have
-     * @param completeBatches how many complete batches lay behind it; they depended on what was torn
+     * @param completeBatches number of complete batches after the torn one, which were truncated with it
      */
     public record Cut(String file, long position, String found, String expected, int completeBatches) {}
 
-    /** Takes one entry of a checkpoint, whose bytes are its own. */
+    /** Receives a checkpoint entry and may keep its buffer. */
     @FunctionalInterface
     public interface EntryConsumer {
         void accept(ByteBuffer entry) throws IOException;
     }
 
-    /** Takes one batch and applies it. */
+    /** Receives a batch. */
     @FunctionalInterface
     public interface BatchConsumer {
         void accept(RecordBatch batch) throws IOException;
@@ -64,7 +64,7 @@ public final class OpenedLog {
         return log;
     }
 
-    /** What was cut, if the log did not end cleanly. */
+    /** The truncated tail, if the log did not end cleanly. */
     public Optional<Cut> cut() {
         return cut;
     }
@@ -74,12 +74,15 @@ public final class OpenedLog {
         return checkpoint.isPresent();
     }
 
-    /** Names of checkpoints that could not be used. An older one, or the log alone, took their place, so nothing is lost; but ask why they were damaged. */
+    /**
+     * Names of unusable checkpoints. Recovery used an older one or replayed the whole log, so no data is lost, but the
+     * cause should be investigated.
+     */
     public List<String> damagedCheckpoints() {
         return damagedCheckpoints;
     }
 
-    /** Hands the entries of the newest valid checkpoint to the owner, in the order in which it wrote them; none if there is no checkpoint. Blocks on the disk. */
+    /** Passes the entries of the newest valid checkpoint, if any, to the consumer in order. Blocks on the disk. */
     public void restore(EntryConsumer consumer) throws IOException {
         if (checkpoint.isPresent()) {
             CheckpointReader.readEntries(storage, checkpoint.get(), consumer);
@@ -88,8 +91,9 @@ public final class OpenedLog {
     }
 
     /**
-     * Hands every batch that the checkpoint does not cover to the owner, in order, one at a time. The owner applies it and counts what becomes live and dead, with
-     * {@link PartitionLog#addLive} and {@link PartitionLog#removeLive}; {@link PartitionLog#onApplied} is not for it to call here. Blocks on the disk.
+     * Passes every batch after the checkpoint to the consumer, in order. The consumer applies it and calls
+     * {@link PartitionLog#addLive} and {@link PartitionLog#removeLive}, but not {@link PartitionLog#onApplied}. Blocks
+     * on the disk.
      */
     public void replay(BatchConsumer consumer) throws IOException {
         read(batch -> {
@@ -99,8 +103,8 @@ public final class OpenedLog {
     }
 
     /**
-     * Shows every batch that the checkpoint does not cover to the owner of a replica, which has to know what it holds, but applies nothing before a leader says that it is
-     * committed. Call this instead of {@link #replay}. Blocks on the disk.
+     * Passes every batch after the checkpoint to the consumer without marking it applied. A replica calls this instead
+     * of {@link #replay}, because it applies only what a leader reports as committed. Blocks on the disk.
      */
     public void inspect(BatchConsumer consumer) throws IOException {
         read(consumer);

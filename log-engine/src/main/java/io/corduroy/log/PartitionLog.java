@@ -13,15 +13,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One partition's log, as its owner sees it: append records, learn how far the disk has come, find batches again, say what is live.
+ * The log of one partition: appends, flush progress, reads and live-record accounting.
  *
- * <p>It owns no thread, reads no clock and never touches the disk: whatever blocks is a task that the owner takes from it, a shell runs on another
- * thread, and whose outcome comes back through an {@code on…} method. All methods of this class are for the one thread that owns the partition.
+ * <p>It has no thread or clock. Blocking work is returned as a task, which the shell runs on another thread and
+ * completes through an {@code on…} method. Only the thread that owns the partition may call this class.
  *
- * <p>The life of a record: {@link #append} puts it into the open batch; {@link #takeFlush} seals that batch and hands it to the disk, while the next one
- * fills; {@link #onFlushed} moves {@link #writtenPosition()} and {@link #forcedPosition()}; the owner applies the batch and says so by
- * {@link #onApplied}; {@link #addLive} and {@link #removeLive} count what is still needed; a segment in which nothing is live is deleted once
- * checkpoints cover it. A record is durable when the position of its batch is below the forced position.
+ * <p>{@link #append} adds a record to the open batch. {@link #takeFlush} seals that batch for writing while the next
+ * one fills. {@link #onFlushed} advances {@link #writtenPosition()} and {@link #forcedPosition()}; a record is durable
+ * once its batch is below the latter. The owner applies the batch, calls {@link #onApplied}, and counts the records it
+ * still needs with {@link #addLive} and {@link #removeLive}. A segment without live records is deleted once checkpoints
+ * cover it.
  */
 public final class PartitionLog {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLog.class);
@@ -70,12 +71,13 @@ public final class PartitionLog {
     }
 
     /**
-     * Opens the log in a directory, which must be locked for this process, and recovers it: finds the newest valid checkpoint, reads every batch after it, and
-     * cuts what a crash left torn at the end. Blocks on the disk; call it before the owner's loop runs, then {@link OpenedLog#replay}.
+     * Opens and recovers the log in a directory that this process has locked: finds the newest valid checkpoint, reads
+     * the batches after it and truncates a torn tail. Blocks on the disk. Call it before the owner's loop runs, then
+     * call {@link OpenedLog#replay}.
      *
-     * <p>On return everything that is left is forced. If this fails, nothing was lost by it and it can be called again.
+     * <p>On return the whole log is fsynced. A failed call loses nothing and can be repeated.
      *
-     * @throws CorruptLogException if bytes that were once forced are damaged or missing
+     * @throws CorruptLogException if fsynced data is damaged or missing
      */
     public static OpenedLog open(Storage storage, LogConfig config) throws IOException {
         return new Recovery(storage, config, false).run();
@@ -101,16 +103,16 @@ public final class PartitionLog {
     // Appending
 
     /**
-     * Begins a reign: its number is stamped on all batches from now on. What was appended before is sealed with the old one.
+     * Begins an epoch, which is stamped on all later batches. The open batch is sealed with the old one.
      *
-     * @param epoch higher than any before, also than any found at opening
+     * @param epoch higher than every earlier epoch, including those found by recovery
      */
     public void beginEpoch(long epoch) {
         requireUsable();
         tail.beginEpoch(epoch);
     }
 
-    /** The number of the current reign, or before the first {@link #beginEpoch} the highest one that was found. */
+    /** The current epoch; before the first {@link #beginEpoch}, the highest one that recovery found. */
     public long epoch() {
         return tail.epoch();
     }
@@ -121,11 +123,11 @@ public final class PartitionLog {
      * <p>The bytes are copied once. If the batch is full, it is sealed and another begun.
      *
      * @param nowMs the owner's clock, milliseconds since 1970; becomes the base timestamp if this record begins a batch
-     * @param head first bytes of the record; its position is left alone
-     * @param body the bytes after them, may be empty; its position is left alone
+     * @param head first bytes of the record; its position is unchanged
+     * @param body the bytes after them, may be empty; its position is unchanged
      * @return the record's index in the batch at {@link #appendPosition()}
      * @throws IllegalArgumentException if the record is longer than {@link LogConfig#maxRecordBytes()}
-     * @throws LogFullException if all prepared space is used up; nothing was appended. Ask {@link #admission()} before
+     * @throws LogFullException if all prepared space is used up; nothing was appended. Check {@link #admission()} first
      * @throws LogFailedException if the disk failed
      * @throws IllegalStateException if no epoch has begun, or the log was not replayed to its end
      */
@@ -134,14 +136,14 @@ public final class PartitionLog {
         return tail.append(nowMs, head, body, durability);
     }
 
-    /** Appends one record that is in one piece; see {@link #append(long, ByteBuffer, ByteBuffer, Durability)}. */
+    /** Appends a record from a single buffer; see {@link #append(long, ByteBuffer, ByteBuffer, Durability)}. */
     public int append(long nowMs, ByteBuffer record, Durability durability) {
         return append(nowMs, record, NOTHING, durability);
     }
 
     /**
-     * The base timestamp of the batch to which a record of that length would be appended now, so that records can be coded relative to it.
-     * If that is a new batch, it begins it.
+     * The base timestamp of the batch that would receive a record of this length, for encoding relative times. Begins a
+     * new batch if needed.
      *
      * @throws LogFullException as {@link #append(long, ByteBuffer, ByteBuffer, Durability)} would
      */
@@ -181,19 +183,19 @@ public final class PartitionLog {
         return replicated || appliedPosition >= openedEnd;
     }
 
-    // Being one of several replicas (Raft §5.3)
+    // Replication (Raft §5.3)
 
-    /** The owner has seen all that was found at opening, and applies it when it knows what of it is committed. */
+    /** Records that the owner has inspected the recovered batches and will apply them once they are committed. */
     void onInspected() {
         replicated = true;
     }
 
     /**
-     * Appends a batch as another replica wrote it, byte for byte. As with {@link #append} it is readable at once and durable after a flush. The reign is the other's:
-     * nothing can be appended here before another {@link #beginEpoch}.
+     * Appends another replica's batch unchanged. It is readable immediately and durable after a flush. Local appends
+     * then require another {@link #beginEpoch}.
      *
-     * @param batch begins at {@link #endPosition()}; of the epoch of the batch before it or a later one
-     * @throws LogFullException if no prepared space is left; nothing was appended. {@link #hasRoomFor} tells before
+     * @param batch begins at {@link #endPosition()}; its epoch is at least that of the previous batch
+     * @throws LogFullException if no prepared space is left; nothing was appended. Check {@link #hasRoomFor} first
      * @throws LogFailedException if the disk failed
      */
     public void appendCopy(RecordBatch batch) {
@@ -204,15 +206,16 @@ public final class PartitionLog {
         tail.appendCopy(batch);
     }
 
-    /** Whether a batch of that length can be appended as it is: others' may be longer than what {@link #admission()} promises room for. */
+    /** Whether a replicated batch fits. It may be longer than what {@link #admission()} guarantees room for. */
     public boolean hasRoomFor(RecordBatch batch) {
         return tail.hasRoomFor(batch.lengthBytes());
     }
 
     /**
-     * Takes back everything behind a position: what another leader's log has not. It is gone at once for whoever reads or appends, and from the disk before anything else is written there.
+     * Removes everything after a position, because the leader's log differs there. Reads and appends see the effect
+     * immediately; the files are truncated before the next write.
      *
-     * @param position where a batch ends, not below {@link #appliedPosition()}: what was applied was committed, and that is for ever
+     * @param position a batch boundary, not below {@link #appliedPosition()}, since applied batches are committed
      * @param epoch of the batch that ends there, 0 at the beginning of the log
      */
     public void truncate(long position, long epoch) {
@@ -226,14 +229,14 @@ public final class PartitionLog {
     }
 
     /**
-     * Everything below a position is on the device of every other replica, too. Each batch says up to where the log was forced when it was sealed, as a witness against damage;
-     * that has to be true on whatever disk the batch comes to lie.
+     * Records that all other replicas have fsynced up to a position. Each batch carries the fsynced position at the
+     * time it was sealed, to detect corruption, and that value must hold on every replica.
      */
     public void onForcedElsewhere(long position) {
         tail.onForcedElsewhere(position);
     }
 
-    /** What lies behind a position is not deleted, though nobody here needs it: another replica may have to read it. */
+    /** Retains the log from a position on, because another replica may need to read it. */
     public void keepFrom(long position) {
         tail.keepFrom(position);
     }
@@ -243,17 +246,17 @@ public final class PartitionLog {
         return tail.appendPosition();
     }
 
-    /** Position behind the last appended record. */
+    /** Position after the last appended record. */
     public long endPosition() {
         return tail.endPosition();
     }
 
-    /** Everything below is on the device. */
+    /** Position below which everything is fsynced. */
     public long forcedPosition() {
         return flushes.forcedPosition();
     }
 
-    /** Everything below was handed to the operating system, or never needed it. */
+    /** Position below which everything was written to the page cache or skipped as dead. */
     public long writtenPosition() {
         return flushes.writtenPosition();
     }
@@ -261,8 +264,9 @@ public final class PartitionLog {
     // Flushing
 
     /**
-     * Seals the open batch and takes what waits for the disk, up to {@link LogConfig#maxFlushBytes()}; null while a flush is in progress or if nothing waits. Call it
-     * after every round of appends and after every {@link #onFlushed}: what is appended while a flush runs makes up the next one, so there is no timer.
+     * Seals the open batch and returns a task for the waiting batches, up to {@link LogConfig#maxFlushBytes()}. Returns
+     * null if a flush is in progress or nothing waits. Call it after every round of appends and after
+     * {@link #onFlushed}: appends made during one flush form the next, so no timer is needed.
      *
      * @throws LogFailedException if the disk failed
      */
@@ -270,7 +274,7 @@ public final class PartitionLog {
         return takeFlush(false);
     }
 
-    /** Like {@link #takeFlush()}, but forces whatever was written, also if no record asked for it: for policies that force within an interval. */
+    /** Like {@link #takeFlush()}, but fsyncs even if no record requires it. For interval-based fsync policies. */
     public @Nullable FlushTask takeForcedFlush() {
         return takeFlush(true);
     }
@@ -295,10 +299,7 @@ public final class PartitionLog {
         trimTail();
     }
 
-    /**
-     * The flush failed. The log is failed from now on, for good, unless it is transient and the disk was merely full: then its batches wait until
-     * there is room.
-     */
+    /** Fails the log permanently. A transient log on a full disk instead keeps its batches until space is free. */
     public void onFlushFailed(IOException cause) {
         if (config.isTransient() && cause instanceof DiskFullException) {
             LOG.warn("disk full, transient log keeps its batches in memory: directory={}", storage.location(), cause);
@@ -316,7 +317,7 @@ public final class PartitionLog {
         }
     }
 
-    /** Whether the disk failed under this log. */
+    /** Whether a disk error has failed this log. */
     public boolean isFailed() {
         return failure != null;
     }
@@ -332,25 +333,25 @@ public final class PartitionLog {
     // Reading
 
     /**
-     * The batch at a position if it is in memory, else null: then it is on the disk, see {@link #read}. A sealed batch is in memory from the moment it is sealed until
-     * it is both written and applied, and after that for as long as the caches have room.
+     * The cached batch at a position, or null if it must be {@link #read} from disk. A sealed batch stays cached at
+     * least until it is both written and applied.
      */
     public @Nullable RecordBatch cached(long batchPosition) {
         return cache.get(batchPosition);
     }
 
-    /** Whether a batch is in memory, for those who do not need it yet. */
+    /** Whether a batch is cached. Does not affect the eviction order. */
     public boolean isCached(long batchPosition) {
         return cache.has(batchPosition);
     }
 
-    /** Seals the open batch, so that what was appended can be read and applied before it is written: for the transient log. */
+    /** Seals the open batch, so that a transient log can read and apply it before it is written. */
     public void sealForRead() {
         requireUsable();
         tail.seal();
     }
 
-    /** Position behind the last sealed batch: batches below it can be had from {@link #cached} or {@link #read}. */
+    /** Position after the last sealed batch. Batches below it are available from {@link #cached} or {@link #read}. */
     public long sealedPosition() {
         return tail.sealedEnd();
     }
@@ -374,16 +375,16 @@ public final class PartitionLog {
         }
     }
 
-    /** A read that ended in an exception, or was never run. */
+    /** Ends a read that failed or was never run. */
     public void onReadFailed(ReadTask task) {
         reads.end(task, checkpointer.isWriting());
     }
 
-    // What is live
+    // Live records
 
     /**
-     * The owner has applied all batches below a position, in order, and counted what is live in them. They may leave the memory now, and a checkpoint taken
-     * now covers them.
+     * Records that the owner has applied all batches below a position and counted their live records. They may now be
+     * evicted, and the next checkpoint covers them.
      *
      * @param position end of a sealed batch, not lower than before
      */
@@ -397,7 +398,7 @@ public final class PartitionLog {
         trimTail();
     }
 
-    /** Like {@link #onApplied(long)} for one batch, which need not be in memory: for what was found at opening. */
+    /** Like {@link #onApplied(long)} for one batch that need not be cached, such as a recovered one. */
     public void onApplied(RecordBatch batch) {
         if (batch.position() != appliedPosition) {
             throw new IllegalArgumentException(batch + " is not the next one to apply, at " + appliedPosition);
@@ -427,15 +428,15 @@ public final class PartitionLog {
     }
 
     /**
-     * One record of the batch is live: its segment stays until {@link #removeLive} was called as often.
+     * Counts one record of the batch as live. Its segment remains until the matching {@link #removeLive}.
      *
-     * @throws DeletedPositionException if the segment is gone already
+     * @throws DeletedPositionException if the segment was deleted
      */
     public void addLive(long batchPosition) {
         segmentOf(batchPosition).live++;
     }
 
-    /** One record of the batch is not needed any more. */
+    /** Releases one live record of the batch. */
     public void removeLive(long batchPosition) {
         Segment segment = segmentOf(batchPosition);
         if (segment.live == 0) {
@@ -459,8 +460,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Sealed segments, oldest first, that would be worth emptying: something in them is live, but less than {@link LogConfig#relocateBelowShare()}. The owner
-     * appends those records again and then removes the old ones' liveness.
+     * Sealed segments, oldest first, whose live fraction is above 0 and below {@link LogConfig#relocateBelowShare()}.
+     * The owner appends their live records again and releases the originals.
      */
     public List<SegmentInfo> relocationCandidates() {
         return segments.infos().stream()
@@ -474,8 +475,9 @@ public final class PartitionLog {
     // Space
 
     /**
-     * Whether new work may be appended. {@link Admission#OPEN} promises room for the longest record, and for the smaller of {@link LogConfig#reserveBytes()} and half a
-     * segment in short ones. So ask once per piece of work, before its first record, and again within work that appends without bound.
+     * Whether new work may be appended. {@link Admission#OPEN} guarantees room for the longest record, and for short
+     * records up to the smaller of {@link LogConfig#reserveBytes()} and half a segment. Check it before each unit of
+     * work, and repeatedly during work that appends without bound.
      */
     public Admission admission() {
         if (space.isDiskFull()) {
@@ -491,16 +493,17 @@ public final class PartitionLog {
         return roomForOne && remaining + space.spareBytes() > reserve ? Admission.OPEN : Admission.BUSY;
     }
 
-    /** Room that is prepared and not used: what can be appended, in short records, before another segment is prepared. */
+    /** Bytes of short records that can be appended before another segment must be prepared. */
     public long preparedBytes() {
         return tail.remainingBytes() + space.spareBytes();
     }
 
     /**
-     * A checkpoint of everything that is applied now, or null while another is being written or a truncation has not reached the disk. It holds the owner's state, the segments that must exist and what is live in
-     * them. The two newest are kept.
+     * Returns a task that checkpoints the applied state, or null while another checkpoint or a truncation is pending. A
+     * checkpoint holds the owner's state, the required segments and their live counts. The two newest are kept.
      *
-     * <p>A checkpoint that the owner takes last of all, when nothing is unflushed or unapplied, also protects the end of the log: recovery then knows how far it reached.
+     * <p>A final checkpoint, taken when everything is flushed and applied, also lets recovery detect damage at the end
+     * of the log.
      *
      * @param state the owner's state as of {@link #appliedPosition()}, immutable
      */
@@ -517,10 +520,10 @@ public final class PartitionLog {
     }
 
     /**
-     * Reads what a checkpoint keeps for the owner. Blocks on the disk if the system has it not in memory; the owner refers to what its newest successful checkpoint
-     * kept or referred to, and to nothing older.
+     * Reads a kept checkpoint entry. May block on the disk. The newest successful checkpoint must contain the entry or
+     * refer to it.
      *
-     * @throws CorruptLogException if it is not what was kept
+     * @throws CorruptLogException if the entry is damaged
      */
     public ByteBuffer read(KeptEntry entry) throws IOException {
         return kept.read(entry);
@@ -532,16 +535,14 @@ public final class PartitionLog {
         return newest == null ? 0 : newest.appliedPosition();
     }
 
-    /**
-     * Size of the segments in which nothing is live and that wait for checkpoints to say so: two more, and they are deleted.
-     */
+    /** Size of the dead segments that await checkpoints. They can be deleted after two more. */
     public long deadBytesAwaitingCheckpoints() {
         return maintenance.deadBytesAwaitingCheckpoints(appliedPosition);
     }
 
     /**
-     * What the background thread should do now: delete what is dead, prepare the next segment. Null if there is nothing, or while a task is under way.
-     * Ask after {@link #onMaintained} and {@link #onCheckpointed}, and about once a second.
+     * Returns a background task that deletes dead segments or prepares the next one, or null if there is no work or a
+     * task is running. Call it after {@link #onMaintained} and {@link #onCheckpointed}, and about once a second.
      *
      * @param nowMs the owner's clock, paces the attempts on a full disk
      */
@@ -568,11 +569,11 @@ public final class PartitionLog {
         return extents;
     }
 
-    // Being copied
+    // Copying the log
 
     /**
-     * Holds together what makes up the log up to {@link #appliedPosition()}, so that threads which may block can copy it while everything here goes on. What it needs
-     * stays on the disk until {@link #release}, though nobody else needs it any more: release it also when the copy is not asked for.
+     * Takes a snapshot of the log up to {@link #appliedPosition()}, which other threads can read while the log runs.
+     * Its files remain until {@link #release}, which is required even if the copy is never read.
      *
      * @return null if four are held already
      */
@@ -585,23 +586,23 @@ public final class PartitionLog {
         return copies.take(segments, checkpoints, appliedPosition);
     }
 
-    /** A copy is complete, or nobody wants it. */
+    /** Releases a finished or abandoned copy. */
     public void release(LogCopy copy) {
         copies.release(copy);
     }
 
     /**
-     * Begins to take over another log, which will replace this one. Blocks on the disk, and may be called on any thread; the log goes on as if nothing was until it is closed, then
-     * {@link ReceivedCopy#install} and {@link #open} come.
+     * Begins receiving a copy that will replace this log. Blocks on the disk and may be called on any thread. This log
+     * is unaffected until the owner closes it and calls {@link ReceivedCopy#install} and {@link #open}.
      *
      * @param files as {@link LogCopy#files()} lists them
-     * @throws IOException if they are not those of a log, or there is no room
+     * @throws IOException if they are not log files, or the disk is full
      */
     public ReceivedCopy receive(List<CopiedFile> files) throws IOException {
         return ReceivedCopy.begin(storage, files);
     }
 
-    /** Gives the files back, when no task is under way. What is not flushed is not in them. */
+    /** Closes the files. No task may be running. Unflushed records are lost. */
     public void close() throws IOException {
         for (Segment segment : segments.all()) {
             segment.file.close();

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which files of old segments are open for reading: those read last. A deep backlog has thousands of segments, a process
- * may have about as many files open. Whoever needs a file that was closed opens it again.
+ * Limits the segment files held open for reading to the most recently read ones. A deep backlog can have more segments
+ * than the process has file descriptors. A closed file is reopened on demand.
  */
 final class ReadHandles {
     private static final Logger LOG = LoggerFactory.getLogger(ReadHandles.class);
@@ -17,7 +17,7 @@ final class ReadHandles {
 
     private final Set<Segment> open = new LinkedHashSet<>();
 
-    /** A read of the segment has ended. */
+    /** Records a finished read of the segment. */
     void onRead(Segment segment) {
         open.remove(segment);
         open.add(segment);
@@ -28,9 +28,9 @@ final class ReadHandles {
     }
 
     /**
-     * Closes the files that were not read for longest, if there are too many: of segments that no task may be using.
+     * Closes the least recently read files above the limit, except those that a task may be using.
      *
-     * @param writtenPosition below it nothing is written any more
+     * @param writtenPosition no flush writes below this position
      */
     void closeSurplus(long writtenPosition) {
         for (Iterator<Segment> i = open.iterator(); i.hasNext() && open.size() > MAX_OPEN; ) {

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * A read of neighbouring batches from one segment. Immutable; run it on a reader thread and hand what comes of it to {@link PartitionLog#onRead} or
- * {@link PartitionLog#onReadFailed} on the owner's thread: until then the segment is not deleted.
+ * Reads consecutive batches from one segment. Immutable. Run it on a reader thread and pass the outcome to
+ * {@link PartitionLog#onRead} or {@link PartitionLog#onReadFailed} on the owner's thread. The segment is not deleted
+ * until then.
  */
 public final class ReadTask {
-    /** Enough for most batches, so that a header is not read by itself. */
+    /** Covers most batches, so that the header needs no separate read. */
     private static final int ONE_BATCH_BYTES = 16 << 10;
 
     private final Segment segment;
@@ -22,10 +23,10 @@ public final class ReadTask {
     private final int truncations;
 
     /**
-     * What was read.
+     * A completed read.
      *
-     * @param task what asked for it
-     * @param batches at least the one asked for, then those that follow it within the read-ahead
+     * @param task the task that ran
+     * @param batches the requested batch, then those that follow it within the read-ahead
      */
     public record Result(ReadTask task, List<RecordBatch> batches) {
         public Result {
@@ -34,8 +35,8 @@ public final class ReadTask {
     }
 
     /**
-     * @param endPosition where what may be read of the segment ends
-     * @param truncations how often the log had been truncated by then
+     * @param endPosition end of the readable part of the segment
+     * @param truncations the log's truncation count when the read began
      */
     ReadTask(Segment segment, long position, long endPosition, int readAheadBytes, int truncations) {
         this.segment = segment;
@@ -47,7 +48,7 @@ public final class ReadTask {
         this.truncations = truncations;
     }
 
-    /** Position of the batch asked for. Shells may sort their tasks by it. */
+    /** Position of the requested batch. Shells may sort tasks by it. */
     public long position() {
         return position;
     }
@@ -73,13 +74,12 @@ public final class ReadTask {
     /**
      * As {@link #run()}, for a caller that limits the heap of concurrent reads.
      *
-     * @param reserve is told how much more heap the read is about to allocate, and may block
+     * @param reserve receives the bytes that the read is about to allocate, and may block
      */
     public Result run(LongConsumer reserve) throws IOException {
         long limit = Math.min(endPosition, position + Math.max(readAheadBytes, 1));
         int window = (int) Math.min(Math.max(readAheadBytes, ONE_BATCH_BYTES), endPosition - position);
-        // The last batch goes on behind the limit, and what follows it is not needed: most of it will be read with the
-        // next.
+        // The last batch crosses the limit. Do not read ahead of it: the next task reads those bytes.
         SegmentScanner scanner =
                 new SegmentScanner(file.open(), base, endPosition - base, window, position + window - base);
         scanner.beforeAllocating(bytes -> reserve.accept(2 * bytes)); // a window, and the batches copied from it
@@ -101,7 +101,7 @@ public final class ReadTask {
                             e.expected,
                             "restore the file from a replica or a backup; \"log verify\" lists all damage");
                 }
-                break; // not asked for yet; who asks for it will be told
+                break; // only read-ahead; a later read of this batch reports the error
             }
         }
         return new Result(this, batches);

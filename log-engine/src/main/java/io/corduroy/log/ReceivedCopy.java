@@ -10,16 +10,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A {@link LogCopy} on its way into a directory: an empty one, or that of the log which it will replace. Until all of it is there and forced, that log is untouched; then one new
- * file decides that it is the copy which counts, and whatever a crash interrupts after that is done by the next open.
+ * Receives a {@link LogCopy} into an empty directory or into that of the log it replaces. That log is untouched until
+ * the copy is complete and fsynced. Creating one marker file then commits the replacement, and the next open finishes
+ * it after a crash.
  *
  * <pre>
- * NAME.copy     will be NAME; deleted by the next open unless there is one of these:
- * replacing     the copy is whole: the files of the log before it go
- * replaced      they are gone: those of the copy get their names
+ * NAME.copy     becomes NAME; deleted by the next open unless one of these markers exists:
+ * replacing     the copy is complete; the old files are being deleted
+ * replaced      the old files are deleted; the new ones are being renamed
  * </pre>
  *
- * <p>All methods block on the disk. Pieces may be written by several threads at once.
+ * <p>All methods block on the disk. Several threads may write chunks concurrently.
  */
 public final class ReceivedCopy {
     private static final String REPLACING = "replacing";
@@ -38,10 +39,10 @@ public final class ReceivedCopy {
     }
 
     /**
-     * Begins one, and gives up what was received before.
+     * Begins receiving, and discards any earlier partial copy.
      *
      * @param files as {@link LogCopy#files} lists them
-     * @throws IOException if they are not those of a log, or there is no room
+     * @throws IOException if they are not log files, or the disk is full
      */
     public static ReceivedCopy begin(Storage storage, List<CopiedFile> files) throws IOException {
         ReceivedCopy copy = new ReceivedCopy(storage, files);
@@ -60,7 +61,7 @@ public final class ReceivedCopy {
         return copy;
     }
 
-    /** Takes all of a log that lies on the same machine: it only has to be {@linkplain #install installed}. */
+    /** Copies a local log completely. The result is ready to {@linkplain #install install}. */
     public static ReceivedCopy of(LogCopy copy, Storage storage) throws IOException {
         List<CopiedFile> files = copy.files();
         ReceivedCopy received = begin(storage, files);
@@ -74,7 +75,7 @@ public final class ReceivedCopy {
         return received;
     }
 
-    /** Writes a piece of a file, and forces it if it is time to. */
+    /** Writes a chunk of a file and fsyncs periodically. */
     public void write(int file, long offset, ByteBuffer bytes) throws IOException {
         CopiedFile copied = files.get(file);
         if (offset < 0 || offset + bytes.remaining() > copied.lengthBytes()) {
@@ -91,9 +92,9 @@ public final class ReceivedCopy {
     }
 
     /**
-     * All pieces of a file are written: reads it once more, for the disk that it came from may have been damaged, and forces it.
+     * Verifies and fsyncs a fully written file. The source disk may have been damaged.
      *
-     * @throws CorruptLogException if it is not whole
+     * @throws CorruptLogException if the file is damaged
      */
     public void complete(int file) throws IOException {
         CopiedFile copied = files.get(file);
@@ -121,7 +122,7 @@ public final class ReceivedCopy {
                 position = scanner.batchAt(position, 0).endPosition();
             }
             TailRepair rest = new TailRepair(storage);
-            for (long at = position; at < base + size; at += STEP_BYTES) { // as any segment is before it is used
+            for (long at = position; at < base + size; at += STEP_BYTES) { // zero-fill like any segment
                 rest.zero(segment, at, Math.min(at + STEP_BYTES, base + size));
                 segment.file.open().force();
             }
@@ -144,10 +145,10 @@ public final class ReceivedCopy {
     }
 
     /**
-     * Replaces the log in the directory, which must be closed. On return {@link PartitionLog#open} finds the copy; if this is interrupted or fails, it finds either the copy or what was
-     * there before, whole.
+     * Replaces the log in the directory, which must be closed. After a crash or failure, {@link PartitionLog#open}
+     * finds either the complete copy or the complete old log.
      *
-     * @throws IllegalStateException if something is not {@link #complete}
+     * @throws IllegalStateException if a file is not {@link #complete}
      */
     public void install() throws IOException {
         if (!incomplete.isEmpty()) {
@@ -158,7 +159,10 @@ public final class ReceivedCopy {
         resume(storage);
     }
 
-    /** Does what is left of a replacement that has been decided, if there is one. Each step is durable before the next one: any part of two of them would be neither log. */
+    /**
+     * Finishes a committed replacement, if any. Each step is made durable before the next, because a mix of two steps
+     * would be neither log.
+     */
     static void resume(Storage storage) throws IOException {
         if (storage.list().contains(REPLACING)) {
             storage.forceDirectory();
@@ -183,7 +187,7 @@ public final class ReceivedCopy {
         }
     }
 
-    /** Gives its space back; nothing has been received then. */
+    /** Deletes the received files. */
     public void drop() throws IOException {
         for (String name : storage.list()) {
             if (name.endsWith(FileNames.COPY)) {

@@ -3,17 +3,17 @@ package io.corduroy.log;
 import java.nio.ByteBuffer;
 
 /**
- * One complete batch in memory whose checksum and structure are right. Immutable, so any thread may read it.
+ * A validated batch in memory. Immutable, so any thread may read it.
  *
- * <p>The bytes are shared with the log's caches and with the write to the disk. They are handed out without copying and without a read-only wrapper,
- * which would cost decoders their array: whoever writes to them destroys the log.
+ * <p>The bytes are shared with the caches and the flush. They are exposed without a copy or a read-only wrapper, which
+ * would hide the array from decoders. Writing to them corrupts the log.
  */
 public final class RecordBatch {
     private final byte[] bytes;
     private final int lengthBytes;
     private final int[] offsets;
 
-    /** Takes the array over. */
+    /** Takes ownership of the array. */
     RecordBatch(byte[] bytes, int lengthBytes, int[] offsets) {
         this.bytes = bytes;
         this.lengthBytes = lengthBytes;
@@ -21,10 +21,10 @@ public final class RecordBatch {
     }
 
     /**
-     * Reads a batch that came from elsewhere, trusting nothing. The bytes are copied.
+     * Validates and copies a batch from an untrusted source.
      *
-     * @param bytes all that remains is the batch; the position is left alone
-     * @throws BadBatch if it is none, or damaged
+     * @param bytes exactly one batch; its position is unchanged
+     * @throws BadBatch if the bytes are not a valid batch
      */
     public static RecordBatch copyOf(ByteBuffer bytes) throws BadBatch {
         byte[] copy = new byte[bytes.remaining()];
@@ -40,12 +40,12 @@ public final class RecordBatch {
         return new RecordBatch(copy, length, BatchFormat.recordOffsets(copy, 0, length));
     }
 
-    /** Address of its first byte in the log; with the index of a record this is the record's address for ever. */
+    /** Log position of the first byte. With a record's index, it is that record's permanent address. */
     public long position() {
         return BatchFormat.position(bytes, 0);
     }
 
-    /** Address of the byte after it, where the next batch begins. */
+    /** Position of the next batch. */
     public long endPosition() {
         return position() + lengthBytes;
     }
@@ -63,12 +63,12 @@ public final class RecordBatch {
         return BatchFormat.baseTimestampMs(bytes, 0);
     }
 
-    /** Everything below this position was on the device when the batch was sealed; 0 if it does not say. */
+    /** The fsynced position when the batch was sealed, or 0 if unknown. */
     public long forcedPosition() {
         return BatchFormat.forcedPosition(bytes, 0);
     }
 
-    /** Whether a record in it asked to be forced. */
+    /** Whether one of its records requires an fsync. */
     public boolean forced() {
         return (BatchFormat.flags(bytes, 0) & BatchFormat.FLAG_FORCED) != 0;
     }
@@ -101,12 +101,12 @@ public final class RecordBatch {
         return bytes;
     }
 
-    /** The whole batch, header included, as it stands in the file: a view, not a copy, never to be written to. */
+    /** The batch as stored, header included: a view that must not be modified. */
     public ByteBuffer bytes() {
         return ByteBuffer.wrap(bytes, 0, lengthBytes);
     }
 
-    /** What it occupies in memory, for the bounds of caches. */
+    /** Heap size, for the cache limits. */
     int footprintBytes() {
         return bytes.length + 4 * offsets.length + 64;
     }

@@ -17,13 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the newest valid checkpoint and the end of the log, decides whether what lies behind it was torn or has rotted, and has the end made clean.
+ * Finds the newest valid checkpoint and the end of the log, and repairs a torn tail.
  *
- * <p>The rule: a batch that cannot be read is <b>corruption</b> if a witness says that it was forced, that is a checkpoint or any later valid batch whose forced
- * position is beyond it; else it is a <b>torn tail</b>, since a batch becomes durable only after everything before it.
+ * <p>An unreadable batch is <b>corruption</b> if a witness proves that it was fsynced: a checkpoint or a later valid
+ * batch whose fsynced position is beyond it. Otherwise it is a <b>torn tail</b>, since a batch becomes durable only
+ * after all earlier ones.
  *
- * <p>A torn tail is overwritten with zeros and forced before anything is appended: a complete batch behind a torn one would otherwise come back to life as soon as a new
- * batch happens to end where it begins.
+ * <p>A torn tail is zeroed and fsynced before any append. Otherwise a complete batch after the torn one would reappear
+ * if a new batch happened to end where it begins.
  */
 final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
@@ -45,7 +46,7 @@ final class Recovery {
     private long epoch;
     private long witnessedForced;
 
-    /** What a log begins with. */
+    /** The initial state of a recovered log. */
     record Recovered(
             SegmentTable segments,
             SegmentSpace space,
@@ -77,7 +78,7 @@ final class Recovery {
     private OpenedLog recover() throws IOException {
         ReceivedCopy.resume(storage);
         deleteTemporaries();
-        storage.forceDirectory(); // a process that was killed may have left names that are visible and not durable
+        storage.forceDirectory(); // a killed process may have left names that are visible but not durable
         findCheckpoint();
         listSegments();
         Segment first = settleOldSegments();
@@ -95,7 +96,7 @@ final class Recovery {
         }
     }
 
-    /** Reads all checkpoints from the oldest on, so that the last valid one counts. */
+    /** Reads all checkpoints, oldest first, and selects the last valid one. */
     private void findCheckpoint() throws IOException {
         List<String> names = storage.list().stream()
                 .filter(name -> FileNames.checkpointGeneration(name).isPresent())
@@ -120,7 +121,7 @@ final class Recovery {
             }
         }
         checkpoint = checkpoints.newest();
-        for (CheckpointHeader each : incomplete) { // an older one is there only for what it keeps
+        for (CheckpointHeader each : incomplete) { // an older one remains only for its kept entries
             if (checkpoint == null || each.generation() > checkpoint.generation()) {
                 reportDamage(FileNames.checkpoint(each.generation()), "a checkpoint that it refers to");
             }
@@ -171,9 +172,10 @@ final class Recovery {
     }
 
     /**
-     * Compares the segments below the applied position with those that the checkpoint lists: these must exist, the others were dead.
+     * Checks the segments below the applied position against the checkpoint: listed ones must exist, and the others are
+     * dead.
      *
-     * @return the segment in which reading begins, or null if the log ends at the applied position with none open
+     * @return the segment where reading begins, or null if the log ends at the applied position with no open segment
      */
     private @Nullable Segment settleOldSegments() throws IOException {
         if (checkpoint == null) {
@@ -207,7 +209,7 @@ final class Recovery {
             if (segment != first && first == null && readOn) {
                 first = segment;
             } else if (segment != first) {
-                // A segment that begins at the applied position shows that what this one held behind it was cut once.
+                // If a segment begins at the applied position, this one was truncated there earlier.
                 segment.end = Math.min(listed.endPosition(), position);
                 segment.sealed = true;
                 table.add(segment);
@@ -217,7 +219,7 @@ final class Recovery {
         return first;
     }
 
-    /** Deletes what the checkpoint knows as dead; the process died before it could. */
+    /** Deletes segments that were dead at the checkpoint but not deleted before the process ended. */
     private void forgetDead(@Nullable Segment first) throws IOException {
         List<Segment> dead = files.headMap(position, false).values().stream()
                 .filter(segment -> segment != first && !segment.sealed)
@@ -226,7 +228,7 @@ final class Recovery {
         dead.forEach(segment -> files.remove(segment.base));
     }
 
-    /** Reads batch after batch; returns why it stopped. */
+    /** Reads batches until one is invalid, and returns the reason. */
     private BadBatch followChain(Segment first) throws IOException {
         Segment segment = first;
         SegmentScanner scanner = scanner(segment);

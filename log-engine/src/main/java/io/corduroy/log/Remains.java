@@ -2,29 +2,30 @@ package io.corduroy.log;
 
 import java.io.IOException;
 
-/** What lies behind the end of a log: pieces of what was being written, or evidence that more was once forced. */
+/** Scans the bytes after the last readable batch for partial writes and for evidence that more was fsynced. */
 final class Remains {
     private final long endPosition;
     private boolean found;
     private boolean endIsMarked;
     private long lastPosition;
-    /** Whether the last thing that was found is a mark, behind which nothing was written. */
+    /** Whether the last item found is an end mark, after which nothing was written. */
     private boolean bounded;
 
     private int completeBatches;
     private long forcedPosition;
     private String witness = "";
 
-    /** @param endPosition behind the last readable batch */
+    /** @param endPosition end of the last readable batch */
     Remains(long endPosition) {
         this.endPosition = endPosition;
         lastPosition = endPosition;
     }
 
     /**
-     * Searches one segment from a position to the end of its file. Looks at every byte, since behind a torn batch nothing says where the next one begins.
+     * Scans a segment from a position to the end of its file. Checks every offset, because a torn batch does not show
+     * where the next one begins.
      *
-     * @return the end of the last thing that calls itself a batch or a mark of the very place it stands at; the start if there is none
+     * @return the end of the last batch header or end mark that names its own position, or the start if there is none
      */
     long search(SegmentScanner scanner, Segment segment, long fromPosition) throws IOException {
         long lastEnd = fromPosition;
@@ -49,7 +50,7 @@ final class Remains {
             batch = scanner.batchAt(position, 0);
         } catch (BadBatch e) {
             e.refuseLater(segment.file.name(), position);
-            return; // torn; it witnesses nothing, but it will be overwritten
+            return; // torn: no evidence, but it will be overwritten
         }
         completeBatches++;
         if (batch.forcedPosition() > forcedPosition) {
@@ -58,7 +59,7 @@ final class Remains {
         }
     }
 
-    /** A checkpoint knows that everything below a position was forced. */
+    /** Takes the checkpoint's fsynced position as evidence. */
     void testify(CheckpointHeader checkpoint) {
         if (checkpoint.forcedPosition() > forcedPosition) {
             forcedPosition = checkpoint.forcedPosition();
@@ -66,7 +67,7 @@ final class Remains {
         }
     }
 
-    /** Whether there is a trace of a write behind the end. */
+    /** Whether there is a trace of a write after the end. */
     boolean found() {
         return found;
     }
@@ -75,12 +76,12 @@ final class Remains {
         return completeBatches;
     }
 
-    /** The highest position below which a witness says that everything was forced. */
+    /** The highest fsynced position that a batch or checkpoint records. */
     long forcedPosition() {
         return forcedPosition;
     }
 
-    /** Who says so. */
+    /** Describes the batch or checkpoint that records {@link #forcedPosition}. */
     String witness() {
         return witness;
     }

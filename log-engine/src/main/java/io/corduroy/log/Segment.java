@@ -1,20 +1,20 @@
 package io.corduroy.log;
 
-/** The owner's knowledge of one segment. */
+/** The state of one segment, used on the owner's thread. */
 final class Segment {
     final long base;
     final long sizeBytes;
     final SegmentFile file;
-    /** Where the flush finds the file to rename, empty if it is to create one. */
+    /** The spare file that the flush renames; empty if it must create the file. */
     final String spareName;
 
     long end;
     long live;
     long total;
     boolean sealed;
-    /** Whether the file has its name; only then can it be read, listed in a checkpoint or deleted. */
+    /** Whether the file has its final name; only then can it be read, listed in a checkpoint or deleted. */
     boolean placed;
-    /** Written, but not forced since. */
+    /** Whether it has unsynced writes. */
     boolean dirty;
 
     int pendingReads;
@@ -31,7 +31,7 @@ final class Segment {
         return base + sizeBytes - end;
     }
 
-    /** Whether all of it is applied and none of its records is needed any more. */
+    /** Whether it is sealed, fully applied and without live records. */
     boolean isDead(long appliedPosition) {
         return sealed && live == 0 && end <= appliedPosition;
     }

@@ -13,7 +13,7 @@ final class SegmentFile {
     private final AtomicReference<@Nullable LogFile> opened = new AtomicReference<>();
     private volatile boolean placed;
 
-    /** @param placed whether there is a file of that name already */
+    /** @param placed whether the file already exists */
     SegmentFile(Storage storage, String name, boolean placed) {
         this.storage = storage;
         this.name = name;
@@ -38,7 +38,10 @@ final class SegmentFile {
         return first;
     }
 
-    /** Gives the segment its name, durably: from a spare, or as a new empty file if there is none. Only flushes call this, one after the other. */
+    /**
+     * Renames a spare to this segment's name durably, or creates an empty file if there is no spare. Only flushes call
+     * this, one at a time.
+     */
     void place(String spareName) throws IOException {
         if (placed) {
             return; // by an earlier flush or before the log was opened

@@ -1,14 +1,14 @@
 package io.corduroy.log;
 
 /**
- * What a segment holds, at the time of asking.
+ * A snapshot of a segment's state.
  *
  * @param basePosition position of its first batch
- * @param endPosition position behind its last batch
+ * @param endPosition position after its last batch
  * @param sizeBytes size of its file
  * @param liveRecords how many of its records the owner counts as live
  * @param totalRecords how many records of it have been applied
- * @param sealed whether nothing will be appended to it any more
+ * @param sealed whether it accepts no more appends
  */
 public record SegmentInfo(
         long basePosition, long endPosition, long sizeBytes, long liveRecords, long totalRecords, boolean sealed) {

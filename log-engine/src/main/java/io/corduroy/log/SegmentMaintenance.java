@@ -83,7 +83,7 @@ final class SegmentMaintenance {
             }
             if (!segment.placed) {
                 if (segment.end <= flushes.writtenPosition()) {
-                    segments.remove(segment); // dead before it was ever written
+                    segments.remove(segment); // dead before it was written
                 }
                 continue;
             }
@@ -92,7 +92,7 @@ final class SegmentMaintenance {
                     && segment.sizeBytes == config.segmentBytes();
             spares += recycle ? 1 : 0;
             condemned.add(new MaintenanceTask.Condemned(segment, recycle ? space.nextSpareName() : ""));
-            segments.remove(segment); // from here on its positions are deleted, whenever the file goes
+            segments.remove(segment); // its positions count as deleted from now on
             reads.onDeleted(segment);
             cache.forget(segment.base, segment.end);
         }
@@ -119,7 +119,7 @@ final class SegmentMaintenance {
             LOG.info("disk space is available again: directory={}", storage.location());
         }
         if (wasFull && result.prepareFailed()) {
-            return; // it is asked for room every second: that is said once
+            return; // retried every second, but logged once
         }
         result.failure().ifPresent(cause -> {
             if (result.diskFull()) {

@@ -33,7 +33,7 @@ final class SegmentReads {
         }
         segment.pendingReads--;
         handles.onRead(segment);
-        if (!checkpointing) { // a checkpoint may be forcing what a flush has forced meanwhile
+        if (!checkpointing) { // a checkpoint may still be fsyncing a segment that is no longer dirty
             handles.closeSurplus(flushes.writtenPosition());
         }
     }

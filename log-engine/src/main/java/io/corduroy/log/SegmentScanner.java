@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
-/** Reads batches of one segment file through a window, trusting nothing it finds. */
+/** Reads and validates the batches of one segment file through a buffer. */
 final class SegmentScanner {
     private final LogFile file;
     private final long base;
@@ -25,10 +25,10 @@ final class SegmentScanner {
     }
 
     /**
-     * A scanner that reads no more behind some offset than is asked for.
+     * Creates a scanner with limited read-ahead.
      *
      * @param windowBytes how much to read at a time
-     * @param aheadEnd where reading ahead ends
+     * @param aheadEnd file offset where read-ahead stops
      */
     SegmentScanner(LogFile file, long base, long fileBytes, int windowBytes, long aheadEnd) {
         this.aheadEnd = aheadEnd;
@@ -46,7 +46,7 @@ final class SegmentScanner {
     /**
      * Reads the batch that begins at a position.
      *
-     * @throws BadBatch if there is none, or none of at least the epoch
+     * @throws BadBatch if it is invalid or its epoch is below {@code leastEpoch}
      */
     RecordBatch batchAt(long position, long leastEpoch) throws IOException, BadBatch {
         long offset = position - base;
@@ -79,7 +79,10 @@ final class SegmentScanner {
         return whole;
     }
 
-    /** The next position, from one on, at which a header or an {@link EndMark} claims to be of that very position; -1 if there is none. Looks at every byte. */
+    /**
+     * The first position at or after {@code fromPosition} where a header or an {@link EndMark} names that same
+     * position, or -1. Checks every offset.
+     */
     long nextClaim(long fromPosition) throws IOException {
         long offset = fromPosition - base;
         for (int at = load(offset, BatchFormat.HEADER_BYTES); at >= 0; at = load(offset, BatchFormat.HEADER_BYTES)) {
@@ -100,7 +103,7 @@ final class SegmentScanner {
         return at >= 0 && EndMark.isAt(window, at, position);
     }
 
-    /** The length that a header at the position claims, or 0 if it makes no sense. */
+    /** The length in the header at the position, or 0 if the header is invalid. */
     int claimedLength(long position) throws IOException {
         long offset = position - base;
         int at = load(offset, BatchFormat.HEADER_BYTES);
@@ -111,7 +114,7 @@ final class SegmentScanner {
         }
     }
 
-    /** Brings bytes into the window; returns where they begin in it, -1 if the file ends before. */
+    /** Loads a range into the window and returns its index there, or -1 if the file is too short. */
     private int load(long offset, int length) throws IOException {
         if (offset < windowStart || offset + length > windowStart + windowLength) {
             if (offset + length > fileBytes) {

@@ -4,12 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** Space that is prepared but not used: spare segments, and what the disk said when it was last asked for more. */
+/** Tracks the spare segments and whether the disk was full at the last preallocation. */
 final class SegmentSpace {
     private final LogConfig config;
     private final Deque<MaintenanceTask.Spare> spares = new ArrayDeque<>();
     private long nextSpareNumber;
-    /** Of all spares: asked for before every piece of work. */
+    /** Total size of the spares, cached because every admission check reads it. */
     private long spareBytes;
 
     private boolean diskFull;
@@ -42,7 +42,7 @@ final class SegmentSpace {
         return config.isTransient() || spares.stream().anyMatch(spare -> spare.sizeBytes() >= neededBytes);
     }
 
-    /** A prepared file with room for so many bytes, or null. */
+    /** Takes a spare of at least this size; null if there is none. */
     MaintenanceTask.@Nullable Spare take(long neededBytes) {
         if (config.isTransient()) {
             return new MaintenanceTask.Spare("", config.segmentBytes());

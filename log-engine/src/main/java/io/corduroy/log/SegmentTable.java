@@ -19,7 +19,7 @@ final class SegmentTable {
         segments.remove(segment);
     }
 
-    /** Removes the segments that begin behind a position; returns them, the first one first. */
+    /** Removes and returns, in order, the segments that begin after a position. */
     List<Segment> removeBehind(long position) {
         int first = segments.size();
         while (first > 0 && segments.get(first - 1).base > position) {
@@ -43,7 +43,7 @@ final class SegmentTable {
         return segments;
     }
 
-    /** The segment that holds this position, or null if it was deleted or lies behind the end. */
+    /** The segment that holds this position, or null if it was deleted or lies past the end. */
     @Nullable
     Segment find(long position) {
         int low = 0;

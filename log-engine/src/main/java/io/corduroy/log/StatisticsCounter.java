@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Counts what a {@link LogInspector} comes past. */
+/** Accumulates statistics over the batches that a {@link LogInspector} visits. */
 final class StatisticsCounter implements LogInspector.BatchVisitor {
     private long batches;
     private long records;

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Makes the end of a recovered log clean and durable. Every step may be interrupted by a crash and leads to the same end when recovery begins again: no step touches a byte
- * of a batch that was kept, except by writing the same byte again.
+ * Makes the end of a recovered log clean and durable. Every step can be repeated after a crash, because none changes a
+ * byte of a retained batch.
  */
 final class TailRepair {
     private static final int WINDOW_BYTES = 1 << 20;
@@ -19,7 +19,7 @@ final class TailRepair {
         this.storage = storage;
     }
 
-    /** Deletes segments that begin behind the end. */
+    /** Deletes the segments durably. */
     void delete(List<Segment> segments) throws IOException {
         for (Segment segment : segments) {
             segment.file.close();
@@ -30,7 +30,7 @@ final class TailRepair {
         }
     }
 
-    /** Marks the end of the log, and overwrites what follows up to a position, so that nothing there can ever be taken for a batch again. */
+    /** Writes the end mark and zeroes the rest up to {@code toPosition}, so that stale bytes never pass for a batch. */
     void endAt(Segment last, long endPosition, long toPosition) throws IOException {
         long offset = endPosition - last.base;
         if (offset < last.sizeBytes) {
@@ -54,8 +54,8 @@ final class TailRepair {
     }
 
     /**
-     * Writes everything again that no witness says was forced, and forces it. If a force failed before the restart, the page cache holds bytes that it believes to be on
-     * the device and that are not: they can be read, but forcing them once more would do nothing.
+     * Rewrites and fsyncs everything that is not proven durable. After a failed fsync before the restart, the page
+     * cache may hold readable pages that are marked clean but are not on disk, which another fsync would skip.
      */
     void makeDurable(List<Segment> segments, long witnessedForced) throws IOException {
         for (Segment segment : segments) {
@@ -78,7 +78,7 @@ final class TailRepair {
         }
     }
 
-    /** Mostly there is nothing to repair, or little. */
+    /** Sized to the range, which is usually small or empty. */
     private static ByteBuffer window(long fromOffset, long toOffset) {
         return ByteBuffer.allocate((int) Math.max(0, Math.min(WINDOW_BYTES, toOffset - fromOffset)));
     }

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Takes the end of a log from the disk, because other batches will stand there. Batches that are taken away say of each other that they were forced, so a crash halfway would look
- * like damage: therefore a file whose name says where the log ends is there before anything else is touched, and until nothing is left. Recovery that finds it begins again.
+ * Truncates the log's files. The removed batches record each other as fsynced, so a crash halfway would look like
+ * corruption. A marker file that names the new end therefore exists for the whole operation, and recovery repeats the
+ * truncation if it finds one.
  */
 final class Truncation {
     private final Storage storage;
@@ -17,9 +18,9 @@ final class Truncation {
     private final List<Segment> behind;
 
     /**
-     * @param last the segment in which the log ends now
-     * @param writtenEnd up to where that may hold something
-     * @param behind the segments that begin behind the end and have their files
+     * @param last the new last segment
+     * @param writtenEnd end of the data that may have been written
+     * @param behind later segments whose files exist
      */
     Truncation(Storage storage, long position, Segment last, long writtenEnd, List<Segment> behind) {
         this.storage = storage;
@@ -29,7 +30,7 @@ final class Truncation {
         this.behind = behind;
     }
 
-    /** Blocks on the disk. On return nothing of what was taken away can come back. */
+    /** Truncates durably. Blocks on the disk. */
     void run() throws IOException {
         String note = FileNames.truncation(position);
         storage.delete(note);
@@ -48,10 +49,10 @@ final class Truncation {
     }
 
     /**
-     * Does again what a crash has interrupted.
+     * Repeats a truncation that a crash interrupted.
      *
-     * @param segments all that have their files, in order of position
-     * @return the segments that are gone
+     * @param segments all segments with files, in position order
+     * @return the deleted segments
      */
     static List<Segment> resume(Storage storage, List<Segment> segments) throws IOException {
         for (String name : storage.list()) {

@@ -1,32 +1,32 @@
 /**
  * One partition's log on one node's disk: batches, segments, recovery, reading, checkpoints, deletion.
  *
- * <h2>A batch</h2>
+ * <p>The <em>owner</em> is the state machine that uses the log. {@code PartitionLog} and its parts run on the owner's
+ * thread, and tasks do the blocking work on other threads. In names, {@code force} means fsync.
  *
- * What is written, checksummed and forced as one. All numbers are big-endian.
+ * <h2>A batch</h2> The unit of writing and checksumming. All numbers are big-endian.
  *
  * <pre>
  * offset  bytes
  *      0      4  CRC32C of everything after it, the length included
  *      4      4  length of the batch in bytes, header included
  *      8      1  format version, 1
- *      9      1  flags: bit 0, a record in it asked to be forced; the others are 0
+ *      9      1  flags: bit 0, a record requires an fsync; the others are 0
  *     10      2  record count, 1 to 65,535
- *     12      4  position minus the last position that was known to be forced when the batch was sealed;
- *                0xFFFFFFFF if that does not fit (nothing is claimed then)
+ *     12      4  position minus the fsynced position when the batch was sealed;
+ *                0xFFFFFFFF if that does not fit (unknown)
  *     16      8  epoch
- *     24      8  position of this batch: it identifies itself, so stale bytes of a recycled file are never taken for new
+ *     24      8  position of this batch, so that stale bytes of a recycled file never pass for new
  *     32      8  base timestamp, milliseconds since 1970
  *     40      .  records: length as a varint (7 bits per byte, lowest first, high bit on all but the last), then that many bytes
  *      .      .  zeros up to a multiple of the alignment, if one is configured
  * </pre>
  *
- * Checksum, length, format version and position stand where they do in every version to come, so that an older program knows a newer batch when it sees one: it
- * refuses the directory, instead of taking the batch for a torn one and cutting it off.
+ * <p>Checksum, length, version and position keep their offsets in all future formats. An older release therefore
+ * recognizes a newer batch and rejects the directory instead of truncating the batch as torn.
  *
- * <h2>The end mark</h2>
- *
- * Every write ends in 40 bytes that the next one overwrites. They belong to no batch, and are zeros if the segment has no room for all of them.
+ * <h2>The end mark</h2> Every write ends in 40 bytes that the next one overwrites. They belong to no batch, and are
+ * zeros if the segment has no room for all of them.
  *
  * <pre>
  *      0      8  zeros, where a batch has its checksum and length
@@ -40,17 +40,17 @@
  *
  * <pre>
  * 00000000000000000000-0000000008388608.log   segment: base position, size in bytes; batches without gaps, an end mark, then zeros or stale bytes
- * spare-000007                                prepared segment without a base yet, renamed when its turn comes
- * checkpoint-0000000003                       state of the owner at a position, see CheckpointFile
- * truncate-00000000000000004711              what stands behind this position is being taken away
+ * spare-000007                                prepared segment without a base yet, renamed when needed
+ * checkpoint-0000000003                       state of the owner at a position, see CheckpointHeader
+ * truncate-00000000000000004711              a truncation to this position is in progress
  * cut-4711                                    a replica has truncated batches that it may have acknowledged, see CutMarker
  * end-marks                                   this replica's log ends in a mark, so a missing one is damage
  * *.copy, replacing, replaced                 see ReceivedCopy
  * *.tmp                                       was being prepared when the process died; deleted at the next open
  * </pre>
  *
- * A position is a byte address: a segment begins where the one before it ended, wherever that was, and a batch never spans two. The size is part of
- * the name because segments get their full size before they get their name, so that a shorter file is known to have been cut.
+ * <p>A position is a byte address. A segment begins where the previous one ended, and a batch never spans two. Segments
+ * are preallocated before they are named, so a file shorter than the size in its name was truncated.
  *
  * <p>Internal; not a supported API.
  */

@@ -11,7 +11,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.LongRange;
 
-/** One flipped bit or one cut, in any file: it is reported or does no harm. Never a wrong record, never a silent loss of a forced one. */
+/**
+ * A flipped bit or a truncation in any file is reported or harmless: no wrong record, no silent loss of an fsynced one.
+ */
 class DamagePropertyTest {
     private static final LogConfig CONFIG = LogConfig.durable()
             .withMaxBatchBytes(1024, 3000)
@@ -57,7 +59,7 @@ class DamagePropertyTest {
         return file;
     }
 
-    /** Most of a segment is zeros that nobody looks at. */
+    /** Most of a segment is zeros that are never read. */
     private static int usedBytes(byte[] bytes) {
         int used = bytes.length;
         while (used > 1 && bytes[used - 1] == 0) {

@@ -19,7 +19,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.LongRange;
 
-/** A log that is copied while it goes on: whoever receives it has what was applied at that moment, or, if a crash interrupts it, what was there before. */
+/**
+ * A log is copied while it runs. The receiver gets the applied state of that moment or, after a crash, keeps its old
+ * log.
+ */
 class LogCopyPropertyTest {
     private static final LogConfig CONFIG = LogConfig.durable()
             .withMaxBatchBytes(1024, 3000)
@@ -104,7 +107,7 @@ class LogCopyPropertyTest {
         }
     }
 
-    /** Copies all pieces in any order, while the owner goes on. */
+    /** Transfers all chunks in random order while the owner continues. */
     private static ReceivedCopy receive(ReplicaOwner owner, LogCopy copy, SimulatedDisk target, Random random)
             throws IOException {
         List<CopiedFile> files = copy.files();

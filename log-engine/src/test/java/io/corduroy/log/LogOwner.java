@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small owner of a log, which keeps things by number: PUT makes one live, DROP ends it, MOVE stores it again. It remembers everything it ever appended, so that after each
- * recovery it can say whether what came back is a beginning of that which holds at least everything that was forced.
+ * A minimal log owner with numbered items: PUT makes one live, DROP ends it, MOVE stores it again. It remembers all
+ * appends, to check that each recovery yields a prefix of them that includes every fsynced record.
  */
 final class LogOwner {
     private static final byte PUT = 1;
@@ -91,7 +91,7 @@ final class LogOwner {
         goOn();
     }
 
-    /** Opens the log and folds what is there. */
+    /** Opens the log and applies its records. */
     OpenedLog reopen() throws IOException {
         log = null;
         OpenedLog opened = PartitionLog.open(disk.storage(), config);
@@ -120,7 +120,7 @@ final class LogOwner {
         nextNumber = history.size();
     }
 
-    /** Somebody who remembers the same and looks at another disk. */
+    /** An owner with the same history on another disk. */
     LogOwner on(SimulatedDisk other) {
         LogOwner twin = new LogOwner(other, config, 0);
         twin.history.addAll(history);
@@ -241,7 +241,7 @@ final class LogOwner {
         }
     }
 
-    /** Applies what is written, whether or not it is forced. */
+    /** Applies all written batches, fsynced or not. */
     void applyWritten() throws IOException {
         while (log().appliedPosition() < log().writtenPosition()) {
             RecordBatch batch = batch(log().appliedPosition());

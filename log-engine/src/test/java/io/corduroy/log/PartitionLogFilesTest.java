@@ -76,7 +76,7 @@ class PartitionLogFilesTest {
                 log.sealForRead();
                 flush(log, () -> log.addLive(log.appendPosition()));
             }
-            // A file that is still to be forced stays open.
+            // A file that still needs an fsync stays open.
             log.onFlushed(Objects.requireNonNull(log.takeForcedFlush()).run());
             read(log, positions);
             assertThat(openFiles()).isLessThan(100);

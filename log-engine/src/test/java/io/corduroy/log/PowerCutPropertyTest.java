@@ -11,7 +11,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.LongRange;
 
-/** Whatever the disk loses at a crash: everything that was forced is there afterwards, in order, and the log goes on. */
+/** After any crash, all fsynced records are present and in order, and the log accepts appends. */
 class PowerCutPropertyTest {
     private static final LogConfig CONFIG = LogConfig.durable()
             .withMaxBatchBytes(1024, 3000)

@@ -11,7 +11,7 @@ class ReceivedCopyTest {
     private static final int PIECE_BYTES = 256 << 10;
     private static final long SEGMENT_BYTES = 64 << 20;
 
-    /** Others force a few bytes on the same disk, and somebody waits for them. */
+    /** Senders wait for small fsyncs on the same disk. */
     @Test
     void neverHasMuchToForceAtOnce() throws IOException {
         UnforcedDisk disk = new UnforcedDisk();

@@ -51,7 +51,7 @@ class RecoveryTest {
     void refusesToStartWhenTheCheckpointSaysThatMoreWasForced() throws IOException {
         Driver.store(log, "one");
         long damaged = Driver.append(log, "two");
-        log.onFlushed(Driver.takeFlush(log).run()); // forced, but not applied yet
+        log.onFlushed(Driver.takeFlush(log).run()); // fsynced, but not applied yet
         Driver.checkpoint(log);
         disk.flipBit(FIRST_SEGMENT, 8 * (damaged + 41));
 
@@ -64,7 +64,7 @@ class RecoveryTest {
     @Test
     void cutsATornTailAndReportsIt() throws IOException {
         Driver.store(log, "one");
-        long torn = Driver.store(log, "two"); // nothing on the disk says that this one was forced
+        long torn = Driver.store(log, "two"); // nothing on disk proves that it was fsynced
         disk.flipBit(FIRST_SEGMENT, 8 * (torn + 41));
 
         OpenedLog opened = PartitionLog.open(disk.storage(), CONFIG);
@@ -264,7 +264,7 @@ class RecoveryTest {
             PartitionLog first = Driver.open(killed.storage(), CONFIG);
             Driver.append(first, "one");
             FlushTask task = Driver.takeFlush(first);
-            killed.crashAfter(1); // the segment has its name, and the directory was perhaps not forced
+            killed.crashAfter(1); // the segment has its name, but the directory may not be fsynced
             assertThatThrownBy(task::run).isInstanceOf(SimulatedCrash.class);
             killed.kill();
 

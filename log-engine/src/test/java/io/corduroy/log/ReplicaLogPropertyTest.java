@@ -19,7 +19,10 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.LongRange;
 import org.jspecify.annotations.Nullable;
 
-/** A log that copies what others wrote, and takes it back when another leader says so: what was forced and not taken back is there after any crash. */
+/**
+ * A replica's log appends other leaders' batches and truncates them. What was fsynced and not truncated survives any
+ * crash.
+ */
 class ReplicaLogPropertyTest {
     private static final LogConfig CONFIG = LogConfig.durable()
             .withMaxBatchBytes(1024, 3000)
@@ -126,7 +129,7 @@ class ReplicaLogPropertyTest {
         }
     }
 
-    /** Appends a batch of another replica that says up to where everything was forced. */
+    /** Appends another replica's batch that records this fsynced position. */
     private void copy(long claim) {
         long position = log().endPosition();
         long epoch = log().epoch() + random.nextInt(2);

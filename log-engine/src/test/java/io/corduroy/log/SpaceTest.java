@@ -69,7 +69,7 @@ class SpaceTest {
         assertThat(log.segments().get(0).basePosition()).isPositive();
     }
 
-    /** A flush that waits behind others may be overtaken by checkpoints, which force the same files. */
+    /** A queued flush may be overtaken by checkpoints, which fsync the same files. */
     @Test
     void keepsASegmentThatAFlushIsGoingToForce() throws IOException {
         while (log.segments().size() < 3) {

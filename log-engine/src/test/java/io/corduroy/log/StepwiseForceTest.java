@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Others force a few bytes on the same disk, and somebody waits for them: nothing that can wait has much to force at once. */
+/** Background work fsyncs in small steps, because senders wait for small fsyncs on the same disk. */
 class StepwiseForceTest {
     private static final long SEGMENT_BYTES = 64 << 20;
 

@@ -5,17 +5,17 @@ import io.corduroy.log.storage.Storage;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A disk that knows how much of its files is not forced. */
+/** A disk that counts unsynced bytes. */
 final class UnforcedDisk implements Storage, LogFile {
     private long bytes;
     private long mostBytes;
 
-    /** What is not forced now. */
+    /** The bytes that are unsynced now. */
     long bytes() {
         return bytes;
     }
 
-    /** The most that was to be forced at once. */
+    /** The peak of unsynced bytes. */
     long mostBytes() {
         return mostBytes;
     }

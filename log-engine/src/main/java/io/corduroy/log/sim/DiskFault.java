@@ -6,7 +6,7 @@ import java.io.IOException;
 @FunctionalInterface
 public interface DiskFault {
 
-    /** What is about to be done. */
+    /** The kinds of disk operation. */
     enum Operation {
         READ,
         WRITE,
@@ -25,7 +25,7 @@ public interface DiskFault {
      * Lets an operation go ahead, or makes it fail.
      *
      * @param path directory and name, separated by a slash
-     * @throws IOException if the operation is to fail, having done nothing; a failed force also drops what it was to make durable
+     * @throws IOException to fail the operation without effect; a failed fsync also drops the unsynced writes
      */
     void before(Operation operation, String path) throws IOException;
 }

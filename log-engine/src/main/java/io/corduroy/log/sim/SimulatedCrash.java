@@ -1,6 +1,8 @@
 package io.corduroy.log.sim;
 
-/** The machine stopped in the middle of an operation. No {@link java.io.IOException}, so that nobody handles it by accident. */
+/**
+ * A simulated crash during an operation. Not an {@link java.io.IOException}, so that error handlers do not catch it.
+ */
 public final class SimulatedCrash extends RuntimeException {
     SimulatedCrash(String operation) {
         super("the simulated machine stopped during " + operation);

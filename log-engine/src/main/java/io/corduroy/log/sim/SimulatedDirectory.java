@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of one directory: as programs see them, as the device has them, and the operations in between. */
+/** A simulated directory: its visible entries, its durable entries and the unsynced operations. */
 final class SimulatedDirectory {
     final String path;
     private final TreeMap<String, SimulatedInode> visible = new TreeMap<>();
@@ -64,7 +64,7 @@ final class SimulatedDirectory {
         unforced.clear();
     }
 
-    /** Either only the first operations reached the device, or any of them. */
+    /** Keeps either a prefix or a random subset of the unsynced operations. */
     void powerCut(Random random) {
         boolean inOrder = random.nextBoolean();
         int kept = random.nextInt(unforced.size() + 1);

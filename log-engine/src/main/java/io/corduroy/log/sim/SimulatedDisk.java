@@ -14,10 +14,10 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A disk in memory for simulations, which does what disks do: at a power cut, every write that was not forced is lost, kept, or kept page by page as of different moments,
- * and every creation, renaming or deletion that was not forced is lost or kept. The seed decides, so a run can be repeated.
+ * An in-memory disk for simulations. At a power cut, unsynced writes are lost, kept, or kept page by page as of
+ * different moments, and each unsynced create, rename or delete is lost or kept. The seed makes runs repeatable.
  *
- * <p>For one thread.
+ * <p>Not thread-safe.
  */
 public final class SimulatedDisk {
     private final Random random;
@@ -34,14 +34,14 @@ public final class SimulatedDisk {
         this.random = new Random(seed);
     }
 
-    /** The root directory, as a process sees it that starts now; what was opened before a power cut or kill is unusable. */
+    /** The root directory for a new process. Handles opened before a power cut or kill are unusable. */
     public Storage storage() {
         return new SimulatedStorage(this, directory(""), incarnation);
     }
 
-    // What happens to the machine
+    // Faults
 
-    /** The power goes and comes back. */
+    /** Simulates a power loss and a restart. */
     public void powerCut() {
         List<Loss> losses = List.of(Loss.values());
         for (SimulatedDirectory directory : directories.values()) {
@@ -54,7 +54,7 @@ public final class SimulatedDisk {
         restart();
     }
 
-    /** The process dies and is started again; the operating system keeps what was written. */
+    /** Simulates a process crash and a restart. The page cache survives. */
     public void kill() {
         restart();
     }
@@ -66,19 +66,19 @@ public final class SimulatedDisk {
     }
 
     /**
-     * Stops the machine in the middle: the operation after so many others, reads not counted, throws a {@link SimulatedCrash}, having done its work or not, and so does
-     * everything after it until {@link #powerCut()} or {@link #kill()}.
+     * Schedules a crash after this many operations, not counting reads. The next operation may or may not take effect
+     * and throws {@link SimulatedCrash}, as do all later ones until {@link #powerCut()} or {@link #kill()}.
      */
     public void crashAfter(long operations) {
         operationsUntilCrash = operations;
     }
 
-    /** Whether {@link #crashAfter} has struck. */
+    /** Whether the crash scheduled by {@link #crashAfter} has occurred. */
     public boolean isCrashed() {
         return crashed;
     }
 
-    /** The sum of all file sizes that the disk has room for. */
+    /** Limits the sum of all file sizes. */
     public void setCapacityBytes(long capacityBytes) {
         this.capacityBytes = capacityBytes;
     }
@@ -88,7 +88,7 @@ public final class SimulatedDisk {
         this.fault = fault;
     }
 
-    // What a test may look at and spoil
+    // Inspection and corruption by tests
 
     /** Paths of all files, directory and name separated by a slash, sorted. */
     public List<String> files() {
@@ -107,7 +107,7 @@ public final class SimulatedDisk {
         inode(path).flipBit(bit);
     }
 
-    /** Cuts a file on the device. */
+    /** Truncates a file on the device. */
     public void truncate(String path, int sizeBytes) {
         inode(path).truncate(sizeBytes);
     }
@@ -129,7 +129,7 @@ public final class SimulatedDisk {
                 .sum();
     }
 
-    /** How often a file or directory was forced. */
+    /** Number of file and directory fsyncs. */
     public long forceCount() {
         return forceCount;
     }

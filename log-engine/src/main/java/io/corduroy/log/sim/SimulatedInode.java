@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 
-/** The bytes of one file: as programs see them, as the device has them, and the writes in between. */
+/** A simulated file: its visible bytes, its durable bytes and the unsynced writes. */
 final class SimulatedInode {
     private Content visible = new Content();
     private Content durable = new Content();
@@ -26,13 +26,13 @@ final class SimulatedInode {
         }
     }
 
-    /** What a power cut does to writes that were not forced. */
+    /** The effect of a power cut on unsynced writes. */
     enum Loss {
         ALL_LOST,
         ALL_KEPT,
         /** The first writes are kept, the later ones lost. */
         CUT_IN_TIME,
-        /** Each page has the state of some moment since the last force, independently of the others. */
+        /** Each page independently keeps its state from some moment since the last fsync. */
         PAGE_BY_PAGE
     }
 
@@ -77,7 +77,7 @@ final class SimulatedInode {
         unforced.clear();
     }
 
-    /** The page cache marks what it could not write as clean: it stays visible, and no later force will write it. */
+    /** Simulates a failed fsync: the pages are marked clean, so they stay visible but are never written. */
     void failForce() {
         unforced.clear();
     }
@@ -117,7 +117,7 @@ final class SimulatedInode {
         }
     }
 
-    /** Changes the bytes behind everybody's back, also on the device. */
+    /** Flips a bit in both the visible and the durable bytes. */
     void flipBit(long bit) {
         visible.bytes[(int) (bit / 8)] ^= (byte) (1 << (bit % 8));
         if (bit / 8 < durable.size) {

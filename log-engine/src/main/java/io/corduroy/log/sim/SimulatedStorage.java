@@ -9,7 +9,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 
-/** A directory of a simulated disk as one process sees it. */
+/** One process's view of a simulated directory. */
 final class SimulatedStorage implements Storage {
     private final SimulatedDisk disk;
     private final SimulatedDirectory directory;

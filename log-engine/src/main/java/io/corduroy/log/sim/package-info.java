@@ -1,5 +1,5 @@
 /**
- * A disk in memory that loses what was not forced, tears pages, fills up and fails on request: the simulated twin of the file storage.
+ * A simulated disk that loses unsynced writes, tears pages, fills up and fails on request.
  *
  * <p>Internal; not a supported API.
  */

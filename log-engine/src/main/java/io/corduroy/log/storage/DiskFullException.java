@@ -2,7 +2,7 @@ package io.corduroy.log.storage;
 
 import java.io.IOException;
 
-/** The disk, or this process's share of it, has no room for more bytes. */
+/** The disk is full or the quota is exceeded. */
 public final class DiskFullException extends IOException {
     public DiskFullException(String message) {
         super(message);

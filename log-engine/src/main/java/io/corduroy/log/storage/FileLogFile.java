@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A file channel. Heap buffers pass through one direct buffer per thread: the channel would make one by itself, but as large as the largest write,
- * and it would write small batches one by one.
+ * A {@link LogFile} on a file channel. Heap buffers are copied through one direct buffer per thread. The channel's own
+ * buffer would grow to the largest write, and the channel would write small batches one by one.
  */
 final class FileLogFile implements LogFile {
     private static final int SCRATCH_BYTES = 1 << 20;
@@ -94,7 +94,10 @@ final class FileLogFile implements LogFile {
         channel.close();
     }
 
-    /** The JDK has no exception of its own for a full disk; the text comes from the C library and may be translated, so the disk is asked too. */
+    /**
+     * Detects a full disk. The JDK has no exception type for it and the message may be localized, so this also checks
+     * the free space.
+     */
     static IOException named(IOException e, Path path, long neededBytes) {
         String text = String.valueOf(e.getMessage());
         if (text.contains("No space left") || text.contains("quota exceeded") || lacks(path, neededBytes)) {
@@ -107,7 +110,7 @@ final class FileLogFile implements LogFile {
         try {
             return Files.getFileStore(path).getUsableSpace() < neededBytes;
         } catch (IOException e) {
-            return false; // the original failure is what will be reported
+            return false; // the original failure is reported
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A directory of a real file system, reached through file channels. */
+/** A {@link Storage} on a real file system. */
 public final class FileStorage implements Storage {
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
@@ -31,11 +31,11 @@ public final class FileStorage implements Storage {
     }
 
     /**
-     * Takes a directory for this process alone. If it is absent, it is created with access for its owner only.
+     * Opens and locks a directory. If it is absent, it is created with access for its owner only.
      *
-     * <p>The lock is the operating system's, on the file {@code lock} in the directory: it ends with the process, however that ends.
+     * <p>The operating system holds the lock, on the file {@code lock}, and releases it when the process ends.
      *
-     * @throws DirectoryLockedException if another process, or another storage of this process, has it
+     * @throws DirectoryLockedException if another process, or another storage of this process, holds the lock
      */
     public static FileStorage open(Path directory) throws IOException {
         createDurably(directory.toAbsolutePath().normalize(), true);
@@ -43,7 +43,7 @@ public final class FileStorage implements Storage {
     }
 
     /**
-     * Looks at a directory without taking its lock and without ever writing to it.
+     * Opens a directory read-only, without locking it.
      *
      * @throws NotDirectoryException if there is no such directory
      */

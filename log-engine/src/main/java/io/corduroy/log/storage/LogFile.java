@@ -10,7 +10,7 @@ public interface LogFile extends AutoCloseable {
     /** The name it was opened by, for messages. */
     String name();
 
-    /** Length in bytes now. */
+    /** Current length in bytes. */
     long size() throws IOException;
 
     /**
@@ -24,14 +24,14 @@ public interface LogFile extends AutoCloseable {
     /**
      * Reads at the offset until the target is full or the file ends.
      *
-     * @return how many bytes were read, 0 at or behind the end of the file
+     * @return how many bytes were read, 0 at or past the end of the file
      */
     int read(long offset, ByteBuffer target) throws IOException;
 
     /**
      * Makes everything written so far durable.
      *
-     * @throws IOException if that failed; what was written since the last success may then be lost whatever is called later, so never try it again
+     * @throws IOException if the fsync failed; writes since the last success may be lost, so never retry
      */
     void force() throws IOException;
 

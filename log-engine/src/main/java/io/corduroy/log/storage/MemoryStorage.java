@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A directory that lives and dies with the process, for nodes without a disk. Files are pages that are allocated when something
- * other than zeros is written, so that a prepared segment costs nothing. All directories under one root share a limit on the
- * size of their files, zeros included. As on a real disk, a write within a prepared file therefore never finds the "disk" full.
+ * An in-memory directory for nodes without a disk. Thread-safe. Pages are allocated on the first non-zero write, so a
+ * prepared segment costs no memory. All directories under one root share a limit on file sizes, zeros included, so a
+ * write within a prepared file never fails for lack of space.
  */
 public final class MemoryStorage implements Storage {
     static final int PAGE_BYTES = 64 * 1024;
@@ -100,15 +100,15 @@ public final class MemoryStorage implements Storage {
 
     @Override
     public void forceDirectory() {
-        // nothing is more durable than the memory it is in
+        // nothing to fsync
     }
 
     @Override
     public void close() {
-        // it goes with the last reference to it
+        // nothing to release
     }
 
-    /** What all files of one root may take. */
+    /** The size limit shared by all files under one root. */
     private static final class Budget {
         private final long maxBytes;
         private final AtomicLong reserved = new AtomicLong();
@@ -200,7 +200,7 @@ public final class MemoryStorage implements Storage {
 
         @Override
         public void force() {
-            // as durable as it gets
+            // nothing to fsync
         }
 
         @Override

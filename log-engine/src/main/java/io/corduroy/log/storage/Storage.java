@@ -5,16 +5,17 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * One directory of a disk, as the log needs it.
+ * One directory of a disk.
  *
- * <p>What a crash leaves is part of the contract: bytes are durable once {@link LogFile#force()} has returned, the creation, renaming and deletion of a file
- * once {@link #forceDirectory()} has returned, and neither implies the other. Anything else may be lost in any combination.
+ * <p>File contents are durable once {@link LogFile#force()} returns. Creating, renaming and deleting a file are durable
+ * once {@link #forceDirectory()} returns. Neither implies the other, and a crash may lose any combination of the rest.
  *
- * <p>All methods may block on the disk and may be called from any thread that is never interrupted (an interrupt closes a file channel for everybody).
+ * <p>All methods may block and may be called from any thread that is never interrupted: an interrupt closes a file
+ * channel for all threads.
  */
 public interface Storage extends AutoCloseable {
 
-    /** Where this is, for messages to an operator. */
+    /** The location, for messages. */
     String location();
 
     /** Names of the plain files in this directory, sorted; subdirectories and the lock file are left out. */
@@ -51,7 +52,7 @@ public interface Storage extends AutoCloseable {
     /** Makes every creation, renaming and deletion so far durable. */
     void forceDirectory() throws IOException;
 
-    /** Gives a small file other contents, or makes it: a crash leaves the old ones or the new ones. On return the new ones are durable. */
+    /** Creates or replaces a small file atomically and durably. */
     default void replace(String name, ByteBuffer contents) throws IOException {
         String temporary = name + ".tmp";
         delete(temporary);

@@ -1,5 +1,5 @@
 /**
- * The port to a disk: one directory of files that are written at positions and forced, and its twin on a real file system.
+ * The disk interface, a directory of random-access files, with file system and in-memory implementations.
  *
  * <p>Internal; not a supported API.
  */
