@@ -4,7 +4,7 @@ import io.corduroy.replication.PeerMessage.VoteRequest;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A nominee's way to a reign: first it asks whether it would be elected, then it asks for the promises. */
+/** A nominee's election for one epoch: a pre-vote, then the vote. */
 final class Candidacy {
     private final int self;
     private final long disk;
@@ -12,7 +12,7 @@ final class Candidacy {
     private final LocalCopy copy;
     private final Rules rules;
     private final ReplicaOutbox outbox;
-    /** Who agrees, and with which disk. */
+    /** Disk ID of each node that has granted its vote. */
     private final Map<Integer, Long> granted = new TreeMap<>();
 
     private boolean preVote = true;
@@ -31,7 +31,7 @@ final class Candidacy {
         return self;
     }
 
-    /** The candidate's. */
+    /** The candidate's disk ID. */
     long disk() {
         return disk;
     }
@@ -45,9 +45,9 @@ final class Candidacy {
     }
 
     /**
-     * Asks those who have not agreed yet. A refusal is no end: a voter that is bound to a leader today is free a moment later.
+     * Requests the missing votes. A rejection is not final: a voter still bound by a leader's lease is soon free.
      *
-     * @param released epoch of a leader that has stopped for this candidate, or 0
+     * @param released epoch of a leader that has stepped down for this candidate, or 0
      */
     void ask(long released, long nowNs) {
         askedNs = nowNs;
@@ -64,12 +64,12 @@ final class Candidacy {
         return nowNs - askedNs >= intervalNs;
     }
 
-    /** A voter agrees, perhaps this replica itself. */
+    /** Records a granted vote, possibly this replica's own. */
     void onGranted(int node, long itsDisk) {
         granted.put(node, itsDisk);
     }
 
-    /** Whether enough voters agree. */
+    /** Whether enough voters have granted their vote. */
     boolean isElected() {
         Membership membership = copy.history().membership();
         long votes = granted.entrySet().stream()
@@ -78,13 +78,13 @@ final class Candidacy {
         return votes >= rules.votesToLead(membership);
     }
 
-    /** Who has replicas in the reign to come: the first leader knows by whom it was elected, and by that they are recognised from now on. */
+    /** The membership for the new epoch. The first leader records the disk IDs of its voters. */
     Membership membership() {
         Membership found = copy.history().membership();
         return found.isFounded() ? found : found.with(node -> granted.getOrDefault(node, 0L));
     }
 
-    /** It would be elected: now for the promises themselves. */
+    /** Ends the pre-vote and begins the vote. */
     void beginVote() {
         preVote = false;
         granted.clear();

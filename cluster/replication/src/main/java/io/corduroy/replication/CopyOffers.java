@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a leader does for replicas that lack what is deleted here: each may copy the whole log as it is at a moment, and then follow from there. Until it does, or has asked for nothing for
- * long, the files of its copy stay, and what came after them.
+ * The leader's side of full copies (Raft's <em>InstallSnapshot</em>). A follower that needs deleted batches copies a
+ * snapshot of the log and continues from its end. The snapshot's files and the later log are retained until the
+ * follower catches up or times out.
  */
 final class CopyOffers {
     private static final Logger LOG = LoggerFactory.getLogger(CopyOffers.class);
@@ -29,11 +30,11 @@ final class CopyOffers {
     private final Map<Integer, Offer> offers = new TreeMap<>();
     private long lastNumber;
 
-    /** One of them. */
+    /** A copy offered to one follower. */
     private static final class Offer {
         final long number;
         final LogCopy copy;
-        /** Empty until the disk has said how long they are. */
+        /** Empty until the file sizes have been read. */
         List<CopiedFile> files = List.of();
 
         boolean isAskedFor;
@@ -57,7 +58,7 @@ final class CopyOffers {
         this.outbox = outbox;
     }
 
-    /** Offers everything to a replica; returns where that ends, or -1 if too many are copying. */
+    /** Offers a copy to a follower. Returns its end position, or -1 if too many copies are held. */
     long begin(int node, long nowNs) {
         LogCopy copy = local.holdCopy();
         if (copy == null) {
@@ -82,7 +83,7 @@ final class CopyOffers {
         }
     }
 
-    /** Whether a replica has to copy; not any more if it turns out to have everything up to there. */
+    /** Whether the follower is still copying. Ends its offer once it has acknowledged the copy's end position. */
     boolean isCopying(Peer peer) {
         Offer offer = offers.get(peer.node);
         if (offer != null && peer.matchPosition >= offer.copy.endPosition()) {
@@ -93,7 +94,7 @@ final class CopyOffers {
         return offer != null;
     }
 
-    /** Says it again to who does not ask, and gives up who has not asked for long; everybody, if the disk is full. */
+    /** Resends offers to silent followers. Cancels offers that time out, and all of them if the disk is full. */
     void tick(long nowNs) {
         for (Map.Entry<Integer, Offer> entry : List.copyOf(offers.entrySet())) {
             int node = entry.getKey();
@@ -113,7 +114,7 @@ final class CopyOffers {
     void onRequest(int from, CopyRequest request, long nowNs) {
         Offer offer = offers.get(from);
         if (offer == null || offer.number != request.copy() || offer.reads == MOST_READS) {
-            return; // it asks again, or hears of another copy
+            return; // the follower retries or receives a newer offer
         }
         offer.isAskedFor = true;
         offer.askedNs = nowNs;
@@ -128,7 +129,7 @@ final class CopyOffers {
             return () -> {
                 offer.reads--;
                 offer.sentBytes += bytes.remaining();
-                if (offers.get(node) == offer) { // else the file may have been another one already
+                if (offers.get(node) == offer) { // otherwise the file may have been recycled
                     outbox.send(node, new CopyPiece(epoch, offer.number, request.file(), request.offset(), bytes));
                 }
             };
@@ -145,7 +146,7 @@ final class CopyOffers {
         offers.remove(node, offer);
     }
 
-    /** How much of its copy a replica was sent, in percent; 0 if it does not copy. Pieces that it asks for again count again. */
+    /** Percentage of its copy sent to a follower, including repeated chunks; 0 if it is not copying. */
     int sentPercent(int node) {
         Offer offer = offers.get(node);
         long bytes = offer == null
@@ -154,7 +155,7 @@ final class CopyOffers {
         return offer == null || bytes == 0 ? 0 : (int) Math.min(99, 100.0 * offer.sentBytes / bytes);
     }
 
-    /** Others have no replicas any more. */
+    /** Cancels the offers to all other nodes. */
     void retain(Collection<Integer> nodes) {
         for (Map.Entry<Integer, Offer> entry : List.copyOf(offers.entrySet())) {
             if (!nodes.contains(entry.getKey())) {
@@ -163,13 +164,13 @@ final class CopyOffers {
         }
     }
 
-    /** Nobody copies from here any more. */
+    /** Cancels all offers. */
     void close() {
         offers.values().forEach(offer -> local.release(offer.copy));
         offers.clear();
     }
 
-    /** Where the first of those who copy will go on. */
+    /** The lowest position from which a copying follower will continue. */
     long firstEndPosition() {
         return offers.values().stream()
                 .mapToLong(offer -> offer.copy.endPosition())

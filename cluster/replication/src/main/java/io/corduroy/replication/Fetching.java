@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes over a leader's whole log, because that one has deleted what this replica lacks: piece by piece, a few at a time and no faster than it may. The log that is here stays as it
- * is until everything has come.
+ * The follower's side of a full copy, needed when the leader has deleted batches that this replica lacks. It requests a
+ * few chunks at a time under a rate limit. The local log is unchanged until the copy is complete.
  */
 final class Fetching {
     static final int PIECE_BYTES = 256 << 10;
@@ -29,7 +29,7 @@ final class Fetching {
     private final CopyOffer offer;
     private final ReplicaConfig config;
     private final ReplicaOutbox outbox;
-    /** What was asked for, and when. */
+    /** The chunks in flight, with the time of each request. */
     private final Map<Piece, Long> underWay = new LinkedHashMap<>();
     /** Bytes of each file that are not written yet. */
     private final long[] missing;
@@ -45,7 +45,7 @@ final class Fetching {
     private long reportedBytes;
     private long reportedNs;
     private long tickNs;
-    /** How many replicas of this node copy, this one included. */
+    /** Number of replicas on this node that are copying, including this one. */
     private int copying = 1;
 
     private boolean failed;
@@ -95,24 +95,24 @@ final class Fetching {
         return offer.epoch();
     }
 
-    /** Where the log will end. */
+    /** End position of the copied log. */
     long endPosition() {
         return offer.endPosition();
     }
 
-    /** All of it, once it has come. */
+    /** The copy, once it is complete. */
     Optional<ReceivedCopy> whole() {
         return incompleteFiles == 0 && !stopped ? Optional.ofNullable(received) : Optional.empty();
     }
 
-    /** Whether nothing is left of it, and another one may begin: a while later, if it failed. */
+    /** Whether this copy is cleaned up, so that another may begin. A failure adds a retry delay. */
     boolean isOver(long nowNs) {
         return dropped && (!failed || nowNs - tickNs > config.retryCopyNs());
     }
 
-    // Asking
+    // Requesting
 
-    /** So many replicas of this node copy by now, this one included: together they are as fast as one may be alone. */
+    /** Divides the rate limit among this many copying replicas, including this one. */
     void share(int replicas) {
         copying = replicas;
     }
@@ -124,7 +124,7 @@ final class Fetching {
         tickNs = nowNs;
         for (Map.Entry<Piece, Long> piece : underWay.entrySet()) {
             if (piece.getValue() != BEING_WRITTEN && nowNs - piece.getValue() > config.repeatCopyNs()) {
-                piece.setValue(nowNs); // the question or its answer was lost
+                piece.setValue(nowNs); // the request or its response was lost
                 ask(piece.getKey());
             }
         }
@@ -178,7 +178,7 @@ final class Fetching {
         ReceivedCopy to = received;
         Long asked = underWay.get(piece);
         if (to == null || stopped || message.copy() != offer.copy() || asked == null || asked == BEING_WRITTEN) {
-            return; // of another copy, or it came twice
+            return; // from another copy, or a duplicate
         }
         underWay.put(piece, BEING_WRITTEN);
         outbox.run(() -> write(to, piece, message));
@@ -222,7 +222,7 @@ final class Fetching {
         }
     }
 
-    /** Nobody wants it any more: its space is given back. */
+    /** Cancels the copy and deletes its files. */
     void stop() {
         if (!stopped) {
             stopped = true;
@@ -230,7 +230,7 @@ final class Fetching {
             if (partial != null) {
                 outbox.run(() -> drop(partial));
             } else {
-                dropped = failed; // else it is only beginning
+                dropped = failed; // otherwise begin() is still running and will drop it
             }
         }
     }

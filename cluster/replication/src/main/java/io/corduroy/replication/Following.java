@@ -4,21 +4,21 @@ import io.corduroy.replication.PeerMessage.AppendAnswer;
 import io.corduroy.replication.PeerMessage.AppendRequest;
 import org.jspecify.annotations.Nullable;
 
-/** What a replica does for the leader of one epoch: it takes over what that one has, and says how far it has come. */
+/** A follower's state for one epoch: it appends the leader's batches and acknowledges them. */
 final class Following {
     private final LocalCopy copy;
     private final Rules rules;
     private final long epoch;
     private final int leader;
     private final long disk;
-    /** Up to here the leader's requests have shown both logs to be equal. */
+    /** Position up to which the leader's requests have proven both logs equal. */
     private long provenPosition;
 
     private long answeredPosition = -1;
-    /** By the leader's clock, which may well be below 0. */
+    /** Send time of the latest request, by the leader's clock, which may be negative. */
     private long sentNs = Long.MIN_VALUE;
 
-    /** @param disk this replica's */
+    /** @param disk this replica's disk ID */
     Following(LocalCopy copy, Rules rules, long epoch, int leader, long disk) {
         this.copy = copy;
         this.rules = rules;
@@ -36,11 +36,11 @@ final class Following {
     }
 
     /**
-     * Takes over what the request brings.
+     * Appends the request's batches.
      *
-     * @param committed the replica's own commit position
-     * @return the answer to be sent at once; null if there is more to say after the next flush, which will be soon: the leader counts nothing before, and between two heartbeats need not know that
-     *     this replica is there
+     * @param committed this replica's commit position
+     * @return the response to send now, or null to respond after the next flush: the leader counts nothing earlier, and
+     *     heartbeats show that this replica is alive
      */
     @Nullable
     AppendAnswer onAppend(AppendRequest request, long committed) {
@@ -61,19 +61,19 @@ final class Following {
         return isAllTaken && match() < provenPosition ? null : answer();
     }
 
-    /** What to tell the leader after a flush; null if that is nothing new. */
+    /** The acknowledgment to send after a flush; null if the match position has not advanced. */
     @Nullable
     AppendAnswer onFlushed() {
         return match() > answeredPosition ? answer() : null;
     }
 
-    /** How far the follower has come, and when the leader sent what it heard last. */
+    /** Acknowledges the match position and echoes the send time of the latest request. */
     AppendAnswer answer() {
         answeredPosition = match();
         return new AppendAnswer(epoch, true, answeredPosition, forced(), 0, 0, sentNs, disk);
     }
 
-    /** How far it vouches for what it has. */
+    /** The position that this follower acknowledges. */
     long match() {
         return rules.matchPosition(provenPosition, copy.durablePosition());
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One reign: it brings every batch to the other replicas, counts who has it, and knows whether a majority still listens. */
+/** A leader's state for one epoch: it replicates batches, advances the commit position and tracks its lease. */
 final class Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
     private static final long NEVER_HEARD_NS = Long.MAX_VALUE / 2;
@@ -69,12 +69,12 @@ final class Leadership {
         return commitPosition;
     }
 
-    /** Whether something of this reign is committed, and with it all that the reigns before have confirmed. */
+    /** Whether a batch of this epoch is committed, and with it everything that earlier leaders confirmed. */
     boolean isEstablished() {
         return commitPosition > reignStart;
     }
 
-    // Who is there
+    // Membership
 
     private void meetPeers(long nextPosition, long nowNs) {
         List<Integer> others = membership().others(self);
@@ -91,9 +91,9 @@ final class Leadership {
     }
 
     /**
-     * Begins to change which nodes have replicas, if it may; it is made when the commit position has passed the log's end.
+     * Begins a membership change if one is allowed. It is complete when the commit position passes its record.
      *
-     * @param nodes their disks are known here
+     * @param nodes the new membership; this leader adds the disk IDs
      */
     boolean change(Membership nodes, long nowNs) {
         boolean ready = nodes.voters().stream().allMatch(node -> membership().isVoter(node) || hasCaughtUp(node));
@@ -105,7 +105,8 @@ final class Leadership {
     }
 
     /**
-     * A voter that has come back with another disk gets its vote when it has everything. That takes two steps, since one voter comes or goes at a time: the old disk's vote goes first.
+     * Restores the vote of a voter with a new disk ID once it has caught up. Only one voter may change at a time, so
+     * this takes two steps: the old disk's vote is removed first.
      */
     private void replaceDisk(Peer peer, long nowNs) {
         Membership now = membership();
@@ -130,7 +131,7 @@ final class Leadership {
         return true;
     }
 
-    /** What a node answers with; 0 if it has not. */
+    /** The last known disk ID of a node; 0 if there is none. */
     private long diskOf(int node) {
         Peer peer = peers.get(node);
         return peer == null ? disk : peer.disk;
@@ -141,13 +142,13 @@ final class Leadership {
         return node == self || (peer != null && peer.matchPosition >= commitPosition);
     }
 
-    /** Whether another replica has answered lately. */
+    /** Whether a follower has responded within the last lease. */
     boolean isHeard(int node, long nowNs) {
         Peer peer = peers.get(node);
         return peer != null && nowNs - peer.answeredSentNs < config.leaseNs();
     }
 
-    /** Whether a node is there and has all that is committed, and its vote if it should have one. */
+    /** Whether a node is reachable, has all committed batches and, if it is a voter, can vote with its current disk. */
     boolean isAtWork(int node, long nowNs) {
         return node == self
                 || (isHeard(node, nowNs)
@@ -155,7 +156,7 @@ final class Leadership {
                         && (!membership().isVoter(node) || membership().isVoter(node, diskOf(node))));
     }
 
-    /** Voters that are there and lack more of what is committed than is usually on its way to them, or have no vote yet with the disk that they have now. */
+    /** Reachable voters that lag by more than the replication window or cannot yet vote with their current disk. */
     List<Integer> behind(long nowNs) {
         return membership().voters().stream()
                 .filter(node -> isHeard(node, nowNs)
@@ -195,7 +196,7 @@ final class Leadership {
                 .orElse(100);
     }
 
-    /** The voter that lacks least of those that were heard lately; -1 if there is none. */
+    /** The reachable voter with the highest match position; -1 if there is none. */
     int closest(long nowNs) {
         return peers.values().stream()
                 .filter(peer ->
@@ -205,13 +206,13 @@ final class Leadership {
                 .orElse(-1);
     }
 
-    /** Whether a replica has all that there is. */
+    /** Whether a follower has acknowledged the whole log. */
     boolean hasEverything(int node) {
         Peer peer = peers.get(node);
         return peer != null && peer.matchPosition == copy.endPosition();
     }
 
-    /** Whether what one replica lacks is under way to it. */
+    /** Whether the whole log has been sent to a follower. */
     boolean isClose(int node) {
         Peer peer = peers.get(node);
         return peer != null && !peer.probing && peer.nextPosition == copy.endPosition();
@@ -219,14 +220,14 @@ final class Leadership {
 
     // Sending
 
-    /** The log has more batches. */
+    /** Replicates newly sealed batches. */
     void onAppended(long nowNs) {
         copy.learnAppended();
         peers.values().forEach(peer -> push(peer, nowNs));
         commit();
     }
 
-    /** Only whom it was for goes on: the others' reads are still under way, and would be asked for again by every one that ends. */
+    /** Resumes only the follower that waited for this read. Resuming all would duplicate the reads in flight. */
     void onRead(ReadTask task, long nowNs) {
         for (Peer peer : peers.values()) {
             if (peer.reading == task) {
@@ -243,7 +244,7 @@ final class Leadership {
         }
     }
 
-    /** A request without batches at the place where the next ones will go: who has missed something notices, and says so. */
+    /** Sends a heartbeat: an empty request at each follower's next position, which a follower with a gap rejects. */
     void beHeard(long nowNs) {
         heartbeatNs = nowNs;
         peers.values().forEach(peer -> send(peer, List.of(), nowNs));
@@ -268,19 +269,22 @@ final class Leadership {
                 return;
             }
             send(peer, batches, nowNs);
-            peer.probing = peer.hesitant; // one batch after the other
+            peer.probing = peer.hesitant; // one batch at a time
         }
     }
 
     /**
-     * Who has nothing copies files, unless that would be little: it does so no faster than it may, and nobody has to read this log batch by batch. A cluster of many partitions may have much to copy
-     * though each of them is small.
+     * Whether an empty follower should copy files, which is rate-limited and avoids reading the log batch by batch. The
+     * threshold is low because many small partitions add up.
      */
     private boolean isBetterCopied(Peer peer) {
         return peer.nextPosition == 0 && commitPosition > config.windowBytes();
     }
 
-    /** It lacks what is deleted here: when it has copied everything, it goes on where that ends. If it is not there, or others copy, it is offered later. */
+    /**
+     * Offers a full copy; replication resumes at its end. The offer is deferred while the follower is unreachable or
+     * too many copies are held.
+     */
     private void offerCopy(Peer peer, long nowNs) {
         peer.probing = true;
         long end = nowNs - peer.answeredSentNs < config.leaseNs() ? offers.begin(peer.node, nowNs) : -1;
@@ -293,7 +297,7 @@ final class Leadership {
         offers.onRequest(from, request, nowNs);
     }
 
-    /** The reign is over. */
+    /** Releases resources when the leader steps down. */
     void end() {
         offers.close();
     }
@@ -311,12 +315,12 @@ final class Leadership {
         outbox.send(peer.node, request);
     }
 
-    // Answers
+    // Responses
 
     void onAnswer(int from, AppendAnswer answer, long nowNs) {
         Peer peer = peers.get(from);
         if (peer == null) {
-            return; // it has left
+            return; // no longer a member
         }
         if (peer.disk != answer.disk() || hasLostItsTail(peer, answer)) {
             peer = new Peer(from, answer.disk(), peer.nextPosition, nowNs, config.leaseNs());
@@ -341,7 +345,7 @@ final class Leadership {
         replaceDisk(peer, nowNs);
     }
 
-    /** Whether a follower's log ends before what it once acknowledged: its recovery took damage for a torn write. */
+    /** Whether a follower's log ends before what it once acknowledged: its recovery mistook damage for a torn write. */
     private static boolean hasLostItsTail(Peer peer, AppendAnswer answer) {
         // An intact follower also suggests an earlier position if this leader has forgotten the epoch at its end.
         return !answer.matches()
@@ -349,7 +353,10 @@ final class Leadership {
                 && Math.max(answer.tryPosition(), answer.matchPosition()) < peer.matchPosition;
     }
 
-    /** It lacks something, and should go on where both logs are equal: at once, but if it has refused what comes there before, no sooner than it hears from this leader anyway. */
+    /**
+     * Moves a follower back to where both logs match and probes there. If it rejected that position before, the probe
+     * waits for the next heartbeat.
+     */
     private void resume(Peer peer, long equalPosition, long nowNs) {
         peer.nextPosition = Math.max(equalPosition, peer.matchPosition);
         peer.hesitant = peer.nextPosition == peer.resumedPosition;
@@ -357,15 +364,15 @@ final class Leadership {
         peer.probing = true;
         peer.probedNs = nowNs;
         if (!copy.history().isComparableAt(peer.nextPosition)) {
-            offerCopy(peer, nowNs); // nobody can compare any more: it was away while what comes next was deleted here
+            offerCopy(peer, nowNs); // the history needed to compare the logs is deleted
         } else if (!peer.hesitant) {
             send(peer, List.of(), nowNs);
         }
     }
 
-    // Counting
+    // Committing
 
-    /** Something was forced here, or elsewhere. */
+    /** Advances the commit position after a local flush or an acknowledgment. */
     void commit() {
         copy.onForcedEverywhere(forcedEverywhere(), offers.firstEndPosition());
         long position = majority(this::matchPosition, 0);
@@ -398,14 +405,14 @@ final class Leadership {
     }
 
     /**
-     * The highest value that a majority of voters has reached.
+     * The highest value that a quorum of voters has reached.
      *
-     * @param none value of a voter that is away, though a node of its number, with another disk, is there
+     * @param none the value for a voter whose node now has another disk ID
      */
     private long majority(IntToLongFunction value, long none) {
         Membership now = membership();
         List<Integer> voters = now.voters();
-        long[] values = new long[voters.size()]; // asked for each message that is handed out
+        long[] values = new long[voters.size()]; // hot path: called for every dispatched message
         for (int i = 0; i < values.length; i++) {
             int node = voters.get(i);
             values[i] = rules.isVoter(now, node, diskOf(node)) ? value.applyAsLong(node) : none;
@@ -414,7 +421,7 @@ final class Leadership {
         return values[values.length - now.majority()];
     }
 
-    /** How long ago the newest thing was sent that a majority has heard. */
+    /** Time since the newest request that a quorum has responded to was sent. */
     long sinceHeardNs(long nowNs) {
         return -majority(
                 node -> {
@@ -424,7 +431,7 @@ final class Leadership {
                 -NEVER_HEARD_NS);
     }
 
-    /** For messages to an operator. */
+    /** For log messages. */
     @Override
     public String toString() {
         return "epoch " + epoch + ", committed " + commitPosition + ", matches "

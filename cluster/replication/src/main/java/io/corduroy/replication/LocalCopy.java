@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** This node's copy of the partition: its log, and what is known of it without reading. */
+/** This replica's log and its {@link LogHistory}. */
 final class LocalCopy {
     private final PartitionLog log;
     private final LogHistory history;
@@ -31,24 +31,24 @@ final class LocalCopy {
             throw new IllegalArgumentException(
                     "the history ends at " + history.endPosition() + ", the log at " + log.endPosition());
         }
-        onForcedEverywhere(0, Long.MAX_VALUE); // nobody knows yet
+        onForcedEverywhere(0, Long.MAX_VALUE); // the other replicas' positions are not known yet
     }
 
     LogHistory history() {
         return history;
     }
 
-    /** Behind the last batch that is complete. */
+    /** End of the last sealed batch. */
     long endPosition() {
         return history.endPosition();
     }
 
-    /** Up to where a crash would leave it that this replica is to survive with its vote. */
+    /** The position that this replica may acknowledge: fsynced or, if so configured, written. */
     long durablePosition() {
         return config.vouchesForWritten() ? log.writtenPosition() : log.forcedPosition();
     }
 
-    /** Up to where any crash would leave it. */
+    /** The fsynced position. */
     long forcedPosition() {
         return log.forcedPosition();
     }
@@ -56,10 +56,10 @@ final class LocalCopy {
     // As a follower
 
     /**
-     * Takes over the batches that are not there yet, and takes back what stands in their place.
+     * Appends the batches that are missing and truncates conflicting ones.
      *
-     * @param committed nothing below is ever taken back
-     * @return up to where the log is the leader's now: less than the request's end if there is no room
+     * @param committed nothing below this is truncated
+     * @return the position up to which the log matches the leader's; below the request's end if there is no room
      */
     long take(List<RecordBatch> batches, long position, long committed) {
         long equal = position;
@@ -96,7 +96,7 @@ final class LocalCopy {
 
     // As a leader
 
-    /** Begins a reign with a record of who has replicas; returns the position where it begins. */
+    /** Begins an epoch with a membership record and returns the epoch's start position. */
     long beginReign(long epoch, Membership membership) {
         long start = endPosition();
         log.beginEpoch(epoch);
@@ -104,7 +104,7 @@ final class LocalCopy {
         return start;
     }
 
-    /** Appends a membership in a batch of its own; it counts from now on. */
+    /** Appends a membership in a separate batch. It takes effect immediately. */
     void append(Membership membership) {
         log.sealForRead();
         log.append(history.lastTimestampMs(), membership.encode(), Durability.FORCED);
@@ -112,7 +112,7 @@ final class LocalCopy {
         learnAppended();
     }
 
-    /** Learns what the owner has appended and the log has sealed. */
+    /** Adds newly sealed batches to the history. */
     void learnAppended() {
         while (history.endPosition() < log.sealedPosition()) {
             RecordBatch batch = log.cached(history.endPosition());
@@ -124,17 +124,20 @@ final class LocalCopy {
         }
     }
 
-    /** Completes what the owner has appended. */
+    /** Seals the open batch. */
     void seal() {
         log.sealForRead();
     }
 
-    /** Drops what the owner has appended and no other replica was sent. */
+    /** Drops the appended records that were not sent to any follower. */
     void dropUnsealed() {
         log.truncate(endPosition(), history.lastEpoch());
     }
 
-    /** Neighbouring batches from a position on: as many as are in memory and fit, the first one in any case; null if that one has to be read. */
+    /**
+     * Consecutive cached batches from a position, up to about {@code maxBytes} and at least one. Returns null if the
+     * first is not cached.
+     */
     @Nullable
     List<RecordBatch> inMemory(long position, int maxBytes) {
         if (!history.isKnownFrom(position)) {
@@ -153,7 +156,10 @@ final class LocalCopy {
         return batches;
     }
 
-    /** A task that reads them; empty if they were deleted, or nobody can compare them with what another replica has: a log that a node alone began is copied as files. */
+    /**
+     * A task that reads batches from a position. Empty if they were deleted or their epochs are unknown, as in a log
+     * that a standalone node began; the follower then needs a full copy.
+     */
     Optional<ReadTask> read(long position, int maxBytes) {
         if (!history.isKnownFrom(position)) {
             return Optional.empty();
@@ -166,10 +172,10 @@ final class LocalCopy {
     }
 
     /**
-     * Everybody has forced what is below a position; what is behind it stays for those who have not, as far as that is not too much and there is room: rather may somebody
-     * who is away have to copy everything than senders be refused.
+     * Records the position that all replicas have fsynced. The log after it is retained for lagging replicas, up to
+     * {@code keepBytes} and only while the disk has room: a full copy is better than rejected sends.
      *
-     * @param copiedTo behind this everything stays, for those who copy what comes before
+     * @param copiedTo the log after this position is always retained, for followers that are copying
      */
     void onForcedEverywhere(long position, long copiedTo) {
         log.onForcedElsewhere(position);
@@ -177,9 +183,9 @@ final class LocalCopy {
         log.keepFrom(Math.min(copiedTo, missed));
     }
 
-    // When a replica lacks what is deleted
+    // Full copies
 
-    /** All that there is, held for a replica that copies it; null if there are too many of them. */
+    /** Takes a snapshot of the log for a follower; null if too many are held. */
     @Nullable
     LogCopy holdCopy() {
         return log.copy();
@@ -189,12 +195,12 @@ final class LocalCopy {
         log.release(copy);
     }
 
-    /** Begins to take over another replica's files. Blocks on the disk, on any thread. */
+    /** Begins receiving the leader's files. Blocks on the disk and may be called on any thread. */
     ReceivedCopy receive(List<CopiedFile> files) throws IOException {
         return log.receive(files);
     }
 
-    /** Whether the disk has no room for anything but what frees some. */
+    /** Whether the disk is full. */
     boolean isFull() {
         return log.admission() == Admission.RESERVE_ONLY;
     }

@@ -7,15 +7,15 @@ import java.util.Deque;
 import java.util.Iterator;
 
 /**
- * What a replica has to know of its log without reading it: where each epoch began, and who has replicas.
+ * An in-memory index of a log: the start position of each epoch, and the membership changes.
  *
- * <p>It is told of each batch, in order. A checkpoint keeps it, as of the position up to which batches are applied, as follows:
+ * <p>Every batch is added in order. A checkpoint stores the history as of the applied position:
  *
  * <pre>
- *  1  0, which begins none of the entries that others keep there
+ *  1  0, which begins no other kind of checkpoint entry
  *  8  position up to which it is known           8  timestamp of the last batch, ms since 1970
  *  4  number of epochs n                       16·n  epoch, position where it began
- *  8  position behind the record of membership    .  the record
+ *  8  position after the membership record        .  the record
  * </pre>
  */
 public final class LogHistory {
@@ -27,7 +27,7 @@ public final class LogHistory {
 
     private record Start(long epoch, long position) {}
 
-    /** @param nodes those of the membership, without their disks: somebody asks at each tick */
+    /** @param nodes the membership without disk IDs, cached because it is read on every tick */
     private record Change(long endPosition, Membership membership, Membership nodes) {
         Change(long endPosition, Membership membership) {
             this(endPosition, membership, membership.withoutDisks());
@@ -47,22 +47,23 @@ public final class LogHistory {
     }
 
     /**
-     * The history of a log that was written by a node alone, behind a checkpoint that keeps none: everything below is committed, and in which epochs is known of its end only.
+     * The history of a standalone node's log, whose checkpoint stores none. Everything below the position is committed,
+     * and only the last epoch is known.
      *
-     * @param position which the checkpoint covers
-     * @param epoch of the last batch below
+     * @param position the checkpoint's position
+     * @param epoch epoch of the last batch below it
      */
     public static LogHistory behind(long position, long epoch, Membership membership) {
         if (position == 0) {
             return begin(membership);
         }
         LogHistory history = new LogHistory(position);
-        history.starts.add(new Start(epoch, position - 1)); // somewhere below
+        history.starts.add(new Start(epoch, position - 1)); // the exact start is unknown
         history.changes.add(new Change(0, membership));
         return history;
     }
 
-    /** What a checkpoint kept. */
+    /** Decodes a checkpoint entry. */
     public static LogHistory decode(ByteBuffer entry) {
         entry.get();
         LogHistory history = new LogHistory(entry.getLong());
@@ -78,9 +79,9 @@ public final class LogHistory {
     }
 
     /**
-     * For a checkpoint that covers everything below a position. Forgets what nobody can ask for any more.
+     * Encodes the history below a position for a checkpoint, and drops obsolete entries.
      *
-     * @param firstPosition what lies below is deleted
+     * @param firstPosition the log below this is deleted
      */
     public ByteBuffer encode(long appliedPosition, long firstPosition) {
         while (changes.size() > 1 && second(changes).endPosition <= appliedPosition) {
@@ -97,7 +98,7 @@ public final class LogHistory {
         return entry.putLong(current.endPosition).put(record).flip();
     }
 
-    /** Nobody is to learn batch by batch what lies below a position where an epoch began: who lacks it copies the log, which begins with a checkpoint. */
+    /** Drops the epochs that end at or before a position. A follower that needs them gets a full copy. */
     public void forgetBelow(long position) {
         while (starts.size() > 1 && second(starts).position <= position) {
             starts.removeFirst();
@@ -110,7 +111,7 @@ public final class LogHistory {
         return i.next();
     }
 
-    /** The log has another batch at its end. */
+    /** Adds the next batch. */
     public void add(RecordBatch batch) {
         if (batch.position() != endPosition) {
             throw new IllegalStateException(batch + " does not follow position " + endPosition);
@@ -118,7 +119,7 @@ public final class LogHistory {
         if (batch.epoch() > lastEpoch()) {
             starts.addLast(new Start(batch.epoch(), batch.position()));
         }
-        if (batch.recordCount() == 1) { // a membership always has a batch of its own
+        if (batch.recordCount() == 1) { // a membership always has a separate batch
             Membership.decode(batch.record(0))
                     .ifPresent(membership -> changes.addLast(new Change(batch.endPosition(), membership)));
         }
@@ -126,7 +127,7 @@ public final class LogHistory {
         lastTimestampMs = Math.max(lastTimestampMs, batch.baseTimestampMs());
     }
 
-    /** The log ends at an earlier batch's end now. */
+    /** Truncates the history at a batch boundary. */
     void truncate(long position) {
         while (!starts.isEmpty() && starts.getLast().position >= position) {
             starts.removeLast();
@@ -147,17 +148,17 @@ public final class LogHistory {
         return starts.isEmpty() ? 0 : starts.getLast().epoch;
     }
 
-    /** Position below which only committed batches were, when this began; their epochs matter to nobody. */
+    /** The position at which this history was created. All earlier batches are committed and need no comparison. */
     long knownFrom() {
         return knownFrom;
     }
 
-    /** Whether it is known in which epochs everything behind a position was written. */
+    /** Whether the epochs of all batches from a position on are known. */
     boolean isKnownFrom(long position) {
         return starts.isEmpty() || starts.getFirst().position <= position;
     }
 
-    /** Whether it is known in which epoch the batch was written that ends at a position, so that another log can be compared there. */
+    /** Whether the epoch of the batch that ends at a position is known, so that logs can be compared there. */
     boolean isComparableAt(long position) {
         return position == 0 || starts.isEmpty() || starts.getFirst().position < position;
     }
@@ -174,7 +175,7 @@ public final class LogHistory {
         return epoch;
     }
 
-    /** Where the last batch ends whose epoch is not above the given one. */
+    /** End of the last batch whose epoch is at most the given one. */
     long endOf(long epoch) {
         for (Start start : starts) {
             if (start.epoch > epoch) {
@@ -184,30 +185,31 @@ public final class LogHistory {
         return endPosition;
     }
 
-    /** The latest that a batch has, in milliseconds since 1970; 0 if none is known. */
+    /** The highest batch timestamp, in milliseconds since 1970; 0 if none is known. */
     public long lastTimestampMs() {
         return lastTimestampMs;
     }
 
-    /** The newest membership in the log counts, committed or not (dissertation, section 4.1). */
+    /** The newest membership in the log, which applies whether committed or not (dissertation, section 4.1). */
     public Membership membership() {
         return changes.getLast().membership;
     }
 
-    /** The same, whatever disks they have. */
+    /** The membership without disk IDs. */
     Membership nodes() {
         return changes.getLast().nodes;
     }
 
-    /** Position behind the record of {@link #membership()}. */
+    /** Position after the record of {@link #membership()}. */
     long membershipPosition() {
         return changes.getLast().endPosition;
     }
 
     /**
-     * Whether this log should have a record of membership that ends at a position, and has none there: what it has instead was never committed.
+     * Whether the log covers a position but has no membership record that ends there. Its batches there were then never
+     * committed.
      *
-     * @param position of a membership that was committed
+     * @param position end of a committed membership record
      */
     boolean lacksMembershipAt(long position) {
         return position > changes.getFirst().endPosition

@@ -99,7 +99,7 @@ final class LostTail {
                 epoch, probe.disk(), lastEpoch, copy.endPosition(), lastEpoch == ledEpoch, membership.voters());
     }
 
-    /** An older release answers a probe like a pre-vote, and names no voters. */
+    /** An older release responds to a probe as to a pre-vote, and names no voters. */
     static Optional<TailReport> asReport(VoteAnswer answer) {
         return answer.asked() == PROBE_EPOCH
                 ? Optional.of(new TailReport(

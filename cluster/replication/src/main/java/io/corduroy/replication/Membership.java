@@ -11,12 +11,13 @@ import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Which nodes have a replica of the partition. Voters elect leaders, and a majority of them commits; learners only copy.
+ * The nodes that have a replica of the partition. Voters elect leaders and form quorums; learners only replicate.
  *
- * <p>A vote belongs to a node <em>with its disk</em>: who comes back with another one has forgotten whom it elected and what it vouched for. The first leader, whom everybody has to
- * elect, writes down the disks; until then the partition is not {@linkplain #isFounded founded}.
+ * <p>A vote belongs to a node <em>and its disk ID</em>, because a node with a new disk has lost its vote record and the
+ * batches it acknowledged. The first leader needs every vote and records the disk IDs, which makes the partition
+ * {@linkplain #isFounded founded}.
  *
- * <p>It is a record in the partition's own log, and the first of each reign:
+ * <p>The membership is a record in the partition's log, and the first record of each epoch:
  *
  * <pre>
  * offset  bytes
@@ -29,10 +30,10 @@ import java.util.stream.Stream;
  *
  * @param voters in ascending order, 1 to 127
  * @param learners in ascending order, none of them a voter
- * @param disks of the voters, in their order, 0 for one that has no vote at the moment; empty before the foundation
+ * @param disks the voters' disk IDs in the same order, 0 for a suspended vote; empty until the partition is founded
  */
 public record Membership(List<Integer> voters, List<Integer> learners, List<Long> disks) {
-    /** First byte of the record. Records of the log's other writers begin with bytes below 128. */
+    /** First byte of the record. All other records begin with a byte below 128. */
     public static final int RECORD_TYPE = 128;
 
     private static final int HEAD_BYTES = 3;
@@ -54,7 +55,7 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
         }
     }
 
-    /** Nodes, whatever disks they have. */
+    /** A membership without disk IDs. */
     public Membership(List<Integer> voters, List<Integer> learners) {
         this(voters, learners, List.of());
     }
@@ -64,7 +65,7 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
         return new Membership(List.of(voters), List.of());
     }
 
-    /** How many voters make a majority. */
+    /** The quorum size. Suspended votes do not count. */
     public int majority() {
         int votes = voters.size();
         for (long disk : disks) {
@@ -79,34 +80,33 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
 
     // Disks
 
-    /** Whether it is known by which disks the voters are recognised. */
+    /** Whether the voters' disk IDs are recorded. */
     boolean isFounded() {
         return !disks.isEmpty();
     }
 
-    /** The disk with which a node votes; 0 if it has no vote, or none that is known. */
+    /** A voter's disk ID; 0 if its vote is suspended or the ID is unknown. */
     long diskOf(int node) {
         int index = isFounded() ? voters.indexOf(node) : -1;
         return index < 0 ? 0 : disks.get(index);
     }
 
-    /** Whether a node has a vote that comes with such a disk; before the foundation any disk will do. */
+    /** Whether a node can vote with this disk. Until the partition is founded, any disk is accepted. */
     boolean isVoter(int node, long disk) {
         return isVoter(node) && (!isFounded() || (disk != 0 && disk == diskOf(node)));
     }
 
-    /** The same nodes, recognised by these disks. */
+    /** The same nodes with these disk IDs. */
     Membership with(IntToLongFunction diskOfVoter) {
         return new Membership(
                 voters, learners, voters.stream().map(diskOfVoter::applyAsLong).toList());
     }
 
-    /** The nodes only. */
     Membership withoutDisks() {
         return new Membership(voters, learners);
     }
 
-    /** Everybody but one. */
+    /** All voters and learners except one node. */
     public List<Integer> others(int self) {
         List<Integer> others = new ArrayList<>(voters);
         others.addAll(learners);
@@ -114,7 +114,9 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
         return others;
     }
 
-    /** Whether a majority of one always has somebody in common with a majority of the other (dissertation, section 4.1): at most one node votes in only one of them. */
+    /**
+     * Whether at most one vote differs, so that the quorums of both memberships overlap (dissertation, section 4.1).
+     */
     public boolean isOneStepFrom(Membership other) {
         return votesBesides(other) + other.votesBesides(this) <= 1;
     }
@@ -126,15 +128,17 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
                 .count();
     }
 
-    // Moving
+    // Reassignment
 
     /**
-     * The next step to a partition whose replicas are elsewhere. A new replica learns before it votes, and votes come and go one at a time, so there is never more than one too many or one too few.
+     * The next step of a reassignment. A new replica is a learner before it votes, and voters change one at a time, so
+     * their number is never off by more than one.
      *
-     * @param wished who is to have replicas in the end
-     * @param isAtWork whether a node is heard and has everything that is committed
-     * @param leader who makes the step; it stays until another one leads
-     * @return nodes without disks; nothing if somebody has to learn more first, or only the leader is left to go
+     * @param wished the target membership
+     * @param isAtWork whether a node is reachable and has all committed batches
+     * @param leader the current leader, which is never removed here
+     * @return a membership without disk IDs; empty if a learner must catch up first or only the leader is left to
+     *     remove
      */
     public Optional<Membership> towards(Membership wished, IntPredicate isAtWork, int leader) {
         TreeSet<Integer> learning = new TreeSet<>(wished.voters);
@@ -152,7 +156,7 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
         return next.map(node -> withOther(node, wished));
     }
 
-    /** A voter that is of no use goes first, and none goes whom a majority would miss. */
+    /** The voter to remove next: an unhealthy one first, and never one that the quorum needs. */
     private Optional<Integer> firstToGo(Membership wished, IntPredicate isAtWork, int leader) {
         List<Integer> going = voters.stream()
                 .filter(node -> !wished.isVoter(node) && node != leader)
@@ -167,7 +171,7 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
                 .findFirst();
     }
 
-    /** The nodes with one more vote, or one less. */
+    /** This membership with the node's vote added or removed. */
     private Membership withOther(int node, Membership wished) {
         TreeSet<Integer> voting = new TreeSet<>(voters);
         TreeSet<Integer> learning = new TreeSet<>(learners);
@@ -182,12 +186,12 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
         return new Membership(List.copyOf(voting), List.copyOf(learning));
     }
 
-    /** Whether everything is as wished but for one voter, who is to go. */
+    /** Whether removing this voter is the only step left. */
     boolean isAsWishedBut(int voter, Membership wished) {
         return !wished.isVoter(voter) && voters.size() == wished.voters.size() + 1 && voters.containsAll(wished.voters);
     }
 
-    /** The record. */
+    /** Encodes the log record. */
     public ByteBuffer encode() {
         ByteBuffer record = ByteBuffer.allocate(HEAD_BYTES + 4 * (voters.size() + learners.size()) + 8 * disks.size());
         record.put((byte) RECORD_TYPE).put((byte) voters.size()).put((byte) learners.size());
@@ -198,11 +202,11 @@ public record Membership(List<Integer> voters, List<Integer> learners, List<Long
     }
 
     /**
-     * Reads a record of the log.
+     * Decodes a log record.
      *
-     * @param record its position is left alone
-     * @return nothing if it is one of somebody else's
-     * @throws IllegalArgumentException if it says that it is a membership and is none
+     * @param record its position is unchanged
+     * @return empty if it is another type of record
+     * @throws IllegalArgumentException if it is a malformed membership record
      */
     public static Optional<Membership> decode(ByteBuffer record) {
         if (!record.hasRemaining() || (record.get(record.position()) & 0xFF) != RECORD_TYPE) {

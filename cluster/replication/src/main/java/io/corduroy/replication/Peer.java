@@ -3,36 +3,36 @@ package io.corduroy.replication;
 import io.corduroy.log.ReadTask;
 import org.jspecify.annotations.Nullable;
 
-/** What a leader knows of another replica. */
+/** The leader's state for one follower. */
 final class Peer {
     final int node;
-    /** Until it answers, that of the voter, or 0. With another one it has nothing of what it had. */
+    /** The disk ID from its responses; initially the recorded one, or 0. A new ID means that it has lost its data. */
     final long disk;
-    /** Where the next batches to be sent begin. */
+    /** Start of the next batches to send. */
     long nextPosition;
-    /** Up to here its log is known to be equal and as durable as it should be. */
+    /** Position up to which its log matches and is acknowledged. */
     long matchPosition;
-    /** Up to here it has it on the device. */
+    /** Position up to which it has fsynced. */
     long forcedPosition;
-    /** When the newest request was sent that it has answered. */
+    /** Send time of the newest request that it has responded to. */
     long answeredSentNs;
-    /** Until an answer has shown where its log parts from ours, one request at a time goes there, without batches. */
+    /** Whether its match point is still unknown. Until then it is sent one empty request at a time. */
     boolean probing = true;
-    /** Older requests were sent to a place that turned out to be wrong; their refusals say nothing new. */
+    /** Start of the current probe. Rejections of older requests are ignored. */
     long probedNs;
-    /** Reads its next batches from the disk, null if nothing does. */
+    /** The read in flight for its next batches, or null. */
     @Nullable
     ReadTask reading;
-    /** Where it was to go on when it had refused something last. */
+    /** The position to which its last rejection moved it back. */
     long resumedPosition = -1;
-    /** It has refused what came from there, too: its disk is full, or much gets lost. */
+    /** Whether it rejected that position too, because its disk is full or many messages are lost. */
     boolean hesitant;
 
     Peer(int node, long disk, long nextPosition, long nowNs, long leaseNs) {
         this.node = node;
         this.disk = disk;
         this.nextPosition = nextPosition;
-        answeredSentNs = nowNs - leaseNs; // it has not been heard from
+        answeredSentNs = nowNs - leaseNs; // initially unreachable
         probedNs = nowNs;
     }
 }

@@ -6,34 +6,37 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * What replicas of a partition say to each other. Any of them may be lost, late, doubled or out of order; a link that keeps order only makes it faster.
+ * A message between the replicas of a partition. Messages may be lost, delayed, duplicated or reordered; an ordered
+ * link only improves speed.
  *
- * <p>Positions are those of batches' ends; the epoch at a position is that of the batch which ends there, 0 at the beginning of the log.
+ * <p>Positions are batch boundaries. The epoch at a position is that of the batch that ends there, or 0 at the start of
+ * the log.
  */
 public sealed interface PeerMessage {
 
-    /** The sender's epoch: that of a leader, or the one a candidate asks for; in answers the highest that the sender has promised. */
+    /** The leader's epoch, the epoch that a candidate requests or, in a response, the sender's current epoch. */
     long epoch();
 
     /**
-     * Asks for a promise (Raft's <em>RequestVote</em>).
+     * Requests a vote (Raft's <em>RequestVote</em>).
      *
-     * @param preVote whether it only asks if it would get one; nobody's promise changes by that (dissertation, section 9.6)
+     * @param preVote whether this is a pre-vote, which changes no voter's state (dissertation, section 9.6)
      * @param lastEpoch epoch at the end of the candidate's log
      * @param endPosition end of the candidate's log
-     * @param released epoch of a leader that has stopped so that this candidate can lead; 0 if none has
-     * @param disk the candidate's
+     * @param released epoch of a leader that has stepped down for this candidate, or 0
+     * @param disk the candidate's disk ID
      */
     record VoteRequest(long epoch, boolean preVote, long lastEpoch, long endPosition, long released, long disk)
             implements PeerMessage {}
 
     /**
-     * Answers a {@link VoteRequest}.
+     * The response to a {@link VoteRequest}.
      *
-     * @param asked the epoch that was asked for
-     * @param lastEpoch epoch at the end of the voter's own log, and {@code endPosition} that end: if they are better than the candidate's, the voter should rather lead
-     * @param disk the voter's
-     * @param candidate disk of the candidate that was answered; one that its node has now must not count this
+     * @param asked the requested epoch
+     * @param lastEpoch with {@code endPosition}, the end of the voter's log; if it is ahead of the candidate's, the
+     *     voter should lead instead
+     * @param disk the voter's disk ID
+     * @param candidate the disk ID in the request; a candidate with another disk must ignore this response
      */
     record VoteAnswer(
             long epoch,
@@ -47,30 +50,31 @@ public sealed interface PeerMessage {
             implements PeerMessage {}
 
     /**
-     * Answers the probe of a replica that has truncated its tail. Older releases send a {@link VoteAnswer} instead.
+     * The response to the probe of a replica that has truncated its tail. Older releases send a {@link VoteAnswer}
+     * instead.
      *
      * @param probe the {@code disk} field of the probe
      * @param lastEpoch epoch at the end of the sender's log, and {@code endPosition} that end
-     * @param complete whether the sender has led {@code lastEpoch} since its start, so that no log has more of that epoch
+     * @param complete whether the sender has led {@code lastEpoch} since its start, so that no log has more of that
+     *     epoch
      * @param voters according to the sender's log
      */
     record TailReport(long epoch, long probe, long lastEpoch, long endPosition, boolean complete, List<Integer> voters)
             implements PeerMessage {
-        /** Copies the list. */
         public TailReport {
             voters = List.copyOf(voters);
         }
     }
 
     /**
-     * Brings what comes behind a position (Raft's <em>AppendEntries</em>); without batches it says that the leader is there.
+     * Replicates batches (Raft's <em>AppendEntries</em>). Without batches it is a heartbeat.
      *
      * @param position where the batches begin in the leader's log
      * @param previousEpoch epoch at that position
-     * @param batches neighbours, perhaps none
-     * @param commitPosition up to where the leader knows its log as committed
-     * @param forcedPosition up to where every replica has forced its log
-     * @param sentNs the leader's clock, to be sent back
+     * @param batches consecutive batches, possibly none
+     * @param commitPosition the leader's commit position
+     * @param forcedPosition position up to which every replica has fsynced
+     * @param sentNs the leader's clock, echoed in the response
      */
     record AppendRequest(
             long epoch,
@@ -94,15 +98,17 @@ public sealed interface PeerMessage {
     }
 
     /**
-     * Answers {@link AppendRequest}s.
+     * The response to one or more {@link AppendRequest}s.
      *
-     * @param matches whether the follower's log has the leader's bytes up to the request's position; if not, the next two say where to try next
-     * @param matchPosition up to where this leader's requests have shown the logs to be equal, and the follower holds them as durably as it should; never merely the end of its log
-     * @param forcedPosition up to where it has them on the device: no more than that, and less if it vouches for what is only written
+     * @param matches whether the logs match up to the request's position; if not, {@code tryEpoch} and
+     *     {@code tryPosition} say where to retry
+     * @param matchPosition position up to which this leader's requests have proven the logs equal and the follower
+     *     acknowledges them; never just the end of its log
+     * @param forcedPosition the fsynced part of that; lower if the follower acknowledges before fsync
      * @param tryEpoch the highest epoch in the follower's log that is not above the request's {@code previousEpoch}
      * @param tryPosition where that epoch ends in the follower's log
-     * @param sentNs of the newest request that this answers
-     * @param disk the follower's
+     * @param sentNs send time of the newest request that this responds to
+     * @param disk the follower's disk ID
      */
     record AppendAnswer(
             long epoch,
@@ -116,10 +122,10 @@ public sealed interface PeerMessage {
             implements PeerMessage {}
 
     /**
-     * Some of what the receiver lacks is deleted at the leader: it can copy the whole log instead.
+     * Offers a full copy of the log to a follower that needs deleted batches.
      *
-     * @param copy its number in this epoch
-     * @param endPosition where the log will end; all of it is committed
+     * @param copy the copy's number in this epoch
+     * @param endPosition end of the copied log, all of which is committed
      */
     record CopyOffer(long epoch, long copy, long endPosition, List<CopiedFile> files) implements PeerMessage {
         public CopyOffer {
@@ -127,12 +133,12 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** Asks for a piece of a copy: of the file with this index, and not longer than the leader likes. */
+    /** Requests a chunk of a copy by file index. The leader may limit its length. */
     record CopyRequest(long epoch, long copy, int file, long offset, int lengthBytes) implements PeerMessage {}
 
-    /** The piece. */
+    /** The response to a {@link CopyRequest}. */
     record CopyPiece(long epoch, long copy, int file, long offset, ByteBuffer bytes) implements PeerMessage {}
 
-    /** The leader of an epoch has stopped and will not go on: the receiver, whose log is as long, should lead. */
+    /** Transfers leadership: the leader has stepped down, and the receiver has its whole log and should lead. */
     record TakeOver(long epoch) implements PeerMessage {}
 }

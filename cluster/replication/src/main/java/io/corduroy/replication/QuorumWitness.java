@@ -19,7 +19,7 @@ public final class QuorumWitness {
         this.config = config;
     }
 
-    /** Notes a message that is left unanswered. */
+    /** Records a message that gets no response. */
     public void onMessage(PeerMessage message) {
         if (!(message instanceof AppendRequest request) || request.epoch() < epoch) {
             return;

@@ -19,11 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One partition's replica on this node: it follows, is a candidate, or leads. {@code Role} lists the transitions.
+ * One partition's replica on this node: a follower, candidate or leader. {@code Role} lists the transitions.
  *
- * <p>It decides what goes into the log while it follows, and which reign it is. While it {@link #isServing}, its owner appends; in any role the owner flushes the log, applies
- * what lies below {@link #commitPosition()}, and tells this what happened. All methods are for the one thread that owns the partition. Times are of a monotonic clock, in
- * nanoseconds.
+ * <p>It controls the epoch and, as a follower, what is appended to the log. The owner appends only while
+ * {@link #isServing} holds. In every role the owner flushes the log, applies it up to {@link #commitPosition()} and
+ * reports events through the {@code on…} methods. Only the thread that owns the partition may call this class. Times
+ * are monotonic nanoseconds.
  */
 public final class Replica {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -48,26 +49,26 @@ public final class Replica {
     private boolean answerDue;
     private @Nullable Integer voteDue;
 
-    /** The epoch that this node was nominated for last. */
+    /** The latest epoch for which this node was nominated. */
     private long nominatedEpoch;
 
     /** The last epoch that this replica has led since it was opened; -1 if none. */
     private long ledEpoch = -1;
 
-    /** A leader of this epoch has stopped so that this replica can lead. */
+    /** Epoch of a leader that stepped down in favor of this replica. */
     private long releasedEpoch;
 
-    /** When a leader was heard last, and of which epoch; after a start nobody knows, so it could have been any, just now, if there ever was one. */
+    /** Time and epoch of the last request from a leader. After a restart, assume any epoch and just now. */
     private long heardNs;
 
     private long heardEpoch = Long.MAX_VALUE;
 
     /**
-     * Begins as a follower of nobody.
+     * Creates a follower with no known leader.
      *
-     * @param log recovered and inspected, not replayed: what of it is committed only a leader can say
-     * @param history of this log, up to its end
-     * @param saved what was saved last; {@link Promise#first} on an empty disk, saved as well
+     * @param log recovered and inspected but not replayed, because only a leader knows what is committed
+     * @param history the history of the whole log
+     * @param saved the durable vote record; on an empty disk, a saved {@link Promise#first}
      */
     public Replica(
             int self,
@@ -95,25 +96,28 @@ public final class Replica {
         this.copy = new LocalCopy(log, history, rules, config);
         this.outbox = outbox;
         transfer = new LeadershipTransfer(copy, config);
-        // A log that came from elsewhere may know of a later epoch than this replica: somebody led in it.
+        // A copied log may have a later epoch than the vote record.
         this.saved = saved.epoch() < history.lastEpoch() ? saved.next(history.lastEpoch(), 0) : saved;
         promise = this.saved;
         lostTail = log.cutMarker()
                 .map(marker -> new LostTail(self, marker, this.saved.epoch(), copy, outbox, nowNs))
                 .orElse(null);
         commitPosition = log.appliedPosition();
-        heardNs = promise.epoch() == 0 ? nowNs - config.boundNs() : nowNs; // this disk has never answered a leader
+        heardNs = promise.epoch() == 0 ? nowNs - config.boundNs() : nowNs; // epoch 0: never responded to a leader
     }
 
-    // What the owner may ask
+    // Queries
 
-    /** Everything below is on a majority of replicas for good, and may be applied as far as it is written here. */
+    /** Position below which a quorum has stored everything. The owner may apply it as far as it is written locally. */
     public long commitPosition() {
-        // Whatever makes a leader send may let it find out more, and tells the others.
+        // Any send can advance the leader's commit position, which followers then learn.
         return leadership == null ? commitPosition : Math.max(commitPosition, leadership.commitPosition());
     }
 
-    /** Whether this replica leads and a majority has heard from it lately: only then may its owner append, hand out and read. Ask at the moment of doing so. */
+    /**
+     * Whether this replica leads and holds its lease. The owner must check this each time it appends, dispatches or
+     * reads.
+     */
     public boolean isServing(long nowNs) {
         return leadership != null
                 && leadership.isEstablished()
@@ -125,17 +129,20 @@ public final class Replica {
         return rules.hasLease(leading.sinceHeardNs(nowNs), config.leaseNs());
     }
 
-    /** Whether this replica leads, or believes so. */
+    /** Whether this replica has the leader role, with or without a lease. */
     public boolean isLeading() {
         return role == Role.LEADER;
     }
 
-    /** The highest epoch that this replica has promised to somebody. */
+    /** The highest epoch in which this replica has voted or followed a leader. */
     public long epoch() {
         return promise.epoch();
     }
 
-    /** Who leads as far as this replica knows; -1 if it knows nobody, or has heard nothing for two leases: its process may be there and its disk not. */
+    /**
+     * The leader's node, or -1 if it is unknown or has been silent for two leases, as when its process is alive but its
+     * disk hangs.
+     */
     public int leader(long nowNs) {
         if (leadership != null) {
             return self;
@@ -143,31 +150,31 @@ public final class Replica {
         return following != null && nowNs - heardNs < 2 * config.leaseNs() ? following.leader() : -1;
     }
 
-    /** Who has replicas, as the log says. */
+    /** The latest membership in the log. */
     public Membership membership() {
         return copy.history().nodes();
     }
 
-    /** Behind the record that says who has replicas; it counts for good when {@link #commitPosition()} is as far. */
+    /** Position after the latest membership record. The change is final once {@link #commitPosition()} reaches it. */
     public long membershipPosition() {
         return copy.history().membershipPosition();
     }
 
     /**
-     * Whether the membership that this log ends with is known not to be in force.
+     * Whether this log's latest membership is known to be superseded.
      *
-     * @param position behind the record of one that is committed, as its leader has said
+     * @param position end of a membership record that a leader has reported as committed
      */
     public boolean isMembershipOutdatedBy(long position) {
         return membershipPosition() <= position || copy.history().lacksMembershipAt(position);
     }
 
-    /** How much of what is committed the learners have, in percent: that of whoever lacks most. 100 if this replica does not lead. */
+    /** Percentage of the committed log that the slowest learner has; 100 unless this replica leads. */
     public int learntPercent() {
         return leadership == null ? 100 : leadership.learntPercent();
     }
 
-    /** Voters that were away, or are slow, and have much to catch up with; nobody if this replica does not lead. */
+    /** Reachable voters that lag far behind; empty unless this replica leads. */
     public List<Integer> behind(long nowNs) {
         return leadership == null ? List.of() : leadership.behind(nowNs);
     }
@@ -190,17 +197,18 @@ public final class Replica {
                 && (now.isVoter(self, promise.disk()) || now.learners().contains(self));
     }
 
-    /** Whether this replica takes over the whole log of another one. */
+    /** Whether this replica is receiving a full copy of the log. */
     public boolean isCopying() {
         return fetching != null;
     }
 
-    // What the owner tells
+    // Events
 
     /**
-     * Somebody was nominated to lead. A nominee asks for promises until it has them or another nomination comes; a leader hands over to whoever is nominated after it.
+     * Handles a nomination. The nominee requests votes until it wins or another node is nominated. A leader transfers
+     * leadership to the nominee.
      *
-     * @param epoch number of the reign to be; nothing happens if it is not higher than what was promised
+     * @param epoch the proposed epoch; it has no effect unless it is higher than {@link #epoch()}
      */
     public void onNominated(long epoch, int node, long nowNs) {
         if (node != self) {
@@ -225,7 +233,7 @@ public final class Replica {
         }
         Membership now = copy.history().membership();
         if (now.isVoter(self) && !now.isVoter(self, promise.disk())) {
-            // It would have to stop at once; another leader gives it its vote back.
+            // With a new disk it would have to step down at once. Another leader must restore its vote.
             now.voters().stream().filter(node -> node != self).findFirst().ifPresent(outbox::onBetter);
             return;
         }
@@ -234,14 +242,16 @@ public final class Replica {
         ask(candidacy, nowNs);
     }
 
-    /** Lets another replica lead, if this one does: whoever lacks least. Ask again if it still leads after a while. */
+    /**
+     * If this replica leads, transfers leadership to the most up-to-date voter. Call it again if it still leads later.
+     */
     public void resign(long nowNs) {
         if (leadership != null && transfer.successor() < 0) {
             transfer.begin(leadership.closest(nowNs), nowNs);
         }
     }
 
-    /** The owner has appended, and the log has sealed batches: they go to the others while this node's disk takes them. */
+    /** Replicates the batches sealed since the last call, in parallel with the local flush. */
     public void onAppended(long nowNs) {
         if (leadership != null) {
             leadership.onAppended(nowNs);
@@ -249,14 +259,14 @@ public final class Replica {
         }
     }
 
-    /** Lets the others know at once how far the log is committed, if this replica leads; otherwise they learn it with what comes next, or the next heartbeat. */
+    /** If this replica leads, sends the commit position now instead of with the next append or heartbeat. */
     public void announce(long nowNs) {
         if (leadership != null) {
             leadership.beHeard(nowNs);
         }
     }
 
-    /** The log has forced more. */
+    /** Handles a completed flush. */
     public void onFlushed(long nowNs) {
         if (leadership != null) {
             leadership.commit();
@@ -269,14 +279,14 @@ public final class Replica {
         }
     }
 
-    /** A read that this replica asked for has ended, well or not. */
+    /** Handles the success or failure of a read that this replica requested. */
     public void onRead(ReadTask task, long nowNs) {
         if (leadership != null) {
             leadership.onRead(task, nowNs);
         }
     }
 
-    /** A promise is saved, and the ones before it. */
+    /** Handles a vote record that has become durable. */
     public void onSaved(Promise done, long nowNs) {
         saved = done;
         if (!isSaved()) {
@@ -300,7 +310,7 @@ public final class Replica {
         return rules.isSaved(promise, saved);
     }
 
-    /** Time passes. Call it a few times in each {@link ReplicaConfig#heartbeatNs()}. */
+    /** Advances timers. Call it several times per {@link ReplicaConfig#heartbeatNs()}. */
     public void onTick(long nowNs) {
         if (lostTail != null && lostTail.tryResolve(config.heartbeatNs(), nowNs)) {
             lostTail = null;
@@ -319,7 +329,10 @@ public final class Replica {
         }
     }
 
-    /** So many replicas on this node are {@linkplain #isCopying copying}, this one included: they share {@link ReplicaConfig#copyBytesPerSecond()}. */
+    /**
+     * Sets how many replicas on this node are {@linkplain #isCopying copying}, including this one. They share
+     * {@link ReplicaConfig#copyBytesPerSecond()}.
+     */
     public void onCopying(int replicas) {
         if (fetching != null) {
             fetching.share(replicas);
@@ -327,19 +340,19 @@ public final class Replica {
     }
 
     /**
-     * Changes who has replicas: one voter at a time. A new one has to have learnt before.
+     * Changes the membership by at most one voter. A new voter must have caught up as a learner.
      *
-     * @return whether that was begun; if not, try again later
+     * @return whether the change began; if not, retry later
      */
     public boolean changeMembership(Membership to, long nowNs) {
         return isServing(nowNs) && leadership != null && leadership.change(to, nowNs);
     }
 
     /**
-     * Brings the partition nearer to who should have replicas, if this replica leads: by one step, if one can be made now. Call it again and again. A leader that is to have none lets another one lead
-     * in the end, which does the rest.
+     * If this replica leads, takes the next possible step of a reassignment. Call it repeatedly. A leader that is not
+     * in the target finally transfers leadership, and its successor completes the change.
      *
-     * @param successor who should rather lead then; -1 if it does not matter
+     * @param successor the preferred next leader, or -1
      */
     public void moveTowards(Membership wished, int successor, long nowNs) {
         Leadership leading = leadership;
@@ -362,7 +375,7 @@ public final class Replica {
         }
     }
 
-    // What other replicas say
+    // Peer messages
 
     public void onMessage(int from, PeerMessage message, long nowNs) {
         if (message instanceof AppendRequest request) {
@@ -411,7 +424,7 @@ public final class Replica {
             }
             become(Role.FOLLOWER, "node " + leader + " leads in epoch " + epoch);
         }
-        if (epoch > releasedEpoch) { // else it has stopped so that this replica can lead, and said this before
+        if (epoch > releasedEpoch) { // otherwise a late request from the leader that stepped down for this replica
             withdraw("there is a leader");
         }
         if (epoch > promise.epoch()) {
@@ -492,14 +505,14 @@ public final class Replica {
         }
     }
 
-    // Copying everything
+    // Full copies
 
     private void onCopyOffer(int from, CopyOffer offer, long nowNs) {
         boolean isOfLeader = following != null && following.epoch() == offer.epoch();
         if (isOfLeader && fetching == null) {
             fetching = new Fetching(from, offer, copy, config, outbox, nowNs);
         } else if (isOfLeader && fetching != null && !fetching.isOf(offer)) {
-            fetching.stop(); // the leader has given that one up; it will say this again
+            fetching.stop(); // the leader cancelled that copy and will resend this offer
         }
     }
 
@@ -507,7 +520,7 @@ public final class Replica {
         Optional<ReceivedCopy> whole = copying.whole();
         Following now = following;
         if (now == null || now.epoch() != copying.epoch() || now.match() > copying.endPosition()) {
-            copying.stop(); // what this replica has vouched for since may not be in it
+            copying.stop(); // the copy may lack batches that were acknowledged since
         } else if (whole.isPresent()) {
             LOG.info("full copy received: node={} endPosition={} leader={}", self, copying.endPosition(), now.leader());
             outbox.replace(whole.get());
@@ -524,7 +537,7 @@ public final class Replica {
     private void ask(Candidacy candidate, long nowNs) {
         if (candidate.isPreVote() && wouldElect(promise.disk(), candidate.epoch(), releasedEpoch, nowNs)) {
             candidate.onGranted(self, promise.disk());
-            lead(candidate, nowNs); // with one voter that is a majority
+            lead(candidate, nowNs); // a single voter is a quorum
         }
         if (candidacy == candidate) {
             candidate.ask(releasedEpoch, nowNs);
@@ -551,7 +564,7 @@ public final class Replica {
             return;
         }
         Candidacy rival = candidacy;
-        if (rival != null && isFirstContest(request)) { // the first leader needs everybody, so all but one give way
+        if (rival != null && isFirstContest(request)) { // the first leader needs every vote, so all but one rival yield
             if (self < from || !rival.isPreVote()) {
                 answerVote(from, request.disk(), request.epoch(), true, false);
                 return;
@@ -586,7 +599,7 @@ public final class Replica {
         }
     }
 
-    /** Whether somebody who has as much as this replica asks who would elect it as the first leader. */
+    /** Whether the request is a pre-vote for the partition's first election, from a candidate with an equal log. */
     private boolean isFirstContest(VoteRequest request) {
         LogHistory history = copy.history();
         return request.preVote()
@@ -636,16 +649,16 @@ public final class Replica {
             outbox.onOutdated(answer.epoch());
         } else if (!rules.isAsGood(
                 copy.history().lastEpoch(), copy.endPosition(), answer.lastEpoch(), answer.endPosition())) {
-            outbox.onBetter(from); // others may still agree: that log may hold what was never committed
+            outbox.onBetter(from); // keep going: that log may be ahead only by uncommitted batches
         } else if (answer.epoch() == candidate.epoch()) {
-            outbox.onOutdated(answer.epoch()); // somebody else was promised it; others may still agree
+            outbox.onOutdated(answer.epoch()); // it voted for another node; keep going
         }
     }
 
-    /** Goes on with a candidacy that a majority agrees to. */
+    /** Advances a candidacy once it has a quorum. */
     private void lead(Candidacy candidate, long nowNs) {
         if (!candidate.isElected() || (!candidate.isPreVote() && !isSaved())) {
-            return; // after a crash it must not lead in this epoch once more, and write other bytes
+            return; // its own vote must be durable, or it could lead this epoch again after a crash
         }
         if (candidate.isPreVote()) {
             if (!coversLostTail(copy.history().lastEpoch(), copy.endPosition())) {
@@ -669,7 +682,7 @@ public final class Replica {
         LOG.info("leading: partition={} node={} {}", outbox.partitionNumber(), self, leadership);
     }
 
-    // Handing over
+    // Leadership transfer
 
     private void handOver(Leadership leading, long nowNs) {
         if (transfer.advance(leading, outbox.owesResponses(), nowNs)) {

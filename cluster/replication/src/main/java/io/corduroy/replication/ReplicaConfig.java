@@ -3,13 +3,15 @@ package io.corduroy.replication;
 /**
  * The settings of a replica, equal on all nodes.
  *
- * @param leaseNs how long after a majority was heard from a leader may serve, measured from when it sent what they answered; a voter elects nobody for a little longer after it has heard from a leader
- * @param heartbeatNs how often a leader lets itself be heard, well below the lease
- * @param windowBytes how much may be on its way to one replica
- * @param maxAppendBytes how much goes into one message, and one batch in any case
- * @param keepBytes so much of the end of the log is not deleted as long as a replica lacks it; one that lacks more copies the whole log
- * @param copyBytesPerSecond how fast, at most; the replicas of one node share it
- * @param vouchesForWritten whether the replica vouches for what it has written, and not only for what it has forced; each may have its own. After a loss of power it has to come back as another disk then
+ * @param leaseNs how long a leader may serve after sending a request that a quorum responded to; a voter grants no vote
+ *     for slightly longer after hearing from a leader
+ * @param heartbeatNs heartbeat interval, well below the lease
+ * @param windowBytes limit on unacknowledged bytes per follower
+ * @param maxAppendBytes size limit of an append request, which holds at least one batch
+ * @param keepBytes how much of the log is retained for a lagging replica; one that lags more gets a full copy
+ * @param copyBytesPerSecond rate limit for full copies, shared by the replicas of one node
+ * @param vouchesForWritten whether the replica acknowledges batches before fsync; this may differ between nodes. Such a
+ *     replica must take a new disk ID after a power loss
  */
 public record ReplicaConfig(
         long leaseNs,
@@ -20,7 +22,7 @@ public record ReplicaConfig(
         long copyBytesPerSecond,
         boolean vouchesForWritten) {
 
-    /** @throws IllegalArgumentException if a setting does not fit another one; the text names both */
+    /** @throws IllegalArgumentException if two settings conflict */
     public ReplicaConfig {
         if (heartbeatNs <= 0 || leaseNs < 3 * heartbeatNs) {
             throw new IllegalArgumentException(
@@ -32,7 +34,7 @@ public record ReplicaConfig(
         }
     }
 
-    /** Of a replica that vouches for what is forced. */
+    /** Settings for a replica that acknowledges after fsync. */
     public ReplicaConfig(
             long leaseNs,
             long heartbeatNs,
@@ -43,39 +45,42 @@ public record ReplicaConfig(
         this(leaseNs, heartbeatNs, windowBytes, maxAppendBytes, keepBytes, copyBytesPerSecond, false);
     }
 
-    /** A lease of 800 ms, a heartbeat each 100 ms, 16 MiB under way in messages of 1 MiB; 256 MiB are kept, and 64 MiB copied in a second. */
+    /**
+     * The defaults: lease 800 ms, heartbeat 100 ms, window 16 MiB, requests of 1 MiB, 256 MiB retained, and full copies
+     * at 64 MiB/s.
+     */
     public static ReplicaConfig standard() {
         return new ReplicaConfig(800_000_000L, 100_000_000L, 16 << 20, 1 << 20, 256 << 20, 64 << 20);
     }
 
-    /** The same with other bounds for replicas that are behind. */
+    /** These settings with another retention and copy rate for lagging replicas. */
     public ReplicaConfig withCopying(long keep, long bytesPerSecond) {
         return new ReplicaConfig(
                 leaseNs, heartbeatNs, windowBytes, maxAppendBytes, keep, bytesPerSecond, vouchesForWritten);
     }
 
-    /** The same for a replica that vouches for what is written. */
+    /** These settings for a replica that acknowledges before fsync. */
     public ReplicaConfig vouchingForWritten() {
         return new ReplicaConfig(
                 leaseNs, heartbeatNs, windowBytes, maxAppendBytes, keepBytes, copyBytesPerSecond, true);
     }
 
-    /** When something about a copy is said again that was not answered. */
+    /** Resend interval for copy offers and chunk requests. */
     long repeatCopyNs() {
         return 3 * leaseNs;
     }
 
-    /** When to begin again after a copy that failed: the disk may be full. */
+    /** Delay after a failed copy, which may have filled the disk. */
     long retryCopyNs() {
         return 40 * leaseNs;
     }
 
-    /** How long files are kept for who does not ask for them. It is silent while it opens what it has copied, and that may take a while. */
+    /** Timeout of an idle copy offer. It is long because a follower is silent while it opens the copied log. */
     long giveUpCopyNs() {
         return 150 * leaseNs;
     }
 
-    /** How long a voter is bound: its clock may run faster than the leader's by an eighth. */
+    /** How long a voter honors a lease. Its clock may run an eighth faster than the leader's. */
     long boundNs() {
         return leaseNs + leaseNs / 8;
     }

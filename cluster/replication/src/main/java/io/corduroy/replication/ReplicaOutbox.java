@@ -5,39 +5,43 @@ import io.corduroy.log.ReceivedCopy;
 import java.util.List;
 import java.util.Optional;
 
-/** What a replica wants done by the shell around it. Nothing here is answered at once, and nothing calls back before the replica has returned. */
+/**
+ * The effects that a replica requests from its shell. They are asynchronous: no callback runs before the replica's
+ * method has returned.
+ */
 public interface ReplicaOutbox {
 
     /** Sends a message to the replica on another node; it may be lost. */
     void send(int node, PeerMessage message);
 
-    /**
-     * Saves a promise in place of the former one and forces it, then calls {@link Replica#onSaved}. In order, one after the other.
-     */
+    /** Replaces and fsyncs the vote record, then calls {@link Replica#onSaved}. Saves complete in order. */
     void save(Promise promise);
 
-    /** Runs a read of the log for a replica that is behind, tells the log, then {@link Replica#onFlushed}. */
+    /** Runs a read for a lagging follower, completes it in the log, then calls {@link Replica#onRead}. */
     void read(ReadTask task);
 
-    /** What blocks on the disk. */
+    /** Work that blocks on the disk. */
     interface DiskWork {
-        /** Does it, and returns what the replica does about it. */
+        /** Does the work and returns a continuation for the replica's thread. */
         Runnable run();
     }
 
-    /** Does something on a thread that may block on the disk, and what it returns on the replica's, unless the replica is gone by then. In any order. */
+    /**
+     * Runs the work on a disk thread, then its continuation on the replica's thread unless the replica was closed.
+     * Tasks may complete in any order.
+     */
     void run(DiskWork work);
 
     /**
-     * The whole log of another replica has come, and this one's is to be replaced by it: close it, {@linkplain ReceivedCopy#install install} the copy, open it and make a new replica. This one
-     * is told nothing any more.
+     * Replaces the log with a received copy: closes the log, {@linkplain ReceivedCopy#install installs} the copy,
+     * reopens it and creates a new replica. This replica receives no further calls.
      */
     void replace(ReceivedCopy copy);
 
-    /** This replica can not lead in the epoch it was nominated for: that, or a higher one, was promised to another. A new nomination has to go beyond. */
+    /** Reports that the nominated epoch is already taken. The next nomination must exceed {@code promisedEpoch}. */
     void onOutdated(long promisedEpoch);
 
-    /** This replica was nominated, and a voter's log is better, or this one has no vote with its disk: that node should be nominated instead. */
+    /** Suggests another nominee, because that voter's log is ahead or this replica cannot vote with its disk. */
     void onBetter(int node);
 
     /** Whether the leader has appended requests that it has not applied and responded to. */

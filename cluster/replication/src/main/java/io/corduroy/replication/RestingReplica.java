@@ -10,13 +10,13 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 
 /**
- * A partition's log while no node is at work on it, for what no majority can decide: that this copy is the partition from now on, whatever others have or had. A log needs that which a
- * node alone has written, and one whose other copies are lost.
+ * Offline access to a replica's log, to make it the partition's only replica without a quorum. Used when a standalone
+ * node's log joins a cluster and when the other replicas are lost.
  *
  * <p>All methods block on the disk.
  */
 public final class RestingReplica {
-    /** What is appended here is short. */
+    /** Enough for the few short records appended here. */
     private static final int ROOM_BYTES = 64 << 10;
 
     private final PartitionLog log;
@@ -28,12 +28,12 @@ public final class RestingReplica {
     }
 
     /**
-     * Reads what a replica has to know of its log.
+     * Reads the history of a log.
      *
      * @param self this node
-     * @param opened the log as it was recovered
-     * @param kept takes what else the checkpoint has
-     * @param found takes every batch behind the checkpoint
+     * @param opened the recovered log
+     * @param kept receives the checkpoint's other entries
+     * @param found receives every batch after the checkpoint
      */
     public static RestingReplica read(
             int self, OpenedLog opened, OpenedLog.EntryConsumer kept, OpenedLog.BatchConsumer found)
@@ -54,17 +54,18 @@ public final class RestingReplica {
         return new RestingReplica(log, known[0]);
     }
 
-    /** What was read, and what was appended since. */
+    /** The history, including what was appended since {@link #read}. */
     public LogHistory history() {
         return history;
     }
 
     /**
-     * Lets this node be the only one that has the partition: a reign of its own, which begins by saying so. All that is in the log is committed by that, whoever had confirmed it. On return it is on the device.
+     * Makes this node the only voter by beginning an epoch with that membership. This commits the whole log,
+     * acknowledged or not. The record is fsynced on return.
      *
-     * @param disk a new one: whoever knows this node with its former disk gets no vote of it any more
-     * @param afterEpoch others may have led up to here without this copy
-     * @return to be saved before anything else is done with the log
+     * @param disk a new disk ID, so that replicas that know the old one cannot count this node's vote
+     * @param afterEpoch the highest epoch that other replicas may have reached
+     * @return the vote record, which must be saved before the log is used
      */
     public Promise claim(int self, long disk, long afterEpoch) throws IOException {
         makeRoom();
@@ -73,7 +74,7 @@ public final class RestingReplica {
         return new Promise(disk, log.epoch(), disk);
     }
 
-    /** Appends a record in a batch of its own, and forces it. */
+    /** Appends a record in a separate batch and fsyncs it. */
     public void append(ByteBuffer record) throws IOException {
         log.append(history.lastTimestampMs(), record, Durability.FORCED);
         log.sealForRead();

@@ -1,49 +1,52 @@
 package io.corduroy.replication;
 
 /**
- * All that the safety of a partition's data rests on, one method for each rule, and nothing else. A test that switches one of them off sees the simulation fail, so every one of
- * them is needed; why is written in {@code decisions/}.
+ * The safety rules of replication, one method each. The simulation fails when a test disables any one of them. Section
+ * numbers refer to Ongaro's dissertation, and {@code decisions/} gives the reasons.
  */
 class Rules {
 
-    /** One promise in an epoch, to one replica (dissertation, section 3.4). */
+    /** A replica votes for at most one candidate per epoch (section 3.4). */
     boolean mayPromise(Promise given, long epoch, long to) {
         return epoch > given.epoch() || (epoch == given.epoch() && to == given.to());
     }
 
-    /** A voter that has lost its disk is none: it does not know whom it has elected, nor has it what it vouched for. */
+    /** A voter with a new disk does not count: it has lost its vote record and the batches it acknowledged. */
     boolean isVoter(Membership membership, int node, long disk) {
         return membership.isVoter(node, disk);
     }
 
-    /** So has a candidate that has lost its disk: what that one was promised must not make another one lead in the same epoch. */
+    /** A vote granted to a node's old disk must not elect its new disk in the same epoch. */
     boolean isForCandidate(long disk, long promisedTo) {
         return disk == promisedTo;
     }
 
-    /** Before the foundation nobody knows who has lost a disk; only if everybody agrees, nobody has anything that could be lost. */
+    /** The first election needs every vote. No disk IDs are recorded yet, so a lost disk would go unnoticed. */
     int votesToLead(Membership membership) {
         return membership.isFounded()
                 ? membership.majority()
                 : membership.voters().size();
     }
 
-    /** Who begins a partition elects nobody else as its first leader: whoever comes later and has nothing would begin it once more, with one that has lost everything. */
+    /**
+     * The first leader must be an initial voter. An empty newcomer and a voter that lost its disk could otherwise
+     * initialize the partition again.
+     */
     boolean mayFound(Membership known, int candidate) {
         return known.isFounded() || known.isVoter(candidate);
     }
 
-    /** Nobody is told of a promise that a crash could take back (figure 3.1, "persistent state"). */
+    /** A vote is durable before it is sent (Fig. 3.1, "persistent state"). */
     boolean isSaved(Promise given, Promise saved) {
         return given.equals(saved);
     }
 
-    /** Only who has all that may be committed can lead (section 3.6.1). */
+    /** A candidate's log must be at least as up to date as the voter's (section 3.6.1). */
     boolean isAsGood(long lastEpoch, long endPosition, long ownLastEpoch, long ownEndPosition) {
         return lastEpoch > ownLastEpoch || (lastEpoch == ownLastEpoch && endPosition >= ownEndPosition);
     }
 
-    /** A leader of a lower epoch than the promised one is a former leader (section 3.3). */
+    /** A leader of a lower epoch is rejected (section 3.3). */
     boolean mayFollow(long epoch, long promisedEpoch) {
         return epoch >= promisedEpoch;
     }
@@ -53,42 +56,45 @@ class Rules {
         return ownEpochThere == leadersEpochThere;
     }
 
-    /** What is there already stays: a late request must not take back what came after it (section 3.5). */
+    /** A batch that is already present stays, so that a late request does not truncate later ones (section 3.5). */
     boolean isHeld(long ownEpochAtItsEnd, long batchEpoch) {
         return ownEpochAtItsEnd == batchEpoch;
     }
 
-    /** A follower vouches for what the leader has proven to be equal, and only as far as a crash would leave it. */
+    /** A follower acknowledges only what is both proven equal to the leader's log and durable. */
     long matchPosition(long provenPosition, long durablePosition) {
         return Math.min(provenPosition, durablePosition);
     }
 
-    /** The leader's own copy counts like any other (section 10.2.1: it may be written later than the followers'). */
+    /** The leader counts only its durable position; it may write later than its followers (section 10.2.1). */
     long leadersMatchPosition(long durablePosition, long endPosition) {
         return durablePosition;
     }
 
-    /** Copies of an earlier reign's batches are counted only together with one of the own (section 3.6.2, figure 3.7). */
+    /** Batches of earlier epochs commit only together with one of the current epoch (section 3.6.2, Fig. 3.7). */
     boolean mayCommit(long position, long reignStart) {
         return position > reignStart;
     }
 
-    /** A follower knows something as committed only where its log is known to be the leader's. */
+    /** A follower's commit position stays within the part of its log that matches the leader's. */
     long followersCommitPosition(long leadersCommitPosition, long provenPosition) {
         return Math.min(leadersCommitPosition, provenPosition);
     }
 
-    /** Who has heard from a leader elects nobody while that one may believe to be heard (section 6.4.1). */
+    /** A voter grants no vote while the leader it last heard from may hold a lease (section 6.4.1). */
     boolean isBound(long sinceHeardNs, long boundNs) {
         return sinceHeardNs < boundNs;
     }
 
-    /** A leader serves as long as a majority cannot have elected another; counted from when it sent what they answered (section 6.4.1). */
+    /** A leader serves only during its lease, counted from sending what a quorum responded to (section 6.4.1). */
     boolean hasLease(long sinceSentNs, long leaseNs) {
         return sinceSentNs < leaseNs;
     }
 
-    /** One voter comes or goes at a time (section 4.1), and only when a batch of the own reign is committed (Ongaro's correction of 2015). */
+    /**
+     * One voter changes at a time (section 4.1), and only after a batch of the current epoch is committed (Ongaro's
+     * correction of 2015).
+     */
     boolean mayChange(Membership from, Membership to, boolean reignCommitted, boolean formerCommitted) {
         return from.isOneStepFrom(to) && reignCommitted && formerCommitted;
     }

@@ -3,8 +3,8 @@ package io.corduroy.replication;
 import java.util.List;
 
 /**
- * Whose turn it is to lead when nobody does: the voters', in the order of the view, each a little later than the one before. So one that is there and cannot lead delays the
- * others and does not stop them, and views that differ bring a contest and no harm.
+ * Decides when this node nominates itself while there is no leader. Voters take staggered turns in view order. A voter
+ * that cannot lead only delays the others, and differing views only cause a contested election.
  */
 public final class Succession {
     private final int self;
@@ -13,9 +13,9 @@ public final class Succession {
     private long vacantSinceNs;
 
     /**
-     * Begins with nobody in view.
+     * Starts with an empty view.
      *
-     * @param stepNs how long each one has before the next one tries
+     * @param stepNs length of one turn
      */
     public Succession(int self, long stepNs, long nowNs) {
         this.self = self;
@@ -23,15 +23,15 @@ public final class Succession {
         vacantSinceNs = nowNs;
     }
 
-    /** These nodes are there, the oldest first. */
+    /** Sets the live nodes, oldest first. */
     public void onView(List<Integer> view) {
         nodes = List.copyOf(view);
     }
 
     /**
-     * Whether this node should be nominated now. It is asked again and again; once it has said so, everybody has another turn first.
+     * Whether this node should be nominated now. Poll it. After returning true, it lets every other voter take a turn.
      *
-     * @param leader who is thought to lead, or -1
+     * @param leader the presumed leader, or -1
      */
     public boolean isDue(int leader, Membership membership, long nowNs) {
         if (nodes.contains(leader)) {

@@ -1,12 +1,13 @@
 /**
- * One partition's replica on one node: elections on nomination, leading, following, the commit position.
+ * Raft for one partition: elections, log replication and the commit position.
  *
- * <p>The rules are Raft's (Ongaro's dissertation, chapters 3, 4 and 6) with one change: no timer of its own makes a replica a candidate; whoever watches the nodes nominates
- * one, with the number of the reign. A wrong nomination costs time and never data, because a reign still needs the promises of a majority. {@link io.corduroy.replication.Rules} has
- * all that safety rests on, {@link io.corduroy.replication.Replica} is the way in.
+ * <p>The rules follow Ongaro's dissertation, chapters 3, 4 and 6, with one change: there is no election timer. The
+ * component that watches the nodes nominates a candidate and an epoch. A wrong nomination costs time but never data,
+ * because the candidate still needs a quorum of votes. {@link io.corduroy.replication.Replica} is the entry point, and
+ * {@link io.corduroy.replication.Rules} holds the safety rules.
  *
- * <p>Nothing here has a thread, a clock, a socket or a file: the time is an argument, a log is driven by who owns it, and what is to be sent or saved goes to the
- * {@link io.corduroy.replication.ReplicaOutbox}.
+ * <p>This package has no threads, clocks, sockets or files, and runs on the partition's thread. Time is an argument,
+ * the owner drives the log, and effects go to the {@link io.corduroy.replication.ReplicaOutbox}.
  *
  * <p>Internal; not a supported API.
  */

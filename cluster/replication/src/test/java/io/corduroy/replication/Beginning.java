@@ -6,7 +6,7 @@ import java.util.Objects;
 
 /** Where a search begins. What came before is one course of events without incident; without it the interesting places would be too far away to look at everything. */
 enum Beginning {
-    /** Nobody has led yet, and everybody is free to elect. */
+    /** There has been no leader, and all nodes are free to vote. */
     NOBODY_HAS_LED {
         @Override
         Moment in(Exploration search) {
@@ -14,7 +14,7 @@ enum Beginning {
         }
     },
 
-    /** Nobody has led yet, and node 0 asks everybody to be the first; node 2 does not hear it. */
+    /** There has been no leader. Node 0 requests votes, and node 2 does not receive the request. */
     ONE_ASKS_AND_ONE_IS_AWAY {
         @Override
         Moment in(Exploration search) {
@@ -22,7 +22,7 @@ enum Beginning {
         }
     },
 
-    /** Somebody has led, and everybody has what it has committed and is free to elect. */
+    /** A former leader's committed batches are on all nodes, which are free to vote. */
     NOBODY_LEADS_ANY_MORE {
         @Override
         Moment in(Exploration search) {
@@ -30,7 +30,7 @@ enum Beginning {
         }
     },
 
-    /** Node 0 leads, and everybody has what it has committed. */
+    /** Node 0 leads, and all nodes have its committed batches. */
     ONE_LEADS {
         @Override
         Moment in(Exploration search) {
@@ -46,7 +46,7 @@ enum Beginning {
         }
     },
 
-    /** Node 0 leads for the second time and nobody has heard of it; node 2 was elected after it. */
+    /** Node 0 leads a second epoch, unknown to the others; node 2 was elected after it. */
     TWO_LEAD {
         @Override
         Moment in(Exploration search) {
@@ -84,7 +84,10 @@ enum Beginning {
         }
     },
 
-    /** Nodes 0 and 1 have led and written something that nobody else has; now node 0 leads again, and its old batch is on the way to node 2 (dissertation, figure 3.7). */
+    /**
+     * Nodes 0 and 1 have each led and written an unreplicated batch. Node 0 leads again, and its old batch is in flight
+     * to node 2 (dissertation, Fig. 3.7).
+     */
     AN_OLD_BATCH_IS_ON_ITS_WAY {
         @Override
         Moment in(Exploration search) {
@@ -108,12 +111,12 @@ enum Beginning {
 
     abstract Moment in(Exploration search);
 
-    /** A node is the first that leads, and everybody has what it has committed. */
+    /** Elects the first leader and replicates its committed batches to all nodes. */
     private static Moment lead(Exploration search, int node) {
         return search.calm(elect(search, search.beginning(), node, 1, 0, 1, 2), 0, 1, 2);
     }
 
-    /** That is long ago, and everybody is free to elect. */
+    /** The same after the lease has expired, so that all nodes are free to vote. */
     private static Moment free(Exploration search, int first) {
         Moment now = lead(search, first);
         for (int lease = 0; lease < 2; lease++) {

@@ -1,15 +1,16 @@
 package io.corduroy.replication;
 
 /**
- * What may happen in one course of events at most, besides messages that are lost, late, doubled or out of order.
+ * Limits on the events of one execution, besides lost, late, duplicated and reordered messages.
  *
- * @param epochs the highest epoch that anybody is nominated for; everybody is, for each
+ * @param epochs the highest epoch; every node may be nominated for each
  * @param leases how often a lease runs out
  * @param appends how often a leader's owner appends something
  * @param changesOfVoters how often a leader is asked for other voters
- * @param diskLosses how often anybody loses its disk
- * @param powerCuts how often the fragile node loses its power; if it never does, its disk is as quick as the others'
- * @param fragileNode whose disk takes time, so that a promise or a batch may be lost with the power; all other disks do at once what they are told
+ * @param diskLosses how often a node loses its disk
+ * @param powerCuts how often the fragile node loses power; with 0 its disk is as fast as the others'
+ * @param fragileNode the node with a slow disk, which may lose a vote or a batch with the power; other disks complete
+ *     at once
  * @param byBatch whether batches are sent one at a time
  */
 record Bound(
@@ -22,10 +23,10 @@ record Bound(
         int fragileNode,
         boolean byBatch) {
 
-    /** So many leases have run out when everything begins: whoever has just started elects nobody for a while. */
+    /** Leases that have expired at the start, because a node that has just started grants no vote. */
     static final int FIRST_LEASE = 2;
 
-    /** So many may run out before a search begins, until the slowest clock shows that everybody is free once more. */
+    /** Leases that may expire before a search begins, until even the slowest clock frees its node to vote. */
     static final int BEFORE = 3;
 
     /** So many epochs and leases, and nothing else. */

@@ -18,7 +18,7 @@ final class Course {
     private final Moment last;
     private final @Nullable Happening what;
 
-    /** Part of a course of events: what happened to a node, or nothing but that a lease ran out; whether it only gave an answer. */
+    /** One step of an execution: a node's event or a lease expiry, and whether the node only responded. */
     private record Told(@Nullable Happening what, BitSet sent, boolean isAnswer) {
 
         static Told of(@Nullable Outcome outcome, boolean isAnswer) {
@@ -58,7 +58,7 @@ final class Course {
                         + text);
     }
 
-    /** All that happened, with the answers that were given at once. */
+    /** All steps, including the immediate responses. */
     private List<Told> everything() {
         Deque<Moment> way = new ArrayDeque<>();
         for (Moment moment = last; moment != null; moment = moment.before) {

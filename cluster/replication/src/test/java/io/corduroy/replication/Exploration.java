@@ -14,9 +14,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes through all courses that events can take between a few nodes, up to a bound, and looks at each moment once.
+ * Explores every execution of a few nodes up to a bound, visiting each state once.
  *
- * <p>Whoever can say something and stay as it is has said it already: nobody has to listen. That takes nothing away from what can happen, and leaves fewer moments to look at.
+ * <p>A message that a node can send without changing its state counts as already sent, since it need not be delivered.
+ * That excludes no behavior and reduces the number of states.
  */
 final class Exploration {
     private final Rules rules;
@@ -74,7 +75,7 @@ final class Exploration {
 
     // One step
 
-    /** Nobody has led yet, and everybody is free to elect. */
+    /** The initial state: no leader yet, and all nodes free to vote. */
     Moment beginning() {
         NodeState[] nodes = new NodeState[LoneNode.NODES];
         Arrays.setAll(nodes, states::first);
@@ -82,11 +83,11 @@ final class Exploration {
     }
 
     /**
-     * What there is when something has happened.
+     * The state after an event.
      *
      * @param what null if a lease runs out
-     * @param listener hears of it, and of the answers that it brings about
-     * @throws Violation if that must not be
+     * @param listener receives the event and the responses that it causes
+     * @throws Violation if a safety rule is broken
      */
     Moment after(Moment moment, @Nullable Happening what, Listener listener) {
         if (what == null) {

@@ -20,8 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells states apart: two things have the same fingerprint if everything is equal that can be reached from them. A new field of a replica or a log belongs to its state without
- * anybody thinking of it; only what is named here does not.
+ * A hash of everything reachable from an object, to distinguish states. New fields of a replica or log are included
+ * automatically, unless they are excluded here.
  */
 record Fingerprint(long high, long low) {
 

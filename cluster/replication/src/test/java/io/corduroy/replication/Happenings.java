@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** All that can happen within a bound: some of it at any time, and each message once somebody has sent it. */
+/** The possible events within a bound: some at any time, and each message once it has been sent. */
 final class Happenings {
     /** Who does not vote learns. */
     private static final List<Membership> MEMBERSHIPS = List.of(
@@ -85,7 +85,7 @@ final class Happenings {
         return added;
     }
 
-    /** A node hears that somebody was nominated. */
+    /** A node learns of a nomination. */
     Happening nomination(int node, long epoch, int nominee) {
         String words = "hears that node " + nominee + " is nominated for epoch " + epoch;
         return add(node, Kind.NOMINATION, words, lone -> lone.hearNomination(epoch, nominee));

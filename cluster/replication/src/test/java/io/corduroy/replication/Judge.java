@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Remembers what was ever committed and promised, and who led when, and objects to whatever contradicts it. */
+/** Records all commits, votes and leaders, and reports any contradiction. */
 final class Judge {
     private static final int NOBODY = -1;
 
     private final TreeMap<Long, Committed> committed = new TreeMap<>();
     /** The disks of those who have led, by epoch. */
     private final Map<Long, Long> leaders = new TreeMap<>();
-    /** What was promised last, by the disks of those who have. */
+    /** The latest vote of each disk ID. */
     private final Map<Long, Word> words = new TreeMap<>();
 
     private long committedEnd;
 
-    /** A batch, and the first reign in which it was known as committed; its own may be an earlier one. */
+    /** A batch and the first epoch in which it was known to be committed, which may be later than its own. */
     private record Committed(RecordBatch batch, long epoch) {}
 
-    /** A promise to elect nobody else in an epoch, or {@link #NOBODY} at all, and to follow none of a lower one. */
+    /** A commitment to vote only for this node, or {@link #NOBODY}, in an epoch, and to reject lower epochs. */
     private record Word(long epoch, int to) {}
 
     /** A safety rule is broken. */
@@ -71,7 +71,7 @@ final class Judge {
                 : message instanceof AppendAnswer answer && answer.matches();
     }
 
-    /** Who has elected or followed somebody has no ear for lower epochs any more, and elects nobody else in this one. */
+    /** A node that has voted or followed rejects lower epochs and votes for no other candidate in this one. */
     void onSaid(int node, int to, PeerMessage message) {
         if (!binds(message)) {
             return;
@@ -102,7 +102,7 @@ final class Judge {
 
     // What there is
 
-    /** A leader that serves has everything that was ever committed, and is alone. */
+    /** A serving leader has every committed batch and is the only one that serves. */
     void onServing(int node, long commitPosition, int servingNodes) {
         if (commitPosition < committedEnd) {
             throw new Violation(
@@ -113,7 +113,7 @@ final class Judge {
         }
     }
 
-    /** A leader's log has all that was committed in the reigns before its own (dissertation, section 3.6.3). */
+    /** A leader's log has all batches committed in earlier epochs (dissertation, section 3.6.3). */
     void onLeadersLog(int node, long epoch, List<RecordBatch> log) {
         int index = 0;
         for (Committed each : committed.values()) {
@@ -152,7 +152,7 @@ final class Judge {
         }
     }
 
-    /** Nobody takes back what it knows as committed. */
+    /** No node truncates what it knows to be committed. */
     static void onLogChanged(int node, long commitPosition, List<RecordBatch> before, List<RecordBatch> after) {
         int equal = equalBatches(before, after);
         if (equal < before.size() && before.get(equal).position() < commitPosition) {

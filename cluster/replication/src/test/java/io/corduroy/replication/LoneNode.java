@@ -8,7 +8,7 @@ import io.corduroy.replication.Outcome.Said;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A real node with nobody around it: what it says is written down, and time passes and its disk works when it is told. */
+/** A real node in isolation: its messages are recorded, and the test drives its clock and disk. */
 final class LoneNode implements Surroundings {
     static final int NODES = 3;
     private static final Membership ALL = Membership.of(0, 1, 2);
@@ -206,7 +206,7 @@ final class LoneNode implements Surroundings {
         return 10L * disks++ + ofNode + 1;
     }
 
-    /** All of the log stays, so that nobody has to copy it. */
+    /** The whole log is retained, so no full copy is needed. */
     @Override
     public boolean isDeleting() {
         return false;
@@ -234,7 +234,7 @@ final class LoneNode implements Surroundings {
 
     @Override
     public void onOutdated(long promisedEpoch) {
-        // whoever nominates does not listen here
+        // nominations ignore this feedback here
     }
 
     @Override

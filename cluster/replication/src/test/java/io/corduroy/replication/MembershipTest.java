@@ -64,7 +64,10 @@ class MembershipTest {
         assertThat(withDisk(0).isOneStepFrom(withDisk(5))).isTrue();
     }
 
-    /** From any nodes to any others, whoever leads: each step is one that majorities allow, and the last one arrives. */
+    /**
+     * From any membership to any other, with any leader: each step keeps quorums overlapping, and the last reaches the
+     * target.
+     */
     @Test
     void getsFromAnyNodesToAnyOthersStepByStep() {
         for (int from = 1; from < 32; from++) {

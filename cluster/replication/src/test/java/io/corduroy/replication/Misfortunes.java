@@ -40,12 +40,12 @@ final class Misfortunes {
         mutedNode = -1;
     }
 
-    /** Two are nominated for the same epoch, and a voter dies before its disk has what it promised to the first. */
+    /** Two nodes are nominated for one epoch, and a voter dies before its vote for the first is durable. */
     private void forgetPromise() {
         SimulatedNode first = cluster.any();
         SimulatedNode second = cluster.any();
         SimulatedNode voter = cluster.any();
-        cluster.advance(100 * MS); // bound to nobody
+        cluster.advance(100 * MS); // all leases expire
         voter.slowDown(20 * MS);
         separate(first, second);
         long epoch = cluster.nextEpoch();
@@ -57,7 +57,7 @@ final class Misfortunes {
         cluster.advance(120 * MS);
     }
 
-    /** A voter elects somebody, loses its disk and with it the memory of that, and finds the former leader first. */
+    /** A voter votes, loses its disk and vote record, and then hears from the former leader first. */
     private void forgetEverything() {
         cluster.mend();
         SimulatedNode former = leader();
@@ -102,7 +102,7 @@ final class Misfortunes {
         cluster.cut(other, one, true);
     }
 
-    /** A leader is cut off with so many others, who go on with it, and somebody else is nominated. */
+    /** A leader is cut off together with this many followers, and another node is nominated. */
     private void replaceLeader(int companions) {
         List<SimulatedNode> company = new ArrayList<>(List.of(leader()));
         for (int i = 0; i < companions; i++) {
@@ -128,7 +128,7 @@ final class Misfortunes {
                 .orElse(cluster.any());
     }
 
-    /** Figure 3.7 of the dissertation: batches of an old reign get to a majority, and then one who never had them is elected. */
+    /** Fig. 3.7 of the dissertation: batches of an old epoch reach a majority, then a node without them is elected. */
     private void copyOldBatchesOnly() {
         cluster.mend();
         SimulatedNode first = leader();

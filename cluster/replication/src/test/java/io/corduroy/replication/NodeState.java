@@ -29,7 +29,7 @@ final class NodeState {
     /** What happened to a node in a state, when so many leases had run out. */
     record Step(NodeState in, Happening what, int leases) {}
 
-    /** What can become of a node at a time, as far as anybody has asked. */
+    /** The transitions of a node at one time, as far as they have been explored. */
     static final class Prospects {
         final BitSet asked = new BitSet();
         /** It says something and stays as it is. */
@@ -57,7 +57,7 @@ final class NodeState {
         return serving.get(leases);
     }
 
-    /** Whether anybody has found something that makes another state of it. */
+    /** Whether an explored event leads to another state. */
     boolean hasFuture() {
         return prospects.stream().flatMap(each -> each.changes.stream()).anyMatch(outcome -> outcome.objection == null);
     }

@@ -21,7 +21,7 @@ class ReplicaTest {
     }
 
     private SimulatedNode elect(int number) {
-        cluster.advance(100 * MS); // after a start everybody is bound for a lease
+        cluster.advance(100 * MS); // after a start no node votes for one lease
         cluster.nominate(number, cluster.nextEpoch());
         cluster.advance(30 * MS);
         return node(number);
@@ -368,7 +368,7 @@ class ReplicaTest {
         assertThat(leadsWithVotesFor(node(1).disk())).isTrue();
     }
 
-    /** Whether node 1, nominated for the first epoch, takes what others have answered to a disk for its own. */
+    /** Whether node 1, nominated for the first epoch, counts votes that were granted to this disk ID. */
     private boolean leadsWithVotesFor(long disk) {
         node(1).replica().onNominated(1, 1, node(1).clockNs());
         for (boolean preVote : List.of(true, false)) {

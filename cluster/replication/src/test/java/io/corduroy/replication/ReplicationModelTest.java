@@ -20,12 +20,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every course that events can take between three replicas, up to a bound: the real replica on the real log. Messages arrive in any order, late, twice or never; anybody is nominated for any
- * epoch at any time; leases run out; one node loses its power and what its disk had not done, or its disk; owners append, and change who votes. What is checked is in {@link Judge}, what is left
- * out in {@code decisions/0004-every-course-of-events.md}.
+ * Model-checks three real replicas on the real log, up to a bound. Messages arrive in any order, late, twice or never;
+ * any node is nominated for any epoch at any time; leases expire; one node loses power or its disk; owners append and
+ * change the voters. {@link Judge} has the checks, and {@code decisions/0004-every-course-of-events.md} the omissions.
  *
- * <p>{@code -DmoreSteps=2} goes two steps further than a build does, and {@code -Dtest.jvm.args=-Xmx16g} gives it room: each step takes three to six times as much time and memory as all before
- * it. A search is the same each time; what it finds it tells step by step, and a debugger can follow that from {@link Course#tell}.
+ * <p>{@code -DmoreSteps=2} searches two steps deeper than the build, and {@code -Dtest.jvm.args=-Xmx16g} gives it room:
+ * each step takes three to six times the time and memory of all earlier ones. The search is deterministic and prints a
+ * violation step by step, which a debugger can follow from {@link Course#tell}.
  */
 class ReplicationModelTest {
     private static final int MORE_STEPS = Integer.getInteger("moreSteps", 0);
@@ -58,8 +59,8 @@ class ReplicationModelTest {
     }
 
     /**
-     * @param reigns how many leaders there are at least in some course of events: a search in which nobody leads shows nothing
-     * @param batches how many batches are committed at least in some course of events
+     * @param reigns the number of leaders that some execution must reach, since a search without leaders proves nothing
+     * @param batches the number of batches that some execution must commit
      */
     private static DynamicTest search(Beginning beginning, Bound bound, int steps, int reigns, int batches) {
         return DynamicTest.dynamicTest(beginning + " " + bound, () -> {

@@ -38,7 +38,7 @@ class ReplicationSimulationTest {
         assertThat(copies).as("logs copied as a whole").isGreaterThanOrEqualTo(seeds / 50);
     }
 
-    /** A replica that was catching up and had to start again, when what it needed next was deleted: its leader compared for ever what nobody knew any more. */
+    /** A replica restarts while catching up, and its next batches are deleted. The leader must not probe it forever. */
     @Test
     void copiesWhatWasDeletedWhileWhoNeededItStarted() {
         new SimulatedCluster(2040, new Rules()).run(600);

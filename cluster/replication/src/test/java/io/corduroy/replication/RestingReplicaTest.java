@@ -20,7 +20,10 @@ class RestingReplicaTest {
 
     private final SimulatedDisk disk = new SimulatedDisk(1);
 
-    /** What a node alone leaves: epochs without memberships, and a checkpoint that knows of no replicas. Returns up to where that goes. */
+    /**
+     * Writes a standalone node's log: epochs without memberships and a checkpoint without history. Returns the
+     * checkpoint's position.
+     */
     private long writeAlone() throws IOException {
         long checkpointed = 0;
         for (int epoch = 1; epoch <= 3; epoch++) {

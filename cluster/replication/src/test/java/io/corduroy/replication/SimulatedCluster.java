@@ -10,9 +10,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
 
-/**
- * Some nodes with a replica each, a network and disks that do what such things do, and somebody who nominates without sense. One seed is one course of events.
- */
+/** Nodes with one replica each, a faulty network and disks, and arbitrary nominations. A seed determines one run. */
 final class SimulatedCluster implements Surroundings {
     private static final long MS = 1_000_000L;
 
@@ -55,7 +53,7 @@ final class SimulatedCluster implements Surroundings {
         this(new Random(seed), rules, 3 + 2 * (int) (seed % 2), false);
     }
 
-    /** Replicas vouch for what is written, and who loses its power is another one afterwards. */
+    /** Replicas acknowledge before fsync and take a new disk ID after a power loss. */
     static SimulatedCluster vouchingForWritten(long seed, Rules rules) {
         SimulatedCluster cluster = new SimulatedCluster(seed, rules);
         cluster.config = cluster.config.vouchingForWritten();
@@ -246,7 +244,7 @@ final class SimulatedCluster implements Surroundings {
         }
     }
 
-    /** For the first leader everybody has to be there, and most troubles are of a partition that had one. */
+    /** Elects the first leader without faults: that needs every node, and most faults of interest come later. */
     private void found() {
         calm = true;
         advance(100 * MS);
@@ -376,7 +374,7 @@ final class SimulatedCluster implements Surroundings {
         wished = Optional.of(others);
     }
 
-    /** Who should have the partition, if anybody cares. */
+    /** The target membership, if any. */
     @Override
     public Optional<Membership> wished() {
         // Until a leader misses who has lost its vote, it might send away another one who would be needed then: two at

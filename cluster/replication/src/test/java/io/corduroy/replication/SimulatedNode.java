@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One node: a disk that loses what was not forced, a clock that runs a little wrong, and the owner of a replica's log. */
+/** One node: a disk that loses unsynced writes, a slightly wrong clock, and the owner of a replica's log. */
 final class SimulatedNode implements ReplicaOutbox {
     /** The replicas according to the metadata. */
     List<Integer> assigned = List.of();
@@ -163,7 +163,7 @@ final class SimulatedNode implements ReplicaOutbox {
         disk.setCapacityBytes(disk.usedBytes());
     }
 
-    /** What was not forced is gone, though the node has vouched for it: so it comes back as another one. */
+    /** Loses unsynced writes that the node has acknowledged, so it returns with a new disk ID. */
     void losePower() {
         stop(true);
         durablePromise = new Promise(cluster.newDisk(number), durablePromise.epoch(), 0);

@@ -4,7 +4,7 @@ import io.corduroy.log.LogConfig;
 import io.corduroy.log.RecordBatch;
 import java.util.Optional;
 
-/** What a simulated node has around it: settings, time, a disk that takes some, the others, and somebody who judges. */
+/** A simulated node's environment: settings, time, disk latency, the other nodes and the safety checks. */
 interface Surroundings {
 
     Rules rules();
@@ -31,7 +31,7 @@ interface Surroundings {
     /** Whether owners delete what is applied, so that who is behind has to copy the whole log. */
     boolean isDeleting();
 
-    /** Where replicas should be, if somebody wants them elsewhere. */
+    /** The target membership of a reassignment, if any. */
     default Optional<Membership> wished() {
         return Optional.empty();
     }
@@ -40,9 +40,9 @@ interface Surroundings {
     void startLater(SimulatedNode node, long pauseNs);
 
     /**
-     * Lets something happen later.
+     * Schedules an action.
      *
-     * @param work what the disk has done by then: a promise, a task of the log, or work for a copy
+     * @param work what the disk completes by then: a vote record, a log task or work for a copy
      */
     void schedule(long delayNs, Object work, Runnable action);
 

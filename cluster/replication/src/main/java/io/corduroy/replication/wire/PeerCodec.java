@@ -31,7 +31,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The frames between nodes as bytes, drawn in the package's description. Batches are referred to when written, and copied and checked when read. Immutable; any thread. */
+/**
+ * Codec for the peer frames that the package documentation describes. Encoding references batches; decoding copies and
+ * validates them. Immutable and thread-safe.
+ */
 public final class PeerCodec implements FrameCodec<PeerFrame> {
     private static final int HELLO = 1;
     private static final int VOTE_REQUEST = 2;
@@ -207,7 +210,7 @@ public final class PeerCodec implements FrameCodec<PeerFrame> {
             case NOTE -> new Note(readVarint(in, Integer.MAX_VALUE), readNote(in));
             default -> new Said(readVarint(in, Integer.MAX_VALUE), read(type, readPosition(in), in));
         };
-        if (in.hasRemaining() && type != HELLO && type != REFUSED) { // those a later version may have made longer
+        if (in.hasRemaining() && type != HELLO && type != REFUSED) { // later versions may extend those two
             throw new MalformedFrameException(in.remaining() + " unexpected bytes after a frame of type " + type);
         }
         return frame;

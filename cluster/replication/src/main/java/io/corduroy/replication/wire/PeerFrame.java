@@ -4,20 +4,20 @@ import io.corduroy.replication.PeerMessage;
 import io.corduroy.replication.Release;
 import java.nio.ByteBuffer;
 
-/** One thing that a node says to another. */
+/** A frame between two nodes. */
 public sealed interface PeerFrame {
 
     /**
-     * Who is there; nothing else is heard before it. Every later version reads it, and is read by this one.
+     * The handshake, which precedes all other frames. All versions can read each other's.
      *
-     * @param release what the sender runs
-     * @param level at which the cluster is, as far as the sender knows; 0 if it knows none
-     * @param cluster name of the cluster: nodes of another one are refused
-     * @param node number of the sender
-     * @param partitions how many the sender has
-     * @param incarnation of the sender's process: two of them under one number are one too many
-     * @param address {@code host:port} where others reach it
-     * @param clusterId tells the cluster from others of its name; 0 if the sender belongs to none yet
+     * @param release the sender's release
+     * @param level the cluster level known to the sender, or 0
+     * @param cluster the cluster name; a node of another cluster is rejected
+     * @param node the sender's node ID
+     * @param partitions the sender's partition count
+     * @param incarnation identifies the sender's process, to detect two processes with one node ID
+     * @param address the sender's {@code host:port}
+     * @param clusterId distinguishes clusters of the same name; 0 if the sender has not joined one
      */
     record Hello(
             Release release,
@@ -30,17 +30,17 @@ public sealed interface PeerFrame {
             long clusterId)
             implements PeerFrame {}
 
-    /** Answers a {@link Hello} of somebody who does not belong here, and is the last thing that is said. */
+    /** Rejects a {@link Hello}. It is the last frame on the link. */
     record Refused(String why) implements PeerFrame {}
 
-    /** What the replica of a partition says. */
+    /** A replication message for one partition. */
     record Said(int partition, PeerMessage message) implements PeerFrame {}
 
     /**
-     * What other parts of the nodes have to say to each other; replicas do not read it.
+     * A message between other components of the nodes, opaque to replicas.
      *
-     * @param subject tells the receiver whom it concerns
-     * @param text at most {@value #MAX_NOTE_BYTES} bytes; its position is left alone
+     * @param subject selects the receiving component
+     * @param text at most {@value #MAX_NOTE_BYTES} bytes; its position is unchanged
      */
     record Note(int subject, ByteBuffer text) implements PeerFrame {
         /** Longest text of a note. */

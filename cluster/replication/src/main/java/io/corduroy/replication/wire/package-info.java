@@ -1,7 +1,8 @@
 /**
- * What nodes say to each other over a link, as bytes.
+ * The wire format of the frames between nodes.
  *
- * <p>A frame is a type byte and fields. {@code v} is an unsigned varint, {@code z} a zigzag varint, {@code s} a string ({@code v} length in bytes, UTF-8).
+ * <p>A frame is a type byte and fields. {@code v} is an unsigned varint, {@code z} a zigzag varint, {@code s} a string
+ * ({@code v} length in bytes, UTF-8).
  *
  * <pre>
  *  1 HELLO           protocol: oldest:v newest:v  levels: oldest:v newest:v  level:v  product:s
@@ -24,13 +25,13 @@
  *                    only in response to a VOTE_REQUEST for epoch 0, which a node sends only if it reads this frame
  * </pre>
  *
- * <p><b>HELLO and REFUSED are for ever.</b> Whoever sends a HELLO does not know yet what the other one understands. So these fields stay as they are in all versions to come; what is added
- * stands behind them, and who does not know it skips it. Names have at most 255 bytes, {@code why} 2,000, and the whole frame 16 KiB, since nobody takes more from a stranger. Golden files
- * hold both.
+ * <p><b>HELLO and REFUSED never change</b>, because their sender does not yet know the peer's version. New fields are
+ * appended, and older readers skip them. Names have at most 255 bytes, {@code why} 2,000, and the whole frame 16 KiB,
+ * the limit for an unauthenticated peer. Golden files cover both frames.
  *
- * <p>All other frames are of the newest version that both ends have named in their HELLO. A number never gets a second layout: what has to look otherwise in a later version gets a new
- * number, which is sent only on links of that version. So frames of all versions are read by one reader. A note may be passed on to a third node: what stands in it depends on the cluster's
- * level, not on a link.
+ * <p>All other frames use the newest version that both HELLOs name. A type number never gets a second layout: a changed
+ * frame gets a new number, sent only on links of that version, so one reader handles all versions. A note may be
+ * forwarded to a third node, so its content depends on the cluster level and not on the link.
  *
  * <p>Internal; not a supported API.
  */
