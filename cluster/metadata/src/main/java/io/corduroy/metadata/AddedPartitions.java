@@ -44,7 +44,7 @@ final class AddedPartitions {
         leaderCounts.merge(replicas.get(0), 1, Integer::sum);
     }
 
-    /** The nodes with the fewest replicas; the one that leads least comes first. */
+    /** The nodes with the fewest replicas; the one that leads the fewest partitions comes first. */
     private List<Integer> choose(List<Node> online, int factor) {
         Comparator<Node> inService = Comparator.comparing(Node::leaving).thenComparing(Node::draining);
         ToIntFunction<Node> replicas = node -> replicaCounts.getOrDefault(node.number(), 0);

@@ -28,15 +28,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All facts about the cluster up to a position of partition 0's log. Nodes that have come as far have equal images. Immutable.
+ * The cluster's metadata as of a position in partition 0's log. Nodes at the same position have equal images.
+ * Immutable.
  *
- * @param position up to which facts are folded in; a higher one is a newer image
- * @param id tells this cluster from others of its name; 0 before it has begun
- * @param nodes who belongs to it and has ever been seen, by number
- * @param left who belonged to it, with the incarnation that left
+ * @param position end of the applied records; a higher one means a newer image
+ * @param id distinguishes clusters of the same name; 0 until the cluster has formed
+ * @param nodes the members that have joined at least once, by ID
+ * @param left the decommissioned nodes, each with its last incarnation
  * @param partitions all but partition 0, by number
- * @param rebalancing whether copies and leaders are being spread evenly
- * @param releases what the nodes run, and what the cluster writes
+ * @param rebalancing whether replicas and leaders are being rebalanced
+ * @param releases the nodes' releases and the cluster level
  * @param settings added partitions, the replication factor and listener addresses
  */
 public record ClusterImage(
@@ -48,22 +49,22 @@ public record ClusterImage(
         boolean rebalancing,
         Releases releases,
         ClusterSettings settings) {
-    /** Instead of a node's number: nobody. */
+    /** The node ID that means no node. */
     public static final int NOBODY = -1;
 
-    /** Nothing has happened yet. */
+    /** The image of an empty log. */
     public static final ClusterImage EMPTY =
             new ClusterImage(0, 0, new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), false);
 
     /**
-     * A node.
+     * A member of the cluster.
      *
-     * @param incarnation of its latest process
-     * @param clientAddress {@code host:port} where clients reach it, empty if they do not
-     * @param peerAddress {@code host:port} where other nodes reach it, empty if only their configuration says it
-     * @param present whether it is there as far as is known
-     * @param draining whether it is to lead nothing
-     * @param leaving whether it is to leave for good
+     * @param incarnation identifies its latest process
+     * @param clientAddress {@code host:port} for clients; empty if it has none
+     * @param peerAddress {@code host:port} for other nodes; empty if only their configuration has it
+     * @param present whether it is believed to be online
+     * @param draining whether it must lead no partition
+     * @param leaving whether it is being decommissioned
      */
     public record Node(
             int number,
@@ -75,14 +76,14 @@ public record ClusterImage(
             boolean leaving) {}
 
     /**
-     * A partition.
+     * The metadata of a log partition.
      *
-     * @param founders who began it: only all of them together may elect its first leader, so it never begins twice
-     * @param replicas the nodes that should have one, whoever should rather lead first
-     * @param copies who has one
-     * @param nominatedEpoch of the latest nomination, and {@code nominee} who was nominated
-     * @param epoch of the latest leader that is known
-     * @param leader who serves; {@link #NOBODY} if it is gone and no other one is known
+     * @param founders the initial voters; the first leader needs all their votes, so the log is never initialized twice
+     * @param replicas the assigned nodes, preferred leader first
+     * @param copies the actual replicas
+     * @param nominatedEpoch epoch of the latest nomination, whose node is {@code nominee}
+     * @param epoch epoch of the latest known leader
+     * @param leader the serving node; {@link #NOBODY} if it is offline and no successor is known
      * @param logId random identity of the log; 0 before the first leader
      */
     public record Partition(
@@ -100,12 +101,12 @@ public record ClusterImage(
             replicas = List.copyOf(replicas);
         }
 
-        /** Whether copies are on their way to who should have them. */
+        /** Whether the actual replicas differ from the assigned ones. */
         public boolean isMoving() {
             return copies.position() > 0 && !copies.areOn(replicas);
         }
 
-        /** Who has a whole copy and could lead, whoever should rather do so first. */
+        /** The nodes that could lead, preferred leader first. */
         public List<Integer> candidates() {
             if (copies.position() == 0 && logId != 0) {
                 return replicas;
@@ -117,10 +118,7 @@ public record ClusterImage(
             return List.copyOf(candidates);
         }
 
-        /**
-         * Whether a node has a copy, or should have one, or has to elect the first leader of a partition that was placed elsewhere before it had one: that takes all who were to
-         * begin it.
-         */
+        /** Whether a node has or is assigned a replica, or is an initial voter that the first election still needs. */
         public boolean isNeededOn(int node) {
             return replicas.contains(node) || copies.include(node) || (logId == 0 && founders.contains(node));
         }
@@ -186,7 +184,7 @@ public record ClusterImage(
         this(position, id, nodes, left, partitions, rebalancing, releases, ClusterSettings.NONE);
     }
 
-    /** An image of nodes that have not said what they run. */
+    /** An image without release information. */
     public ClusterImage(
             long position,
             long id,
@@ -197,10 +195,10 @@ public record ClusterImage(
         this(position, id, nodes, left, partitions, rebalancing, Releases.UNKNOWN);
     }
 
-    /** The image with more facts. */
+    /** This image with more records applied. */
     ClusterImage with(List<Fact> facts, long newPosition) {
         if (facts.isEmpty() && newPosition == position) {
-            return this; // asked for with every report of every node
+            return this; // hot path: called for every node report
         }
         Folding folding = new Folding(this);
         facts.forEach(folding::add);
@@ -215,7 +213,7 @@ public record ClusterImage(
                 folding.settings);
     }
 
-    /** An image that is being made. */
+    /** A mutable image to which records are applied. */
     private static final class Folding {
         private long id;
         private final TreeMap<Integer, Node> nodes;
@@ -314,7 +312,7 @@ public record ClusterImage(
         }
     }
 
-    /** Facts that make this image out of an empty one: what a checkpoint keeps. */
+    /** The records that rebuild this image from an empty one, for a checkpoint. */
     List<Fact> facts() {
         List<Fact> facts = new ArrayList<>();
         if (releases.level() > 0) {
@@ -363,25 +361,25 @@ public record ClusterImage(
         }
     }
 
-    /** How many times a cluster may be let go on without a majority before a node that was left behind takes it for a stranger. */
+    /** Number of {@code cluster recover} runs after which an excluded node no longer recognizes the cluster. */
     private static final long MOST_RECOVERIES = 1 << 16;
 
     /**
-     * Whether a cluster is what became of another one that an operator let go on without some of its nodes.
+     * Whether a cluster descends from another through {@code cluster recover}.
      *
-     * @param id the number of one, 0 if it has none
-     * @param former the number of the other one
+     * @param id the cluster's ID, 0 if it has none
+     * @param former the other cluster's ID
      */
     public static boolean isSuccessor(long id, long former) {
         return former > 0 && id > former && id - former < MOST_RECOVERIES;
     }
 
-    /** Whether two numbers are of one cluster, before and after an operator let it go on without some of its nodes; 0 may be of any. */
+    /** Whether two IDs denote one cluster, possibly before and after {@code cluster recover}. 0 matches any ID. */
     public static boolean areRelated(long id, long other) {
         return id == 0 || other == 0 || id == other || isSuccessor(id, other) || isSuccessor(other, id);
     }
 
-    /** Whether copies and leaders are spread as evenly as they can be, and nothing is under way. */
+    /** Whether replicas and leaders are balanced and no reassignment is in progress. */
     public boolean isBalanced() {
         return partitions.values().stream().noneMatch(Partition::isMoving)
                 && Relocation.next(with(List.of(new Rebalancing(true)), position))
@@ -419,12 +417,18 @@ public record ClusterImage(
         return partitions.values().stream().anyMatch(partition -> partition.isNeededOn(node));
     }
 
-    /** Partitions of which a node has a copy that no other one could take over at the moment: whoever is there has one, or is drained or to leave as well. */
+    /**
+     * The partitions whose replica on this node no other node can take now. Every other online node already has one, is
+     * draining or is leaving.
+     */
     public List<Integer> withoutTaker(int node) {
         return Relocation.withoutTaker(this, node);
     }
 
-    /** The highest level that all nodes can read; the present one as long as a node is not there, since it may come back with an older program. */
+    /**
+     * The highest cluster level that all nodes support. It is the current level while a node is offline, because that
+     * node may return with an older release.
+     */
     public int possibleLevel() {
         int possible = Integer.MAX_VALUE;
         for (Node node : nodes.values()) {
@@ -437,13 +441,13 @@ public record ClusterImage(
         return nodes.isEmpty() ? releases.level() : Math.max(possible, releases.level());
     }
 
-    /** What is known of a node; null if it does not belong to the cluster. */
+    /** The node with this ID; null if it is not a member. */
     @Nullable
     Node node(int number) {
         return nodes.get(number);
     }
 
-    /** Whether a node is there, as far as is known. */
+    /** Whether a node is believed to be online. */
     public boolean isPresent(int node) {
         Node known = nodes.get(node);
         return known != null && known.present();

@@ -26,7 +26,6 @@ public record ClusterSettings(
     /** Nothing is set. */
     public static final ClusterSettings NONE = new ClusterSettings(Optional.empty(), OptionalInt.empty(), Map.of());
 
-    /** Copies the map. */
     public ClusterSettings {
         listeners = Map.copyOf(listeners);
     }

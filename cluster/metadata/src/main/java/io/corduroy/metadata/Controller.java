@@ -25,29 +25,31 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who should lead what and where copies should be, while this node leads partition 0: it compares the image with what nodes report and who is in view, and says what has to become a fact.
+ * Assigns leaders and replicas while this node leads partition 0. It compares the image with the nodes' reports and the
+ * membership view, and returns the metadata records to append.
  *
- * <p>A nomination is no more than a proposal, which the replicas' majority accepts or not (decisions/0001 of {@code cluster/replication}). So wrong views, late reports and forgotten
- * nominations cost time and nothing else, and everything here can begin anew with each reign.
+ * <p>A nomination is only a proposal that a quorum of replicas may reject (decisions/0001 of
+ * {@code cluster/replication}). Wrong views, late reports and lost nominations therefore cost only time, and each epoch
+ * starts with a new controller.
  */
 public final class Controller {
     private static final long MS = 1_000_000L;
-    /** A nominee that has not served by then has had its turn. */
+    /** Time for a nominee to start serving. */
     private static final long NOMINEE_NS = 500 * MS;
-    /** So much longer has who was elected, and only has to read what there is. */
+    /** Extra time for an elected nominee to load its log. */
     private static final long ELECTED_NS = 1_500 * MS;
-    /** How long a handing over may take: whoever takes over has to catch up first. */
+    /** Time for a leadership transfer, in which the successor must first catch up. */
     private static final long MOVE_NS = 3_000 * MS;
-    /** A leader that has resigned has told its successor, who will be heard of in a moment. */
+    /** Wait after a leader resigns, because its successor will report shortly. */
     private static final long VACANT_NS = 300 * MS;
-    /** Nobody leads who says nothing for two leases. */
+    /** A node that sends no report for two leases no longer counts as a leader. */
     private static final long SILENT_NS = 1_600 * MS;
     /** A node that is in the view but sends no reports has gone: another process, which its peers reject, may have its ID. */
     private static final long GONE_NS = 5_000 * MS;
 
-    /** A node that is back, or may lead again, gets its partitions when it has been there for so long. */
+    /** How long a node must be online and not draining before leadership moves back to it. */
     private static final long SETTLED_NS = 10_000 * MS;
-    /** Copying is under way so much further that it should be known. */
+    /** The smallest increase in copy progress that is recorded. */
     private static final int NOTICEABLE_PERCENT = 5;
 
     private final long beganNs;
@@ -64,23 +66,23 @@ public final class Controller {
     /** A nomination, and how many directly before it failed to give the partition a leader. */
     private record Turn(long epoch, long untilNs, int failures) {}
 
-    /** Begins with nothing but the time. */
+    /** Creates a controller with no view and no reports. */
     public Controller(long beganNs) {
         this.beganNs = beganNs;
         nowNs = beganNs;
     }
 
-    /** These nodes are there. */
+    /** Sets the live nodes. */
     public void onView(List<Integer> nodes) {
         view = List.copyOf(nodes);
     }
 
-    /** These nodes vote in partition 0. */
+    /** Sets the voters of partition 0. */
     void onVoters(List<Integer> nodes) {
         votersOfZero = List.copyOf(nodes);
     }
 
-    /** A node has said something of itself; returns whether it is something new. */
+    /** Stores a node's report and returns whether it changed. */
     public boolean onReport(Report report, long atNs) {
         Map<Integer, OfReplica> replicas = new TreeMap<>();
         report.replicas().forEach(replica -> replicas.put(replica.partition(), replica));
@@ -89,9 +91,9 @@ public final class Controller {
     }
 
     /**
-     * What has to become a fact. Ask again when these are in the image, or will never be.
+     * Returns the records to append. Call it again only once they are applied or lost.
      *
-     * @param image everything that is known, this reign's facts included
+     * @param image the current image, including this epoch's records
      */
     public List<Fact> decide(ClusterImage image, long atNs) {
         nowNs = atNs;
@@ -109,12 +111,12 @@ public final class Controller {
         return facts;
     }
 
-    /** At first nobody is known; who reports a moment later than the others should not go away empty-handed. */
+    /** A new controller briefly waits for all reports, so that a slightly slower node is still considered. */
     private boolean isEverybodyHeard() {
         return nowNs - beganNs >= VACANT_NS || heard.keySet().containsAll(view);
     }
 
-    // Who is there
+    // Nodes
 
     private void comparePresence(ClusterImage image, List<Fact> facts) {
         for (int number : view) {
@@ -140,7 +142,7 @@ public final class Controller {
         }
     }
 
-    /** Whether that process belonged to the cluster and does not any more, though it is still there. */
+    /** Whether the reporting process was decommissioned and is still running. */
     private static boolean hasLeft(ClusterImage image, Report report) {
         return Objects.equals(image.left().get(report.node()), report.incarnation());
     }
@@ -220,8 +222,8 @@ public final class Controller {
     }
 
     private static boolean isNews(Copies known, Copies said) {
-        // The same nodes as before are news, too, if somebody had a copy meanwhile that nobody here heard of: it has to
-        // learn that it has none any more.
+        // A higher position counts even with the same nodes: a node may have had a replica in between, unknown to the
+        // controller, and must learn that it was removed.
         boolean others = said.position() > known.position()
                 || !said.voters().equals(known.voters())
                 || !said.learners().equals(known.learners())
@@ -231,7 +233,7 @@ public final class Controller {
                 && (others || said.percent() >= known.percent() + NOTICEABLE_PERCENT);
     }
 
-    // Who should have copies
+    // Replica assignment
 
     private void relocate(ClusterImage image, List<Fact> facts) {
         List<Placed> moves = Relocation.next(image);
@@ -254,12 +256,12 @@ public final class Controller {
     }
 
     /**
-     * Whether a partition's leader says by now that a node has no copy. What is a fact may be older than a vote that was given to the node
-     * when it was still to have one.
+     * Whether the partition's leader currently reports no replica on the node. The image alone is not enough: it may
+     * predate the node's promotion to voter.
      */
     private boolean isSureWithout(Partition partition, int node) {
         if (partition.logId() == 0) {
-            return true; // nobody has led it yet
+            return true; // it has never had a leader
         }
         Heard leader = heard.get(partition.leader());
         OfReplica said = leader == null ? null : leader.replicas().get(partition.number());
@@ -269,7 +271,7 @@ public final class Controller {
                 && !said.copies().include(node);
     }
 
-    // Who should lead
+    // Leader assignment
 
     private List<Nomination> nominate(ClusterImage image) {
         List<Nomination> nominations = new ArrayList<>();
@@ -306,7 +308,9 @@ public final class Controller {
         return new Nomination(partition.number(), epoch + 1, node);
     }
 
-    /** Whether somebody leads and is heard to do so; in the first moments of a reign, whether it has been so. */
+    /**
+     * Whether the partition's leader reports that it leads. A new controller trusts the image until a report arrives.
+     */
     private boolean isLed(Partition partition) {
         if (!isHeard(partition.leader())) {
             return false;
@@ -331,14 +335,14 @@ public final class Controller {
                         || turn.failures() >= partition.candidates().size());
     }
 
-    /** Whether a majority would have elected the nominee: before that it promises itself nothing. */
+    /** Whether the nominee has won the pre-vote, which its raised epoch shows. */
     private boolean isElected(Partition partition, Turn turn) {
         Heard from = heard.get(partition.nominee());
         OfReplica replica = from == null ? null : from.replicas().get(partition.number());
         return replica != null && isHeard(partition.nominee()) && replica.promisedEpoch() >= turn.epoch();
     }
 
-    /** Who has more than the nominee, as that one has found out. */
+    /** The node that the nominee reports as a better candidate, if any. */
     private int better(Partition partition) {
         Heard from = heard.get(partition.nominee());
         OfReplica replica = from == null ? null : from.replicas().get(partition.number());
@@ -347,7 +351,7 @@ public final class Controller {
                 : replica.better();
     }
 
-    /** Who should lead a partition that nobody leads; nobody if that may still mend itself. */
+    /** The nominee for a partition without a leader; none while the partition may still recover by itself. */
     private int successor(ClusterImage image, Partition partition) {
         if (isAwaitingFounders(image, partition)) {
             return ClusterImage.NOBODY;
@@ -358,28 +362,28 @@ public final class Controller {
         }
         int better = better(partition);
         if (better >= 0 && image.isPresent(better) && isHeard(better)) {
-            return better; // even one that is to lead nothing: nobody can before it has handed over what it has
+            return better; // even if it is draining: no other node can lead without its data
         }
         int next = next(partition, ClusterImage.NOBODY, node -> isFit(image, node));
-        // If only those are there that are to lead nothing, one of them has to: else nobody could take over from them.
+        // If only draining or leaving nodes are online, one must lead, or no other could take over from them.
         return next >= 0 ? next : next(partition, ClusterImage.NOBODY, node -> isThere(image, node));
     }
 
-    /** Whether nobody can be elected yet: the first leader needs all founders, and the cluster level to write at. */
+    /** Whether the first election must wait. It needs all initial voters and a cluster level. */
     private boolean isAwaitingFounders(ClusterImage image, Partition partition) {
         boolean isThere = image.releases().level() > 0;
         for (int founder : partition.founders()) {
             Heard from = heard.get(founder);
             OfReplica replica = from == null ? null : from.replicas().get(partition.number());
             if (replica != null && replica.promisedEpoch() > 0) {
-                return false; // there was a leader, or almost
+                return false; // an election has already begun
             }
             isThere &= replica != null;
         }
         return partition.epoch() == 0 && !isThere;
     }
 
-    /** Whether a node is there and says so; in the first moments of a reign, whether it is there. */
+    /** Whether a node is in the view and reports. For a new controller the view is enough. */
     private boolean isHeard(int node) {
         return view.contains(node) && silentNs(node) < SILENT_NS;
     }
@@ -389,14 +393,14 @@ public final class Controller {
         return nowNs - (from == null ? beganNs : from.atNs());
     }
 
-    /** Who should take over from a leader that is to lead nothing; nobody if it may go on. */
+    /** The successor of a leader that is draining, leaving or stopping; otherwise none. */
     private int relief(ClusterImage image, Partition partition) {
         return isFit(image, partition.leader())
                 ? ClusterImage.NOBODY
                 : next(partition, partition.leader(), node -> isFit(image, node));
     }
 
-    /** The next replica in order that may lead, after one that has had its turn in vain. */
+    /** The next eligible candidate in order, starting after a failed nominee. */
     private static int next(Partition partition, int except, IntPredicate mayLead) {
         List<Integer> candidates = partition.candidates();
         boolean hadItsTurn = partition.nominatedEpoch() > partition.epoch();
@@ -423,7 +427,8 @@ public final class Controller {
     }
 
     /**
-     * One partition at a time goes back to where it belongs, when everything is quiet and all its replicas are there: the one that leaves is busy for a moment, and somebody else has to vote.
+     * Moves one partition back to its preferred leader. All its replicas must be online, because the old leader is
+     * briefly busy and another node has to vote.
      */
     private void balance(ClusterImage image, List<Nomination> nominations) {
         for (Partition partition : image.partitions().values()) {
@@ -442,7 +447,7 @@ public final class Controller {
         }
     }
 
-    /** Whether somebody could not take over a moment ago: it lacks something, and gets no further if its disk is full. */
+    /** Whether a recent transfer failed, for example because the successor's disk is full. */
     private boolean wasInVain(Partition partition) {
         Turn turn = turns.get(partition.number());
         return turn != null && turn.epoch() > partition.epoch() && nowNs - turn.untilNs() < SETTLED_NS;

@@ -8,16 +8,17 @@ import java.util.HashSet;
 import java.util.List;
 
 /**
- * Which nodes have copies of a partition, as its own log says. It follows {@link ClusterImage.Partition#replicas()}, who should have them, step by step.
+ * The actual replicas of a partition according to its log. They converge step by step on the assignment in
+ * {@link ClusterImage.Partition#replicas()}.
  *
- * @param position behind the record of the log that says so: a higher one is newer; 0 before the first leader
- * @param voters a majority of them has everything that is confirmed
- * @param learners copy what there is, to vote later
- * @param percent how much of it the learners have; 100 if there are none
- * @param behind voters that are there and still lack much: they were away, or have a new disk
+ * @param position end of the membership record; higher is newer, and 0 means that there has been no leader
+ * @param voters the voting replicas, a quorum of which has every confirmed record
+ * @param learners the replicas that are catching up before they vote
+ * @param percent progress of the slowest learner; 100 if there is none
+ * @param behind online voters that lag far behind or have a new disk
  */
 public record Copies(long position, List<Integer> voters, List<Integer> learners, int percent, List<Integer> behind) {
-    /** Nobody has said anything. */
+    /** No leader has reported yet. */
     public static final Copies UNKNOWN = new Copies(0, List.of(), List.of(), 100);
 
     public Copies {
@@ -26,27 +27,27 @@ public record Copies(long position, List<Integer> voters, List<Integer> learners
         behind = List.copyOf(behind);
     }
 
-    /** Copies of which no voter lacks much. */
+    /** Replicas with no lagging voter. */
     public Copies(long position, List<Integer> voters, List<Integer> learners, int percent) {
         this(position, voters, learners, percent, List.of());
     }
 
-    /** What a log says at a position, and its leader of those who have it. */
+    /** Combines a membership at a position with the progress that the leader reports. */
     public static Copies of(Membership membership, long position, int percent, List<Integer> behind) {
         return new Copies(position, membership.voters(), membership.learners(), percent, behind);
     }
 
-    /** Whether a node still copies what others have. */
+    /** Whether a node is a learner or a lagging voter. */
     public boolean isCatchingUp(int node) {
         return learners.contains(node) || behind.contains(node);
     }
 
-    /** Whether a node has one, or is copying. */
+    /** Whether a node is a voter or a learner. */
     public boolean include(int node) {
         return voters.contains(node) || learners.contains(node);
     }
 
-    /** Whether exactly these nodes have one, and nobody else has begun or is left. */
+    /** Whether exactly these nodes are the voters and there are no learners. */
     boolean areOn(List<Integer> nodes) {
         return position > 0 && learners.isEmpty() && new HashSet<>(voters).equals(new HashSet<>(nodes));
     }
@@ -64,7 +65,7 @@ public record Copies(long position, List<Integer> voters, List<Integer> learners
                 in.getLong(), Fields.readNumbers(in), Fields.readNumbers(in), in.get(), Fields.readNumbers(in));
     }
 
-    /** What earlier versions wrote. */
+    /** Reads the older layout. */
     static Copies readWithoutBehind(ByteBuffer in) {
         return new Copies(in.getLong(), Fields.readNumbers(in), Fields.readNumbers(in), in.get());
     }

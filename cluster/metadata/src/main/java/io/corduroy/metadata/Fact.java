@@ -5,18 +5,18 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 
-/** Something that is so from now on, for all nodes: a record in the log of partition 0. */
+/** A metadata record in the log of partition 0. Every node applies the same records. */
 public sealed interface Fact {
 
-    /** The record, drawn in the package's description. */
+    /** Encodes the record as described in the package documentation. */
     default ByteBuffer encode() {
         return FactCodec.encode(this);
     }
 
     /**
-     * Reads a record; its position is left alone.
+     * Decodes a record without changing the buffer's position.
      *
-     * @throws IllegalArgumentException if it is none of this version
+     * @throws IllegalArgumentException if it is malformed or of an unknown type
      */
     static Fact decode(ByteBuffer record) {
         return FactCodec.decode(record);
@@ -25,54 +25,57 @@ public sealed interface Fact {
     // Nodes
 
     /**
-     * The cluster has begun.
+     * The cluster has formed.
      *
-     * @param id random, and not 0: tells it from others of the same name
+     * @param id random and not 0; distinguishes clusters of the same name
      */
     record Founded(long id) implements Fact {}
 
     /**
-     * An operator has let a node go on without the others. Who belonged to the cluster does not any more, and no partition has copies; what is placed from now on is led by who has it.
+     * An operator has recovered the cluster from one node. All members and partitions are removed, and later records
+     * assign the partitions again.
      *
-     * @param id the cluster's new number, one above the former: so its nodes recognise those that were left behind, and these know that they were
+     * @param id the new cluster ID, one above the old, so that recovered and excluded nodes recognize each other
      */
     record Recovered(long id) implements Fact {}
 
     /**
-     * A process of a node has joined.
+     * A node's process has joined.
      *
-     * @param incarnation tells this process from earlier ones of the node
-     * @param clientAddress {@code host:port} where clients reach it, empty if they do not
-     * @param peerAddress {@code host:port} where other nodes reach it, empty if only their configuration says it
+     * @param incarnation distinguishes this process from the node's earlier ones
+     * @param clientAddress {@code host:port} for clients; empty if it has none
+     * @param peerAddress {@code host:port} for other nodes; empty if only their configuration has it
      */
     record NodeCame(int node, long incarnation, String clientAddress, String peerAddress) implements Fact {}
 
-    /** A node is gone: stopped, dead or out of reach. Whatever it led is led by nobody. */
+    /** A node is offline: stopped, crashed or unreachable. The partitions that it led have no leader. */
     record NodeWent(int node) implements Fact {}
 
-    /** A node is to lead nothing, or may again. */
+    /** Starts or ends the draining of a node. A draining node leads no partition. */
     record Draining(int node, boolean draining) implements Fact {}
 
-    /** A node is to leave for good: others take over what it has. Or it may stay after all. */
+    /** Starts or cancels the decommissioning of a node, which moves its replicas to other nodes. */
     record Leaving(int node, boolean leaving) implements Fact {}
 
-    /** A node has nothing any more that anybody needs, and does not belong to the cluster. Another process of it would be a new node. */
+    /** A node is decommissioned and no longer a member. A later process with its ID joins as a new node. */
     record NodeLeft(int node) implements Fact {}
 
-    // Programs
+    // Releases
 
-    /** What the latest process of a node runs. */
+    /** The release of a node's latest process. */
     record Runs(int node, Release release) implements Fact {}
 
-    /** What came with this level may be written from now on. Whoever cannot read it is not let in any more, and no lower level comes back. */
+    /**
+     * Raises the cluster level permanently. Its formats may be written, and nodes that do not support it are rejected.
+     */
     record Upgraded(int level) implements Fact {}
 
     // Partitions
 
     /**
-     * Who should have copies of a partition; those who have them now hand them over. The first such fact founds the partition.
+     * Assigns a partition's replicas. The first such record creates the partition.
      *
-     * @param replicas nodes, whoever should rather lead first
+     * @param replicas the nodes, preferred leader first
      */
     record Placed(int partition, List<Integer> replicas) implements Fact {
         public Placed {
@@ -80,13 +83,13 @@ public sealed interface Fact {
         }
     }
 
-    /** Who has copies, as the partition's leader has reported. */
+    /** A partition's actual replicas, as its leader reported them. */
     record Held(int partition, Copies copies) implements Fact {}
 
-    /** Copies and leaders are to be spread evenly over the nodes; or they are. */
+    /** Starts or ends the rebalancing of replicas and leaders. */
     record Rebalancing(boolean rebalancing) implements Fact {}
 
-    /** Whose turn it is to lead; one fact for all partitions that a loss concerns. */
+    /** Nominates leaders. One record covers all partitions that a node failure affects. */
     record Nominated(List<Nomination> nominations) implements Fact {
         public Nominated {
             nominations = List.copyOf(nominations);
@@ -94,9 +97,9 @@ public sealed interface Fact {
     }
 
     /**
-     * A nomination of one partition.
+     * The nomination for one partition.
      *
-     * @param epoch number of the reign to be
+     * @param epoch the proposed epoch
      * @param node the nominee
      */
     record Nomination(int partition, long epoch, int node) {}

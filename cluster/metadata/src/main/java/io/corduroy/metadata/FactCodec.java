@@ -22,7 +22,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Facts as records of a log, drawn in the package's description. */
+/** Codec for the metadata records that the package documentation describes. */
 final class FactCodec {
     private static final int NODE_CAME_WITHOUT_PEER_ADDRESS = 1;
     private static final int NODE_WENT = 2;
@@ -94,7 +94,7 @@ final class FactCodec {
         }
     }
 
-    /** Facts of a cluster that grows and shrinks. */
+    /** Writes the records about cluster formation and reassignment. */
     private static void writeMove(Fact fact, DataOutputStream out) throws IOException {
         if (fact instanceof Founded founded) {
             out.writeByte(FOUNDED);
@@ -132,7 +132,7 @@ final class FactCodec {
     }
 
     /**
-     * Reads a record; its position is left alone.
+     * See {@link Fact#decode}.
      *
      * @throws IllegalArgumentException if it is none of this version
      */

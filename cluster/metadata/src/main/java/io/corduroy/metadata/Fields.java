@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Writes and reads what the package's description draws. */
+/** Writes and reads the field types that the package documentation describes. */
 final class Fields {
     private static final int MAX_COUNT = 1 << 20;
 
@@ -29,7 +29,7 @@ final class Fields {
         try {
             fields.to(new DataOutputStream(bytes));
         } catch (IOException e) {
-            throw new UncheckedIOException(e); // memory never fails
+            throw new UncheckedIOException(e); // impossible for a byte array
         }
         return ByteBuffer.wrap(bytes.toByteArray());
     }
@@ -41,9 +41,9 @@ final class Fields {
     }
 
     /**
-     * Reads a whole piece of fields; the buffer's position is left alone.
+     * Reads fields that fill the buffer exactly, without changing its position.
      *
-     * @throws IllegalArgumentException if it ends too early or too late
+     * @throws IllegalArgumentException if the buffer is too short or too long
      */
     static <T> T read(ByteBuffer bytes, Function<ByteBuffer, T> fields) {
         return readFirst(bytes, in -> {
@@ -55,7 +55,7 @@ final class Fields {
         });
     }
 
-    /** The same where a later version may have added something at the end. */
+    /** Like {@link #read}, but ignores trailing bytes that a later release may have added. */
     static <T> T readFirst(ByteBuffer bytes, Function<ByteBuffer, T> fields) {
         try {
             return fields.apply(bytes.duplicate());

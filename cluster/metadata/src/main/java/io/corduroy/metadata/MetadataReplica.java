@@ -33,12 +33,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Partition 0 on one node: its log and replica, the image that is folded from it, and the {@link Controller} while this node leads it.
+ * Partition 0 on one node: its log, its replica, the image built from the log and, on the leader, the
+ * {@link Controller}.
  *
- * <p>All methods are for one thread. Clocks come as arguments: {@code nowNs} is monotonic, {@code nowMs} counts from 1970 and is only written down.
+ * <p>Confined to one thread. {@code nowNs} is a monotonic clock. {@code nowMs} counts from 1970 and is used only for
+ * timestamps.
  */
 public final class MetadataReplica {
-    /** A checkpoint is written so many times while a segment is filled. */
     private static final int CHECKPOINTS_PER_SEGMENT = 4;
 
     private static final long TURN_NS = 300_000_000L;
@@ -51,10 +52,10 @@ public final class MetadataReplica {
     private final LogHistory history;
     private final Replica replica;
     private final Succession succession;
-    /** What was found at the start and is not applied yet; later batches are in the log's memory until they are. */
+    /** Recovered batches that are not applied yet. Later batches stay in the log's cache until they are applied. */
     private final Map<Long, RecordBatch> found = new TreeMap<>();
 
-    /** What the cluster begins with, if this node is its first leader. */
+    /** The first records of a new cluster, if this node is its first leader. */
     private final List<Fact> foundation = new ArrayList<>();
 
     private final ClusterImage foundImage;
@@ -63,7 +64,7 @@ public final class MetadataReplica {
     private List<Integer> view = List.of();
     private @Nullable Controller controller;
     private final List<Fact> proposals = new ArrayList<>();
-    /** Something that the controller has not seen yet; without it it looks now and then, since time passes. */
+    /** Whether the controller has new input. Otherwise it runs periodically, for its timeouts. */
     private boolean isNews;
 
     private long lookedNs;
@@ -74,28 +75,28 @@ public final class MetadataReplica {
     private boolean checkpointRequested;
     private boolean mayFound = true;
 
-    /** What it wants done; outcomes come back through the methods that are named. */
+    /** The effects that the shell runs. Each completes through the method that it names. */
     public interface Outbox extends ReplicaOutbox {
-        /** Writes and forces: {@link MetadataReplica#onFlushed}. */
+        /** Runs a flush, then calls {@link MetadataReplica#onFlushed}. */
         void flush(FlushTask task);
 
-        /** Writes a checkpoint in the background: {@link MetadataReplica#onCheckpointed}. */
+        /** Writes a checkpoint in the background, then calls {@link MetadataReplica#onCheckpointed}. */
         void checkpoint(CheckpointTask task);
 
-        /** Looks after segments in the background: {@link MetadataReplica#onMaintained}. */
+        /** Runs segment maintenance in the background, then calls {@link MetadataReplica#onMaintained}. */
         void maintain(MaintenanceTask task);
 
-        /** There is a newer image. */
+        /** Publishes a new image. */
         void onImage(ClusterImage image);
     }
 
     /**
-     * Reads what is on the disk and begins as a follower of nobody. Blocks on the disk.
+     * Loads the log and starts as a follower with no known leader. Blocks on the disk.
      *
-     * @param opened the log as it was recovered
-     * @param first who votes and learns if the log is new
-     * @param placement where the other partitions begin, if this node is the one to say so
-     * @param saved the promise that was saved last
+     * @param opened the recovered log
+     * @param first the membership of a new log
+     * @param placement the initial assignment of the other partitions, used if this node is the first leader
+     * @param saved the durable vote record
      */
     public MetadataReplica(
             int node,
@@ -135,23 +136,24 @@ public final class MetadataReplica {
     }
 
     /**
-     * What the log said when it was opened, committed or not. So it may never have been true, and is good for finding other nodes: who was named in a configuration may be gone long since.
+     * The image of the whole log at startup, including uncommitted records. Use it only to find other nodes, since the
+     * configured ones may have left.
      */
     public ClusterImage foundImage() {
         return foundImage;
     }
 
-    /** What is known of the cluster here. */
+    /** The image of the applied records. */
     public ClusterImage image() {
         return image;
     }
 
-    /** Who leads partition 0 as far as is known here; {@link ClusterImage#NOBODY} if this node hears nobody. */
+    /** The leader of partition 0, or {@link ClusterImage#NOBODY} if this node knows none. */
     public int leader(long nowNs) {
         return replica.leader(nowNs);
     }
 
-    /** What has to come before anybody can lead partition 0, in words for an operator who sees that nobody does. */
+    /** Explains to an operator what partition 0 needs to elect a leader. */
     public String obstacle() {
         Membership membership = replica.membership();
         boolean hasBegun = foundImage.id() != 0 || image.id() != 0;
@@ -165,9 +167,9 @@ public final class MetadataReplica {
                         + " are in the membership view";
     }
 
-    // What the world says
+    // Cluster events
 
-    /** These nodes are there, the oldest first. */
+    /** Sets the live nodes, oldest first. */
     public void onView(List<Integer> nodes, long nowMs, long nowNs) {
         view = List.copyOf(nodes);
         succession.onView(view);
@@ -178,7 +180,7 @@ public final class MetadataReplica {
         onTick(nowMs, nowNs);
     }
 
-    /** A node reports; only who leads is interested. */
+    /** Handles a node's report. Ignored unless this node is the controller. */
     public void onReport(Report report, long nowMs, long nowNs) {
         if (controller != null) {
             isNews |= controller.onReport(report, nowNs);
@@ -186,7 +188,7 @@ public final class MetadataReplica {
         }
     }
 
-    /** An administrator wants something to be a fact; only who leads is interested. */
+    /** Proposes a record for an administrator. Ignored unless this node is the controller. */
     public void propose(Fact fact, long nowMs, long nowNs) {
         if (controller != null) {
             proposals.add(fact);
@@ -195,19 +197,19 @@ public final class MetadataReplica {
         }
     }
 
-    /** Another replica says something. */
+    /** Handles a message from another replica. */
     public void onMessage(int from, PeerMessage message, long nowMs, long nowNs) {
         replica.onMessage(from, message, nowNs);
         settle(nowMs, nowNs);
     }
 
-    /** Lets another node lead, now and from now on. */
+    /** Transfers leadership and stops nominating this node. */
     public void leave(long nowMs, long nowNs) {
         leaving = true;
         onTick(nowMs, nowNs);
     }
 
-    /** Time passes; call it several times in 100 ms. */
+    /** Advances timers. Call it several times per 100 ms. */
     public void onTick(long nowMs, long nowNs) {
         if (leaving) {
             replica.resign(nowNs);
@@ -217,50 +219,50 @@ public final class MetadataReplica {
             replica.onNominated(Math.max(replica.epoch(), outdatedEpoch) + 1, node, nowNs);
         }
         replica.onTick(nowNs);
-        if (replica.isLeading() && image.id() != 0) { // before, nobody belongs to it but who was named when it began
+        if (replica.isLeading() && image.id() != 0) { // until then the initial membership applies
             replica.moveTowards(Placement.ofZero(replica.membership(), image), ClusterImage.NOBODY, nowNs);
         }
         settle(nowMs, nowNs);
     }
 
-    /** A nomination had too low a number. */
+    /** Records that the next nomination must exceed this epoch. */
     public void onOutdated(long promisedEpoch) {
         outdatedEpoch = promisedEpoch;
     }
 
-    // What the disk says
+    // Disk events
 
-    /** A flush has ended. */
+    /** Handles a completed flush. */
     public void onFlushed(FlushTask.Result result, long nowMs, long nowNs) {
         log.onFlushed(result);
         replica.onFlushed(nowNs);
         settle(nowMs, nowNs);
     }
 
-    /** A promise is saved. */
+    /** Handles a vote record that has become durable. */
     public void onSaved(Promise promise, long nowMs, long nowNs) {
         replica.onSaved(promise, nowNs);
         settle(nowMs, nowNs);
     }
 
-    /** A read for a replica that is behind has ended, and the log was told. */
+    /** Handles a read for a lagging follower, after the log has completed it. */
     public void onRead(ReadTask task, long nowMs, long nowNs) {
         replica.onRead(task, nowNs);
         settle(nowMs, nowNs);
     }
 
-    /** A checkpoint was written, or not. */
+    /** Handles the outcome of a checkpoint. */
     public void onCheckpointed(CheckpointTask.Result result) {
         checkpointing = false;
         log.onCheckpointed(result);
     }
 
-    /** Segments were looked after. */
+    /** Handles the outcome of segment maintenance. */
     public void onMaintained(MaintenanceTask.Result result) {
         log.onMaintained(result);
     }
 
-    /** The log, for whoever runs its tasks. */
+    /** The log, for the shell that runs its tasks. */
     public PartitionLog log() {
         return log;
     }
@@ -280,7 +282,7 @@ public final class MetadataReplica {
         mayFound = false;
     }
 
-    // A turn
+    // Processing after each event
 
     private void settle(long nowMs, long nowNs) {
         apply();
@@ -292,7 +294,7 @@ public final class MetadataReplica {
         }
         if (replica.isLeading() && replica.commitPosition() > announcedPosition) {
             announcedPosition = replica.commitPosition();
-            replica.announce(nowNs); // whoever is nominated need not wait for the next heartbeat
+            replica.announce(nowNs); // nominees need not wait for the next heartbeat
         }
         lookAfterLog(nowMs);
     }
@@ -303,7 +305,7 @@ public final class MetadataReplica {
         while (log.appliedPosition() < end) {
             RecordBatch batch = log.cached(log.appliedPosition());
             RecordBatch early = found.remove(log.appliedPosition());
-            if (batch == null) { // what replaced a batch that was found is in memory
+            if (batch == null) { // a batch that replaced a recovered one is always cached
                 batch = early;
             }
             if (batch == null) {
@@ -329,7 +331,7 @@ public final class MetadataReplica {
         }
     }
 
-    /** One decision after the other: the next one knows what became of the last. */
+    /** Runs the controller, but only once the records of its previous decision are applied. */
     private void decide(long nowMs, long nowNs) {
         if (!replica.isLeading()) {
             controller = null;
@@ -347,7 +349,7 @@ public final class MetadataReplica {
             return;
         }
         if (!isNews && nowNs - lookedNs < LOOK_NS) {
-            return; // a large cluster says something all the time
+            return; // a large cluster reports constantly
         }
         isNews = false;
         lookedNs = nowNs;
@@ -362,7 +364,7 @@ public final class MetadataReplica {
         facts.forEach(fact -> log.append(nowMs, fact.encode(), Durability.FORCED));
     }
 
-    /** Whoever has proposed it may not have heard yet that a node has left, or that an older program is back. */
+    /** Rechecks a proposal. Its sender may not know that a node has left or returned with an older release. */
     private boolean isPossible(Fact proposal) {
         if (proposal instanceof Grown || proposal instanceof ReplicationFactor) {
             return image.releases().level() >= ClusterSettings.LEVEL;
@@ -372,7 +374,7 @@ public final class MetadataReplica {
                 : Relocation.isPossible(proposal, image);
     }
 
-    /** Writes down what is applied; null if that cannot be done now. */
+    /** Begins a checkpoint of the applied records; null if the log cannot take one now. */
     static @Nullable CheckpointTask checkpoint(PartitionLog log, LogHistory history, ClusterImage image) {
         List<Fact> facts = image.facts();
         long firstPosition = log.segments().stream()
@@ -394,8 +396,8 @@ public final class MetadataReplica {
     }
 
     private void lookAfterLog(long nowMs) {
-        // The first one comes soon: a node that is started again has to know for certain to which cluster it belongs,
-        // before it meets others.
+        // The first checkpoint is written early: a restarted node must know its cluster ID before it contacts other
+        // nodes.
         boolean isFirst = log.checkpointPosition() == 0 && image.id() != 0;
         if (!checkpointing && (isFirst || checkpointRequested || isCheckpointDue())) {
             CheckpointTask task = checkpoint(log, history, image);

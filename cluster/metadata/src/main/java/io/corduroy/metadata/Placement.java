@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Which nodes have replicas of which partition when a cluster begins. */
+/** The initial assignment of replicas, and the membership of partition 0. */
 public final class Placement {
     /** The default replication factor. */
     public static final int COPIES = 3;
@@ -20,10 +20,10 @@ public final class Placement {
     private Placement() {}
 
     /**
-     * Spreads partitions 1 to n over nodes. Each node leads about as many as the others, and what it led is spread over the others when it is gone.
+     * Assigns partitions 1 to n. Leadership is balanced, and a failed node's partitions go to different successors.
      *
      * @param nodes in ascending order
-     * @return by partition, who has a replica; whoever should lead comes first
+     * @return the replicas of each partition, preferred leader first
      */
     public static NavigableMap<Integer, List<Integer>> spread(int partitions, List<Integer> nodes) {
         NavigableMap<Integer, List<Integer>> placed = new TreeMap<>();
@@ -43,7 +43,7 @@ public final class Placement {
     }
 
     /**
-     * Who votes in partition 0: three, or five of five nodes and more. The others learn.
+     * The voters of partition 0: up to three, or five if there are at least five nodes. The others are learners.
      *
      * @param nodes in ascending order
      */
@@ -56,14 +56,15 @@ public final class Placement {
     }
 
     /**
-     * Who should vote and learn in partition 0 when nodes have come or are to leave. Whoever votes goes on, absent or not, unless it is to leave or there are too many; who comes in its place has to be there.
+     * The target membership of partition 0. A voter keeps its vote, even offline, unless it is leaving or there are too
+     * many. A new voter must be online.
      *
-     * @param now who does
+     * @param now the current membership
      */
     static Membership ofZero(Membership now, ClusterImage image) {
         TreeSet<Integer> all = new TreeSet<>(image.nodes().keySet());
         all.addAll(now.voters());
-        all.addAll(now.learners()); // some may never have come
+        all.addAll(now.learners()); // some may never have joined
         all.removeAll(image.left().keySet());
         List<Integer> staying = all.stream()
                 .filter(number -> {

@@ -10,16 +10,15 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * What the nodes run, and what the cluster writes. Immutable.
+ * The cluster level and the nodes' releases. Immutable.
  *
- * @param level what came with a higher one is not written yet, so programs that know no higher one can still read everything; 0 before the cluster has begun
- * @param byNode what each node's latest process has said of itself
+ * @param level the highest level whose formats may be written; 0 until the cluster has formed
+ * @param byNode the release that each node's latest process reported
  */
 public record Releases(int level, NavigableMap<Integer, Release> byNode) {
-    /** Nobody has said anything. */
+    /** No node has reported yet. */
     public static final Releases UNKNOWN = new Releases(0, new TreeMap<>());
 
-    /** Copies the map. */
     public Releases {
         byNode = Collections.unmodifiableNavigableMap(new TreeMap<>(byNode));
     }
@@ -40,7 +39,7 @@ public record Releases(int level, NavigableMap<Integer, Release> byNode) {
         return new Releases(level, fewer);
     }
 
-    /** Whether a program can read what the cluster writes. */
+    /** Whether a release supports the cluster level. */
     public boolean areReadBy(Release release) {
         return level == 0 || release.levels().includes(level);
     }

@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Which copies should go elsewhere, because a node leaves or to spread them evenly: one step at a time, and few partitions at once. What comes next follows from the image when these are made, so a plan
- * need not be kept, and nodes that come and go meanwhile are no exception.
+ * Plans replica reassignments for decommissioning and rebalancing, one step and a few partitions at a time. Each step
+ * follows from the current image, so no plan is stored and node changes need no special handling.
  */
 final class Relocation {
-    /** So many partitions copy at once: each of them has disks and links to share with the messages. */
+    /** Limit on concurrent reassignments, which share disks and links with client traffic. */
     private static final int MOST_MOVING = 2;
 
     private final ClusterImage image;
-    /** How many copies each node has, and how many partitions it should lead; nodes that are to leave are not in them. */
+    /** Replicas and preferred leaderships per node, excluding leaving nodes. */
     private final Map<Integer, Integer> copies = new TreeMap<>();
 
     private final Map<Integer, Integer> leads = new TreeMap<>();
@@ -41,7 +41,7 @@ final class Relocation {
         }
     }
 
-    /** Where partitions should be from now on; nothing if everything is as it should be, or enough is under way. */
+    /** The next reassignments; empty if none is needed or enough are in progress. */
     static List<Placed> next(ClusterImage image) {
         boolean leaving = image.nodes().values().stream().anyMatch(Node::leaving);
         if (!leaving && !image.rebalancing()) {
@@ -61,7 +61,7 @@ final class Relocation {
         return step.isPresent() || !image.rebalancing() ? step.stream().toList() : relocation.evenOutLeaders();
     }
 
-    /** Whether what somebody wants can be done: nodes may have left since they looked, and a partition would wait for them for ever. */
+    /** Whether a proposal is still valid. A partition assigned to a node that has left would wait for it forever. */
     static boolean isPossible(Fact wish, ClusterImage image) {
         if (!(wish instanceof Placed placed)) {
             return true;
@@ -73,7 +73,7 @@ final class Relocation {
                                 image.node(node) != null || partition.replicas().contains(node));
     }
 
-    /** Partitions whose copy on a node nobody could take over at the moment. */
+    /** The partitions whose replica on this node no other node can take now. */
     static List<Integer> withoutTaker(ClusterImage image, int node) {
         Relocation relocation = new Relocation(image);
         return image.partitions().values().stream()
@@ -83,7 +83,7 @@ final class Relocation {
                 .toList();
     }
 
-    // Who could take one
+    // Choosing targets
 
     private boolean isFit(int number) {
         Node node = image.node(number);
@@ -95,7 +95,7 @@ final class Relocation {
         return node != null && node.leaving();
     }
 
-    /** The node with the fewest copies that has none of this partition. */
+    /** The eligible node with the fewest replicas that has none of this partition. */
     private Optional<Integer> taker(Partition partition) {
         return copies.entrySet().stream()
                 .filter(node -> isFit(node.getKey()) && !partition.replicas().contains(node.getKey()))
@@ -103,7 +103,7 @@ final class Relocation {
                 .map(Map.Entry::getKey);
     }
 
-    /** Partitions of which nothing is under way. */
+    /** The partitions with no reassignment in progress. */
     private List<Partition> settled() {
         return image.partitions().values().stream()
                 .filter(partition -> partition.copies().areOn(partition.replicas()))
@@ -112,7 +112,7 @@ final class Relocation {
 
     // Steps
 
-    /** A copy was on its way to a node that is to leave by now, and may be dead: it goes elsewhere, or stays where it was. */
+    /** Redirects a reassignment whose target is now leaving, and may be dead, to its source or another node. */
     private Optional<Placed> redirect() {
         for (Partition partition : image.partitions().values()) {
             List<Integer> voters = partition.copies().voters();
@@ -134,9 +134,7 @@ final class Relocation {
         return Optional.empty();
     }
 
-    /**
-     * Another node takes over from one that leaves. If none can, one is waited for, whoever else leaves meanwhile: only an administrator places a partition on fewer nodes.
-     */
+    /** Moves a replica off a leaving node, or waits for a target. Only an administrator reduces the replica count. */
     private Optional<Placed> relieveLeaver() {
         for (Partition partition : settled()) {
             Optional<Integer> leaver =
@@ -157,7 +155,7 @@ final class Relocation {
         return new Placed(partition.number(), replicas);
     }
 
-    /** The cluster has more nodes now, or the replication factor was raised. */
+    /** Adds a replica after nodes were added or the replication factor was raised. */
     private Optional<Placed> addCopy() {
         return settled().stream()
                 .filter(partition -> partition.replicas().size() < image.replicationFactor()
@@ -170,7 +168,9 @@ final class Relocation {
                 });
     }
 
-    /** The replication factor was lowered. Healthy replicas and the leader are kept if possible. */
+    /**
+     * Removes a replica after the replication factor was lowered. Keeps healthy replicas and the leader if possible.
+     */
     private Optional<Placed> dropCopy() {
         int most = image.settings().replicationFactor().orElse(Integer.MAX_VALUE);
         return settled().stream()
@@ -186,7 +186,7 @@ final class Relocation {
                 });
     }
 
-    /** From a node with many copies to one with at least two fewer. */
+    /** Moves a replica to a node that has at least two fewer. */
     private Optional<Placed> evenOut() {
         for (int from : byCount(copies)) {
             for (Partition partition : settled()) {
@@ -201,7 +201,7 @@ final class Relocation {
         return Optional.empty();
     }
 
-    /** Nodes, whoever has most first. */
+    /** The nodes by descending count. */
     private static List<Integer> byCount(Map<Integer, Integer> counts) {
         return counts.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
@@ -210,7 +210,8 @@ final class Relocation {
     }
 
     /**
-     * Who should lead what, without moving any copy. Those with many partitions may share none with those that have few, so it is passed on along a way of partitions, each of which gets another leader.
+     * Balances preferred leaders without moving replicas. The most and least loaded nodes may share no partition, so a
+     * breadth-first search finds a chain of partitions that each change leader.
      */
     private List<Placed> evenOutLeaders() {
         for (int from : byCount(leads)) {

@@ -7,14 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of itself to whoever leads partition 0: all of it, again and again, so that nothing hangs on a single one.
+ * A node's periodic status report to the controller. Each report is complete, so losing one does no harm.
  *
- * @param incarnation random number of its process
+ * @param incarnation random ID of its process
  * @param leaving whether it is about to stop
- * @param clientAddress {@code host:port} where clients reach it, empty if they do not
- * @param peerAddress {@code host:port} where other nodes reach it
- * @param replicas of its partitions
- * @param release what it runs
+ * @param clientAddress {@code host:port} for clients; empty if it has none
+ * @param peerAddress {@code host:port} for other nodes
+ * @param replicas the status of its replicas
+ * @param release its software release
  * @param listeners the {@code host:port} of each additional listener, by name
  */
 public record Report(
@@ -28,13 +28,13 @@ public record Report(
         Map<String, String> listeners) {
 
     /**
-     * What it says of one replica.
+     * The status of one replica.
      *
-     * @param promisedEpoch the highest that it has promised; a nomination has to go beyond
-     * @param leadingEpoch in which it leads and serves, 0 if it does not
-     * @param logId of the partition it leads
-     * @param better who has more than this one, which was nominated; {@link ClusterImage#NOBODY} if that was not found
-     * @param copies who has some, if it leads and that is committed; else {@link Copies#UNKNOWN}
+     * @param promisedEpoch its current epoch, which a nomination must exceed
+     * @param leadingEpoch the epoch in which it leads and serves, or 0
+     * @param logId the log's ID, if it leads
+     * @param better a better candidate that this nominee has found, or {@link ClusterImage#NOBODY}
+     * @param copies the committed membership if it leads; otherwise {@link Copies#UNKNOWN}
      */
     public record OfReplica(
             int partition, long promisedEpoch, long leadingEpoch, long logId, int better, Copies copies) {}
@@ -66,7 +66,7 @@ public record Report(
         return null;
     }
 
-    /** As bytes, drawn in the package's description. */
+    /** Encodes the report as described in the package documentation. */
     public ByteBuffer encode() {
         return Fields.write(out -> {
             out.writeInt(node);
@@ -91,9 +91,9 @@ public record Report(
     }
 
     /**
-     * Reads what {@link #encode} wrote.
+     * Decodes a report.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if it is malformed
      */
     public static Report decode(ByteBuffer bytes) {
         return Fields.readFirst(

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Partition 0's log while no node is at work on it: see {@link RestingReplica}. Blocks on the disk. */
+/** Offline access to partition 0's log; see {@link RestingReplica}. Blocks on the disk. */
 public final class RestingImage {
     private final PartitionLog log;
     private final RestingReplica replica;
@@ -35,18 +35,18 @@ public final class RestingImage {
         image = ClusterImage.EMPTY.with(facts, log.appliedPosition());
     }
 
-    /** What the log says, committed or not. */
+    /** The image of the whole log, including uncommitted records. */
     public ClusterImage image() {
         return image;
     }
 
     /**
-     * Lets this node be the whole cluster: it alone has, and will lead, all partitions. If there was a cluster, this is the same one with another number; if not, it begins. Who joins learns
-     * nothing of what was before.
+     * Makes this node the cluster's only member and the only replica of every partition. An existing cluster gets a new
+     * ID; otherwise a cluster is formed. Nodes that join later do not receive the earlier records.
      *
-     * @param partitions how many there are besides this one
-     * @param disk a new one, see {@link RestingReplica#claim}; names the cluster if it begins
-     * @return to be saved before anything else is done with the log
+     * @param partitions the partition count without partition 0
+     * @param disk a new disk ID, see {@link RestingReplica#claim}; also the ID of a new cluster
+     * @return the vote record, which must be saved before the log is used
      */
     public Promise claim(int self, int partitions, long disk, long afterEpoch) throws IOException {
         return claim(self, PartitionCounts.of(partitions), disk, afterEpoch);
@@ -57,8 +57,7 @@ public final class RestingImage {
         PartitionCounts counts = image.settings().counts().map(ofNode::merge).orElse(ofNode);
         long before = replica.history().endPosition();
         Promise promise = replica.claim(self, disk, afterEpoch);
-        // Facts from the first one on would tell a new node that it belongs to the cluster that was, and was left
-        // behind.
+        // Replaying the earlier records would make a new node believe that it was excluded from the old cluster.
         replica.history().forgetBelow(before);
         List<Fact> facts = new ArrayList<>();
         facts.add(image.id() == 0 ? new Founded(disk) : new Recovered(image.id() + 1));
@@ -79,7 +78,7 @@ public final class RestingImage {
         if (task == null) {
             throw new IllegalStateException("a checkpoint of an offline log is already in progress");
         }
-        CheckpointTask.Result result = task.run(); // with which this node and all others begin
+        CheckpointTask.Result result = task.run(); // all nodes start from this checkpoint
         log.onCheckpointed(result);
         if (result.failure().isPresent()) {
             throw result.failure().get();

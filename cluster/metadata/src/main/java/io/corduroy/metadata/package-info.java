@@ -1,8 +1,9 @@
 /**
- * The cluster's own facts: which nodes there are, and who leads which partition. They are records in the log of partition 0, which is replicated like any other; each node folds
- * them into the same image.
+ * Cluster metadata: the nodes, and the replicas and leader of each partition. It is stored as records in partition 0,
+ * which is replicated like any other, and every node applies them to build the same image. Mutable classes run on
+ * partition 0's thread.
  *
- * <p>Numbers are big-endian, a text is its length in bytes (2) and UTF-8.
+ * <p>Numbers are big-endian. A text is its length in bytes (2) and UTF-8.
  *
  * <pre>
  * record             fields
@@ -33,12 +34,12 @@
  * release            product:text  protocol: oldest:4 newest:4  levels: oldest:4 newest:4
  *
  * report of a node   node:4  incarnation:8  leaving:1  clientAddress:text  peerAddress:text
- *                    count:4 { partition:4  promisedEpoch:8  leadingEpoch:8 (0 if it does not lead)  logId:8  better:4 (-1 if nobody is)  copies }  release
+ *                    count:4 { partition:4  promisedEpoch:8  leadingEpoch:8 (0 if it does not lead)  logId:8  better:4 (-1 if none)  copies }  release
  *                    listeners (absent if there are none)
  * </pre>
  *
- * <p>A later version adds records and fields of a higher level only when the cluster is at that level (decisions/0003). Reports are said before anybody knows the other's level: they only
- * grow at the end, and who does not know what stands there skips it.
+ * <p>Records and fields of a higher level are written only once the cluster is at that level (decisions/0003). Reports
+ * are sent before the peer's level is known, so they only grow at the end, and older readers skip the additions.
  *
  * <p>Internal; not a supported API.
  */

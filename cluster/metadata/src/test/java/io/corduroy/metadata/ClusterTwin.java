@@ -22,7 +22,7 @@ final class ClusterTwin {
 
     ClusterImage image;
     final List<Fact> facts = new ArrayList<>();
-    /** By partition: who has copies. What is placed elsewhere is there a moment later, if those who are to have it are. */
+    /** The actual replicas by partition. A reassignment completes shortly after, if its target nodes are online. */
     private final Map<Integer, Copies> copies = new TreeMap<>();
 
     private final TreeSet<Integer> up = new TreeSet<>();
@@ -37,7 +37,7 @@ final class ClusterTwin {
     private final Map<Integer, Long> incarnations = new TreeMap<>();
     /** What nodes run that run something else than the first release. */
     final Map<Integer, Release> releases = new TreeMap<>();
-    /** By partition: the reign that is, or was. */
+    /** The current or last epoch and leader of each partition. */
     private final Map<Integer, Nomination> reigns = new TreeMap<>();
 
     private Controller controller = new Controller(0);
@@ -79,7 +79,7 @@ final class ClusterTwin {
         silent.add(node);
     }
 
-    /** Partition 0 is led by somebody else, who knows the image and nothing more. */
+    /** Replaces the controller with one that knows only the image. */
     void changeController() {
         controller = new Controller(nowMs * MS);
     }
@@ -142,7 +142,7 @@ final class ClusterTwin {
                         wished.contains(reign.node()) ? reign : new Nomination(number, reign.epoch() + 1, successor));
     }
 
-    /** Somebody got a copy and lost it again before anybody has told the controller. */
+    /** Adds and removes a replica without the controller noticing. */
     void changeCopiesAndBack(int partition) {
         Copies now = held(partition);
         copies.put(partition, new Copies(now.position() + 2, now.voters(), now.learners(), now.percent()));
@@ -204,7 +204,7 @@ final class ClusterTwin {
                 releases.getOrDefault(node, release(1)));
     }
 
-    /** Whether every partition that a majority is there for is led by somebody who is there, and the image says so. */
+    /** Whether every partition with an online quorum has an online leader, and the image records it. */
     boolean isServed() {
         return image.partitions().values().stream().allMatch(this::isServed);
     }
@@ -215,7 +215,7 @@ final class ClusterTwin {
                 || (reign != null && isWorking(reign.node()) && partition.leader() == reign.node());
     }
 
-    /** How many copies each node has. */
+    /** The number of replicas on each node. */
     Map<Integer, Integer> held() {
         Map<Integer, Integer> held = new TreeMap<>();
         copies.values().forEach(each -> each.voters().forEach(node -> held.merge(node, 1, Integer::sum)));

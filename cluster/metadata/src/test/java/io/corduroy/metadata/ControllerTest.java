@@ -265,7 +265,9 @@ class ControllerTest {
                 .containsKey(2);
     }
 
-    /** Of four voters two were gone for ever: one had lost its disk, the other one had left, since the facts did not count it yet. */
+    /**
+     * Two of four voters would be lost: one with its disk, and one by leaving before the metadata recorded its vote.
+     */
     @Test
     void aNodeDoesNotLeaveWhileALeaderMayHaveGivenItAVote() {
         ClusterTwin cluster = new ClusterTwin(4, 1);
@@ -285,7 +287,7 @@ class ControllerTest {
         assertThat(cluster.image.nodes()).doesNotContainKey(spare);
     }
 
-    /** A node that had a copy meanwhile keeps it as long as its own log knows of something newer than the cluster's facts. */
+    /** A node that had a replica in between keeps it as long as its own log is newer than the metadata. */
     @Test
     void whoHasCopiesIsNewsThoughTheyAreTheSameAsBefore() {
         ClusterTwin cluster = new ClusterTwin(4, 1);

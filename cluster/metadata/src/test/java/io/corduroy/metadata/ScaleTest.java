@@ -10,7 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the size of a cluster costs, and how soon a large one serves again. A build looks at a small one; the figures of {@code docs/clustering.md} are printed by
+ * Measures the cost of cluster size and the failover time of a large cluster. The build uses a small one. This command
+ * prints the results for {@code docs/clustering.md}:
  *
  * <pre>
  * mvn verify -pl cluster/metadata -am -Dtest=ScaleTest -Dsurefire.failIfNoSpecifiedTests=false -Dscale.nodes=100 -Dscale.partitions=1000
@@ -32,7 +33,7 @@ class ScaleTest {
         return cluster;
     }
 
-    /** Nobody's view misses them: that they are silent has to be noticed first. */
+    /** The nodes stay in the view, so the controller must first notice their silence. */
     @Test
     void servesAgainSoonAfterNodesAreSilent() {
         cluster.stop(NODES);
