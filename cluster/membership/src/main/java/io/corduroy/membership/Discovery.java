@@ -6,32 +6,32 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * Where a node looks for others that it has not heard of: those that it was told, a name in DNS, or a database.
+ * How a node discovers the others: from the configured nodes, a DNS name or a database.
  *
- * @param way in which way
- * @param place the name or the database's URL; empty for the nodes that it was told
+ * @param way the discovery method
+ * @param place the DNS name or JDBC URL; empty for the configured nodes
  */
 public record Discovery(Way way, String place) {
-    /** Among the nodes that it was told. */
+    /** Discovery among the configured nodes. */
     public static final Discovery NODES = new Discovery(Way.NODES, "");
 
     private static final String DNS = "dns:";
     private static final String JDBC = "jdbc:";
 
-    /** The ways to find nodes. */
+    /** The discovery methods. */
     public enum Way {
         /** Asks each of {@link WatchConfig#others()}. */
         NODES,
-        /** Asks all addresses of a name, at its own port. */
+        /** Contacts all addresses of a DNS name, at this node's port. */
         DNS,
-        /** Reads a table in which every node writes itself down. */
+        /** Reads a table in which every node registers itself. */
         JDBC
     }
 
     /**
-     * Reads {@code nodes}, {@code dns:NAME} or {@code jdbc:…}.
+     * Parses {@code nodes}, {@code dns:NAME} or {@code jdbc:…}.
      *
-     * @return empty if it is none of them
+     * @return empty for any other text
      */
     public static Optional<Discovery> parse(String text) {
         if (text.equals("nodes")) {
@@ -48,10 +48,10 @@ public record Discovery(Way way, String place) {
         return way == Way.NODES ? "nodes" : way == Way.DNS ? DNS + place : place;
     }
 
-    /** The protocol of a JGroups stack that does it. */
+    /** The XML element of the JGroups discovery protocol. */
     String protocol() throws IOException {
         return switch (way) {
-            // Who is asked names everybody: a node that joins may know one address, and not that of the coordinator.
+            // Each response lists all members, because a joining node may not know the coordinator's address.
             case NODES -> "<" + ResolvingPing.class.getName() + " port_range=\"0\" return_entire_cache=\"true\"/>";
             case DNS -> "<dns.DNS_PING dns_query=\"" + escaped(place) + "\"/>";
             case JDBC ->
@@ -64,7 +64,7 @@ public record Discovery(Way way, String place) {
         try {
             return DriverManager.getDriver(place).getClass().getName();
         } catch (SQLException e) {
-            String database = place.split(":", -1)[1]; // no more of the URL: it may hold a password
+            String database = place.split(":", -1)[1]; // omit the rest of the URL: it may hold a password
             throw new IOException(
                     "no JDBC driver on the class path accepts jdbc:" + database
                             + ": add the driver, as in java -cp corduroy.jar:DRIVER.jar io.corduroy.cli.Main server start",

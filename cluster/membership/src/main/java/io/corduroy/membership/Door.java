@@ -11,9 +11,9 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Where both ends of a connection show who they are, before JGroups hears a byte. Any thread. */
+/** The TLS and shared-secret handshake that authenticates a connection before JGroups uses it. Thread-safe. */
 final class Door {
-    /** For each thing that the other end has to say; a new process needs a while for its first certificate. */
+    /** Timeout of each read. It is generous because a new JVM's first TLS handshake is slow. */
     private static final int PATIENCE_MS = 2_000;
 
     private static final int WELCOME = 'W';
@@ -21,7 +21,7 @@ final class Door {
     private final Optional<ReloadingTls> tls;
     private final Optional<SharedSecret> secret;
 
-    /** @throws IOException if a file that TLS needs cannot be used; the message says which and why */
+    /** @throws IOException if a TLS file cannot be used */
     Door(LinkOptions links) throws IOException {
         Optional<TlsOptions> options = links.tls();
         tls = options.isPresent() ? Optional.of(ReloadingTls.listening(options.get())) : Optional.empty();
@@ -29,11 +29,11 @@ final class Door {
     }
 
     /**
-     * Lets the other end in, or throws.
+     * Authenticates the peer, or throws.
      *
-     * @param socket connected, and not used yet
-     * @param connects whether this end has opened the connection
-     * @return whose streams to use from now on: the same socket, or one on top of it
+     * @param socket connected and unused
+     * @param connects whether this end opened the connection
+     * @return the socket to use from now on: the same one, or a TLS socket on top of it
      */
     Socket pass(Socket socket, boolean connects) throws IOException {
         socket.setSoTimeout(PATIENCE_MS);
@@ -53,7 +53,7 @@ final class Door {
                         : factory.createSocket(socket, null, true));
         if (connects) {
             secured.startHandshake();
-            // Since TLS 1.3 only the first thing that it hears tells this end that its certificate was refused.
+            // In TLS 1.3 the client learns that its certificate was rejected only on its first read.
             if (secured.getInputStream().read() != WELCOME) {
                 throw new SSLHandshakeException("the peer closed the connection after receiving our certificate");
             }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One membership of this node in the JGroups cluster: from joining until it leaves, or gives the channel up. */
+/** One JGroups channel of this node, from joining until it leaves or is abandoned. Thread-safe. */
 final class Member {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
     private static final String NODE = "corduroy.node";
@@ -40,7 +40,7 @@ final class Member {
     }
 
     /**
-     * Joins the others, or begins if nobody is there.
+     * Joins the group, or starts it if no other member is found.
      *
      * @throws IOException as {@link NodeWatch#join}
      */
@@ -49,7 +49,7 @@ final class Member {
         try {
             member.connect();
             return member;
-        } catch (Exception e) { // JGroups declares no other
+        } catch (Exception e) { // JGroups declares Exception
             member.leave();
             throw new IOException(
                     "cannot join the membership group of cluster " + config.cluster() + " from " + config.host() + ":"
@@ -72,10 +72,7 @@ final class Member {
             try {
                 channel.connect(config.cluster());
                 return;
-            } catch (
-                    SecurityException
-                            e) { // what JGroups says when the others refuse, as long as they see what this node was
-                // before a restart
+            } catch (SecurityException e) { // rejected while the view holds this node's previous process
                 if (tries == REFUSED_TRIES) {
                     throw e;
                 }
@@ -96,7 +93,7 @@ final class Member {
         }
     }
 
-    /** A node that was restarted at once may be there twice for a moment: the younger one counts. */
+    /** The node IDs in a view. A node that restarted quickly may appear twice, and then the newer member counts. */
     private static List<Integer> nodesOf(View view) {
         List<Integer> nodes = new ArrayList<>();
         for (Address member : view.getMembers()) {
@@ -114,7 +111,7 @@ final class Member {
         return channel.isConnected();
     }
 
-    /** Whether JGroups is at work on a view, or has one that it has not told yet. That is so for a moment, or it hangs. */
+    /** Whether JGroups is processing a view or has not delivered the newest. If that persists, the channel is stuck. */
     boolean isChangingView() {
         GMS views = channel.getProtocolStack().findProtocol(GMS.class);
         View newest = views.view();
@@ -122,15 +119,17 @@ final class Member {
                 || (newest != null && !newest.getViewId().equals(told));
     }
 
-    /** Leaves, so that the others need not find out. Does nothing after {@link #giveUp()}. */
+    /** Leaves gracefully, so that the others need not detect a failure. Does nothing after {@link #giveUp()}. */
     void leave() {
         if (!givenUp) {
             channel.close();
-            sockets.close(); // of callers whom JGroups had not accepted yet
+            sockets.close(); // includes connections that JGroups has not accepted yet
         }
     }
 
-    /** Ends as if killed, without waiting for JGroups: its port is free when this returns, and the others find out. */
+    /**
+     * Abandons the channel without waiting for JGroups. The port is free on return, and the others detect a failure.
+     */
     void giveUp() {
         givenUp = true;
         sockets.close();

@@ -9,15 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's eye on the others: a member of a JGroups cluster that sends nothing and hears of views.
+ * The node's failure detector: a JGroups member that sends no messages and only receives views.
  *
- * <p>A view is an opinion: it may be late, wrong, or another one elsewhere. It says whose turn it is to lead, and nothing that is safe only if it is right. A channel that has closed
- * itself, or hangs while it changes a view, is replaced by another one after some seconds.
+ * <p>A view may be late, wrong or different on other nodes. It only decides which node is nominated, and safety never
+ * depends on it. A watchdog thread replaces a channel that has closed itself or is stuck in a view change.
  */
 public final class NodeWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
     private static final long LOOK_MS = 1_000;
-    /** Longer than JGroups takes to merge, which is the longest that it does to a view. */
+    /** Checks before a view change counts as stuck. Together they outlast a merge, the slowest view change. */
     private static final int PATIENT_LOOKS = 10;
 
     private static final long RETRY_MS = 2_000;
@@ -38,10 +38,12 @@ public final class NodeWatch implements AutoCloseable {
     }
 
     /**
-     * Joins the cluster, or begins it if nobody is there. Blocks for some seconds at most, and half a minute where the others refuse this node.
+     * Joins the cluster, or starts it if no other member is found. Blocks for a few seconds, or up to 30 s while the
+     * others reject this node.
      *
-     * @param onView is told the numbers of the nodes, the oldest member first, at once and with every change; on a thread of JGroups, so it must not block
-     * @throws IOException if the address cannot be had, the stack makes no sense, or the others refuse this node; the message says which
+     * @param onView receives the node IDs, oldest member first, on joining and after every change; it runs on a JGroups
+     *     thread and must not block
+     * @throws IOException if the address cannot be bound, the stack is invalid or the others reject this node
      */
     public static NodeWatch join(WatchConfig config, Consumer<List<Integer>> onView) throws IOException {
         return join(config, onView, LOOK_MS);
@@ -74,7 +76,7 @@ public final class NodeWatch implements AutoCloseable {
             try {
                 member = Member.join(config, onView);
                 if (isClosedWithin(0)) {
-                    member.leave(); // who closed this watch may have waited no longer
+                    member.leave(); // close() may have stopped waiting for this thread
                 }
                 return;
             } catch (IOException e) {
@@ -87,16 +89,16 @@ public final class NodeWatch implements AutoCloseable {
         try {
             return closing.await(timeMs, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            return true; // nobody interrupts this thread but the end of the process
+            return true; // only process shutdown interrupts this thread
         }
     }
 
-    /** The present membership, for tests that harm it. */
+    /** The current member, for tests that inject faults. */
     Member member() {
         return member;
     }
 
-    /** Leaves, so that the others need not find out. */
+    /** Leaves gracefully, so that the others need not detect a failure. */
     @Override
     public void close() {
         closing.countDown();

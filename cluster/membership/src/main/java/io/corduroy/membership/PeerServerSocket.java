@@ -14,17 +14,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Accepts only who has passed the {@link Door}.
+ * A server socket that returns only connections that completed the {@link Door} handshake.
  *
- * <p>Callers pass it side by side: JGroups accepts one at a time, so one that says nothing would keep all others waiting, and two nodes that call each other at the same moment would
- * wait for each other.
+ * <p>Handshakes run concurrently. JGroups accepts one connection at a time, so a silent peer would block all others,
+ * and two nodes that connect to each other simultaneously would deadlock.
  */
 final class PeerServerSocket extends ServerSocket {
     private static final int MOST_AT_THE_DOOR = 32;
     private static final long LOOK_MS = 200;
 
     private final PeerSockets all;
-    /** Held while a thread waits for a caller: the system keeps the port until that thread has woken up. */
+    /** Held during accept. The operating system keeps the port bound until the accepting thread has woken up. */
     private final Object accepting = new Object();
 
     private final BlockingQueue<Socket> passed = new LinkedBlockingQueue<>();
@@ -51,7 +51,7 @@ final class PeerServerSocket extends ServerSocket {
                 }
                 all.remember(caller);
                 doorkeepers.execute(() -> admit(caller));
-            } catch (IOException | RejectedExecutionException e) { // closed, out of files, or a crowd at the door
+            } catch (IOException | RejectedExecutionException e) { // closed, out of files, or too many handshakes
                 PeerSockets.hangUp(caller);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             }
@@ -79,7 +79,7 @@ final class PeerServerSocket extends ServerSocket {
                 }
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // JGroups ends its thread in this way
+            Thread.currentThread().interrupt(); // JGroups stops its thread by interrupting it
         }
         throw new SocketException("closed");
     }

@@ -9,10 +9,10 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of JGroups' connections: usable when both ends have passed the {@link Door}.
+ * A JGroups connection, usable after the {@link Door} handshake.
  *
- * <p>It is closed without TLS' farewell, which could wait for a peer that no longer listens, and as soon as the peer's end is seen: JGroups would say goodbye to a dead process, and log an
- * error.
+ * <p>It closes without TLS {@code close_notify}, which could block on an unresponsive peer. It also closes as soon as
+ * the peer does, or JGroups would send a graceful close to a dead process and log an error.
  */
 final class PeerSocket extends Socket {
     private final PeerSockets all;
@@ -23,7 +23,7 @@ final class PeerSocket extends Socket {
         this.all = all;
     }
 
-    /** Also passes the door. */
+    /** Connects and performs the handshake. */
     @Override
     public void connect(SocketAddress to, int timeoutMs) throws IOException {
         super.connect(to, timeoutMs);
@@ -60,7 +60,7 @@ final class PeerSocket extends Socket {
         super.close();
     }
 
-    /** Closes the socket when nothing more will be heard. */
+    /** Closes the socket at the end of the stream or on an error. */
     private final class Hearing extends FilterInputStream {
         Hearing(InputStream peer) {
             super(peer);

@@ -18,10 +18,13 @@ import org.jgroups.util.DefaultSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sockets of one JGroups channel: strangers do not get through them, and all can be closed at once when the channel hangs on one of them. Any thread. */
+/**
+ * The socket factory of one JGroups channel. Its sockets authenticate their peers, and all can be closed at once if the
+ * channel hangs. Thread-safe.
+ */
 final class PeerSockets extends DefaultSocketFactory implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerSockets.class);
-    /** Whoever is turned away comes back every second. */
+    /** Minimum interval between warnings about one host. A rejected node retries every second. */
     private static final long SILENCE_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int MOST_HOSTS = 100;
@@ -39,7 +42,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
         return door;
     }
 
-    /** Connects, in JGroups' {@code TCP}. */
+    /** Creates an outgoing socket for JGroups' {@code TCP}. */
     @Override
     public Socket createSocket(String service) throws IOException {
         PeerSocket socket = new PeerSocket(this);
@@ -48,7 +51,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
         return socket;
     }
 
-    /** Listens, in JGroups' {@code TCP}. */
+    /** Creates the listening socket for JGroups' {@code TCP}. */
     @Override
     public ServerSocket createServerSocket(String service) throws IOException {
         PeerServerSocket socket = new PeerServerSocket(this);
@@ -68,7 +71,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
         open.remove(socket);
     }
 
-    /** Closes them all, which wakes up every thread that waits for one. */
+    /** Closes all sockets, which wakes every thread blocked on one. */
     @Override
     public void close() {
         closed = true;
@@ -89,7 +92,7 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
         return thread;
     }
 
-    /** Somebody wanted in who does not belong here, or cannot show that he does. */
+    /** Logs a failed handshake of an incoming connection. */
     void onStranger(SocketAddress from, IOException why) {
         if (!closed && isNews(from)) {
             LOG.warn("rejected a membership connection from {}: {}; {}", text(from), why.getMessage(), remedy(why));
@@ -97,9 +100,9 @@ final class PeerSockets extends DefaultSocketFactory implements Closeable {
     }
 
     /**
-     * This node was not let in somewhere.
+     * Logs a failed handshake of an outgoing connection.
      *
-     * @return what JGroups takes for an unreachable node: it tries again, and does not log each time
+     * @return an exception that JGroups treats as an unreachable node: it retries without logging each attempt
      */
     SocketException onTurnedAway(SocketAddress by, IOException why) {
         if (!closed && isNews(by)) {

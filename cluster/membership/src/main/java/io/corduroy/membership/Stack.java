@@ -14,14 +14,14 @@ import org.jgroups.protocols.TCP;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The JGroups protocols that a node uses: {@code tcp.xml} or the operator's own file, with what is this node's filled in. */
+/** Builds the JGroups channel from {@code tcp.xml} or the operator's file, with this node's values substituted. */
 final class Stack {
     private static final Logger LOG = LoggerFactory.getLogger(Stack.class);
     private static final String OURS = "tcp.xml";
 
     private Stack() {}
 
-    /** @throws IOException if the stack makes no sense, or a file or a driver is missing; the message says which */
+    /** @throws IOException if the stack is invalid, or a file or driver is missing */
     static JChannel open(WatchConfig config, PeerSockets sockets) throws IOException {
         InetAddress bind = InetAddress.getByName(config.host());
         // JGroups rejects the wildcard address in a stack's text, but binds to it when it is set afterwards.
@@ -51,7 +51,7 @@ final class Stack {
             }
             warnOfOpenPorts(config, channel);
             return channel;
-        } catch (Exception e) { // JGroups declares no other
+        } catch (Exception e) { // JGroups declares Exception
             throw new IOException("the JGroups stack cannot be used: " + e.getMessage(), e);
         }
     }
@@ -65,7 +65,7 @@ final class Stack {
                 text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             }
         }
-        if (text.contains("@discovery@")) { // else it is of no interest whether there is a driver
+        if (text.contains("@discovery@")) { // otherwise no JDBC driver is needed
             text = text.replace("@discovery@", config.discovery().protocol());
         }
         return text.replace("@host@", host)

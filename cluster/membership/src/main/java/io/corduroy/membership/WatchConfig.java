@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a node finds the others, and whom it takes for one of them.
+ * Settings for discovering and authenticating the other nodes.
  *
- * @param cluster name of the cluster; nodes of another one are not seen
- * @param node number of this node
- * @param host address to listen at
- * @param port to listen at
+ * @param cluster the cluster name; nodes of other clusters are not seen
+ * @param node this node's ID
+ * @param host the listening address
+ * @param port the listening port
  * @param others {@code host[port]} of every node, as JGroups writes it
  * @param discovery where to look for nodes
- * @param stack a JGroups stack of the operator's own, instead of ours
- * @param links as between nodes: their TLS and their secret count here, too
+ * @param stack the operator's JGroups stack file, which replaces the built-in one
+ * @param links options of the links between nodes, whose TLS and shared secret also apply here
  * @param advertised where other nodes reach this one, if that is not where it listens
  */
 public record WatchConfig(
@@ -43,7 +43,6 @@ public record WatchConfig(
         this(cluster, node, host, port, others, discovery, stack, links, Optional.empty());
     }
 
-    /** Copies the list. */
     public WatchConfig {
         others = List.copyOf(others);
     }

@@ -1,5 +1,5 @@
 /**
- * Which nodes are there, oldest first: JGroups finds them, notices who is gone, and joins what was apart.
+ * Discovery and failure detection with JGroups. Reports the live nodes, oldest first, and merges split views.
  *
  * <p>Internal; not a supported API.
  */

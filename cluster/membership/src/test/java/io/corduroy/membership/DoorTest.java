@@ -169,7 +169,7 @@ class DoorTest {
                     assertThat(accepted.getInputStream().read()).isEqualTo(7);
                 }
 
-                silent.setSoTimeout(100); // it was greeted, and nobody has hung up
+                silent.setSoTimeout(100); // it received the greeting and is still open
                 assertThatThrownBy(() -> silent.getInputStream().readNBytes(33))
                         .isInstanceOf(SocketTimeoutException.class);
             }

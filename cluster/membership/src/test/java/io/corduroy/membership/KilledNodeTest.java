@@ -45,7 +45,7 @@ class KilledNodeTest {
         }
     }
 
-    /** The others still take it for the one that lets nodes in. */
+    /** The others still consider it the coordinator, which accepts joins. */
     @Test
     void isLetInWhenItWasTheOldest() throws Exception {
         try (NodeProcess killed = new NodeProcess(1, nodes)) {
