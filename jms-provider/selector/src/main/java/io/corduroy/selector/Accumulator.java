@@ -2,7 +2,7 @@ package io.corduroy.selector;
 
 import org.jspecify.annotations.Nullable;
 
-/** Holds the result of one arithmetic part of a selector while one message is looked at: a number that can be changed. */
+/** A mutable number that holds one arithmetic result during an evaluation. */
 final class Accumulator extends Number {
     private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ final class Accumulator extends Number {
         return type;
     }
 
-    /** Takes the value of {@code left operator right} and returns itself, null if it is unknown, or no number. */
+    /** Stores {@code left operator right}. Returns this, null for unknown, or {@link Operand#NO_NUMBER}. */
     @Nullable
     Object set(Arithmetic operator, Object left, Object right) {
         Promotion common = Promotion.of(left, right);
@@ -25,7 +25,7 @@ final class Accumulator extends Number {
         Number b = (Number) right;
         boolean isExact = common == Promotion.INT || common == Promotion.LONG;
         if (isExact && operator == Arithmetic.DIVIDED_BY && b.longValue() == 0) {
-            return null; // Java would throw; here nothing is known about the quotient, as with SQL's NULL
+            return null; // division by zero is unknown, like SQL's NULL
         }
         return switch (common) {
             case INT -> setExact(common, operator.apply(a.intValue(), b.intValue()));
@@ -36,7 +36,7 @@ final class Accumulator extends Number {
         };
     }
 
-    /** Takes the value of a number, or of minus that number, after unary promotion, and returns itself. */
+    /** Stores a number or its negation, after unary promotion, and returns this. */
     Accumulator setSigned(boolean negative, Number number) {
         Promotion promoted = Promotion.of(number);
         return switch (promoted) {

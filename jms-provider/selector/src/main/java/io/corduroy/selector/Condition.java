@@ -15,7 +15,7 @@ sealed interface Condition extends Expression {
         }
     }
 
-    /** An identifier alone, which has to have a boolean value: the same as comparing it with TRUE. */
+    /** A bare identifier, equivalent to comparing it with TRUE. */
     record Flag(Operand operand) implements Condition {
         @Override
         public Truth test(MessageView view, Evaluation state) {
@@ -77,7 +77,7 @@ sealed interface Condition extends Expression {
         }
     }
 
-    /** Not the negation of BETWEEN: both are false for a value that is no number (3.8.1.1 gives the equivalents). */
+    /** Not the negation of BETWEEN: both are false for a non-numeric value (3.8.1.1 gives the equivalents). */
     record NotBetween(Operand operand, Operand low, Operand high) implements Condition {
         @Override
         public Truth test(MessageView view, Evaluation state) {
@@ -87,7 +87,7 @@ sealed interface Condition extends Expression {
         }
     }
 
-    /** Unknown for a value that is no string, so that NOT IN is not true for it either; the official TCK asks for that. */
+    /** Unknown for a non-string value, so that NOT IN is not true for it either, as the official TCK requires. */
     record In(Operand identifier, Set<String> strings) implements Condition {
         @Override
         public Truth test(MessageView view, Evaluation state) {

@@ -1,4 +1,4 @@
 package io.corduroy.selector;
 
-/** A part of a selector: one that is true, false or unknown, or one that has a value to compare or to compute with. */
+/** A node of a selector's syntax tree: a three-valued condition or an operand. */
 sealed interface Expression permits Condition, Operand {}

@@ -2,7 +2,7 @@ package io.corduroy.selector;
 
 import io.corduroy.selector.Token.Kind;
 
-/** Cuts a selector into tokens, one at a time. */
+/** Splits a selector into tokens, one at a time. */
 final class Lexer {
     private static final String EXPECTED_ANYTHING = "expected a literal, an identifier or an operator";
 
@@ -94,7 +94,7 @@ final class Lexer {
                         + ", expected a number in Java's syntax, such as 57, 0x39, 6.2 or 7E3");
     }
 
-    /** Takes in whatever a careless author could have meant as part of the number, so that the error shows all of it. */
+    /** Consumes everything that could be meant as part of the number, so that an error quotes all of it. */
     private boolean continuesNumber(int start) {
         char character = text.charAt(at);
         if (character == '+' || character == '-') {

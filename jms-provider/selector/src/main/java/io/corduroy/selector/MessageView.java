@@ -3,11 +3,11 @@ package io.corduroy.selector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a selector sees of a message: its header fields and properties by name, never its body.
+ * A message's header fields and properties by name, as a selector reads them.
  *
- * <p>Header fields come through the same door as properties. A selector asks for no other header fields than
- * JMSDeliveryMode (the strings {@code PERSISTENT} and {@code NON_PERSISTENT}, 3.8.1.3), JMSPriority, JMSMessageID,
- * JMSTimestamp, JMSCorrelationID, JMSType (3.8.1.1) and JMSExpiration; {@link Selector#parse(String)} rejects the others.
+ * <p>The only header fields that a selector reads are JMSDeliveryMode (the strings {@code PERSISTENT} and
+ * {@code NON_PERSISTENT}, 3.8.1.3), JMSPriority, JMSMessageID, JMSTimestamp, JMSCorrelationID, JMSType (3.8.1.1) and
+ * JMSExpiration; {@link Selector#parse(String)} rejects the others.
  */
 @FunctionalInterface
 public interface MessageView {

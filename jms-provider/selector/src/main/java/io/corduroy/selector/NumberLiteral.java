@@ -4,11 +4,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meaning of a numeric literal: Java's syntax for integers and floating-point numbers, where each integer is a long
- * with or without its {@code L} (3.8.1.1), and a floating-point number is a double unless it ends with {@code F}.
+ * Parses numeric literals in Java's syntax for integers and floating-point numbers, where each integer is a long with
+ * or without its {@code L} (3.8.1.1), and a floating-point number is a double unless it ends with {@code F}.
  */
 final class NumberLiteral {
-    /** 9223372036854775808: as in Java, it means something only behind a minus. */
+    /** 9223372036854775808, which as in Java is valid only after a minus. */
     static final Object ONLY_BEHIND_MINUS = new Object();
 
     private static final String ONE_TOO_MANY = "9223372036854775808";
@@ -33,10 +33,10 @@ final class NumberLiteral {
     private NumberLiteral() {}
 
     /**
-     * Returns the number that a text means.
+     * Parses a literal.
      *
-     * @return a Long, Float or Double, {@link #ONLY_BEHIND_MINUS}, or null if the text is no numeric literal at all
-     * @throws ArithmeticException if it is one, beyond the range of its type
+     * @return a Long, Float or Double, {@link #ONLY_BEHIND_MINUS}, or null if the text is not a numeric literal
+     * @throws ArithmeticException if the value is outside the range of its type
      */
     static @Nullable Object parse(String text) {
         if (DECIMAL.matcher(text).matches()) {

@@ -5,19 +5,19 @@ import org.jspecify.annotations.Nullable;
 
 /** A part of a selector that has a value: a literal, an identifier, arithmetic over both, or a condition in brackets. */
 sealed interface Operand extends Expression {
-    /** What arithmetic on something else than numbers yields: of no type, so not equal, not unequal, not less, not more. */
+    /** The result of arithmetic on a non-numeric value. Every comparison with it is false. */
     Object NO_NUMBER = new Object();
 
     /**
      * Returns the value for one message.
      *
-     * @param state where arithmetic leaves its results, one for each arithmetic part, so that nothing is allocated
+     * @param state holds one reusable result per arithmetic node, so that nothing is allocated
      * @return null for unknown, a Number, a String, a Boolean, or something of another type that compares with nothing
      */
     @Nullable
     Object value(MessageView view, Evaluation state);
 
-    /** Returns whether the value can be a number, as far as the text alone tells. */
+    /** Returns whether the value can be a number, judging by the syntax. */
     boolean canBeNumber();
 
     /** A literal. */
@@ -63,7 +63,7 @@ sealed interface Operand extends Expression {
         }
     }
 
-    /** Unary plus and minus, however many of them: they only differ by the sign that remains. */
+    /** A run of unary plus and minus signs, reduced to the resulting sign. */
     record Signed(boolean negative, Operand operand, int accumulator) implements Operand {
         @Override
         public @Nullable Object value(MessageView view, Evaluation state) {

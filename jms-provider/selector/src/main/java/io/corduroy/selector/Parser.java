@@ -428,7 +428,7 @@ final class Parser {
 
     // Tokens
 
-    /** Goes to the next token and returns the one left behind. */
+    /** Advances to the next token and returns the previous one. */
     private Token advance() throws SelectorException {
         Token left = token;
         steps++;

@@ -2,7 +2,7 @@ package io.corduroy.selector;
 
 /** The type to which Java's numeric promotion takes a number, from the narrowest to the widest (JLS 5.6; 3.8.1.1). */
 enum Promotion {
-    /** No number at all. */
+    /** Not numeric. */
     NONE,
     INT,
     LONG,
@@ -26,7 +26,9 @@ enum Promotion {
         return value instanceof Accumulator accumulator ? accumulator.type() : NONE;
     }
 
-    /** Returns the type that both operands of a binary operator take, or {@link #NONE} if one of them is no number. */
+    /**
+     * Returns the type that both operands of a binary operator take, or {@link #NONE} if one of them is not numeric.
+     */
     static Promotion of(Object left, Object right) {
         Promotion leftType = of(left);
         Promotion rightType = of(right);

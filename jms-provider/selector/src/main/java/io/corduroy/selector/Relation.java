@@ -2,7 +2,7 @@ package io.corduroy.selector;
 
 import org.jspecify.annotations.Nullable;
 
-/** The comparison operators, with the rules for what may be compared with what (3.8.1.1). */
+/** The comparison operators and their type rules (3.8.1.1). */
 enum Relation {
     EQUAL("="),
     UNEQUAL("<>"),
@@ -21,12 +21,12 @@ enum Relation {
         return symbol;
     }
 
-    /** Returns whether this asks for an order, which only numbers have. */
+    /** Returns whether this is an ordering comparison, which applies only to numbers. */
     boolean isOrdering() {
         return this != EQUAL && this != UNEQUAL;
     }
 
-    /** Unknown if a value is; false for values of unlike types, even for {@code <>}. */
+    /** Unknown if either value is unknown; false for values of unlike types, even for {@code <>}. */
     Truth test(@Nullable Object left, @Nullable Object right) {
         if (left == null || right == null) {
             return Truth.UNKNOWN;

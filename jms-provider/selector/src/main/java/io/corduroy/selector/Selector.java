@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message selector (Jakarta Messaging 3.1, 3.8.1), compiled. It never changes and any thread may use it.
+ * A compiled message selector (Jakarta Messaging 3.1, 3.8.1). Immutable and thread-safe.
  *
  * <p>What the specification leaves open is decided in {@code decisions/0001-selector-semantics.md} of this module.
  */
@@ -14,7 +14,7 @@ public final class Selector {
     /** The longest selector that is accepted, in Java chars. */
     public static final int MAX_LENGTH = 65_536;
 
-    /** How many brackets may stand within each other. */
+    /** The maximum nesting depth of parentheses. */
     public static final int MAX_DEPTH = 200;
 
     private static final int COST_PER_STEP = 8;
@@ -30,7 +30,7 @@ public final class Selector {
     private final boolean usesExtensions;
     private final @Nullable RequiredValue requiredValue;
 
-    /** The state of the latest evaluation that is over: kept, so that nothing is allocated per message. */
+    /** The state of the last finished evaluation, reused so that nothing is allocated per message. */
     private final AtomicReference<@Nullable Evaluation> idle = new AtomicReference<>();
 
     private Selector(String text, Parser parser) throws SelectorException {
@@ -49,12 +49,11 @@ public final class Selector {
     /**
      * Compiles a selector.
      *
-     * <p>The empty text means "no selector" to the specification (3.8.1.1). That is a matter of who asks for messages,
-     * so it is refused here: test for it before.
+     * <p>The empty string means "no selector" (3.8.1.1). Callers must handle that case; it is rejected here.
      *
      * @param text a conditional expression of 1 to {@link #MAX_LENGTH} chars
      * @return the compiled selector
-     * @throws SelectorException if the text is no selector; the message names column, finding and expectation
+     * @throws SelectorException if the text is not a valid selector
      */
     public static Selector parse(String text) throws SelectorException {
         if (text.length() > MAX_LENGTH) {
@@ -67,7 +66,7 @@ public final class Selector {
     /**
      * Returns whether the selector is true for a message; false and unknown are no match (3.8.1.1).
      *
-     * <p>Allocates nothing. Values are asked for in the order of the text and only as far as they matter.
+     * <p>Allocates nothing. Values are read in the order of the text, with short-circuiting.
      *
      * @param view the message
      * @return true for a match
@@ -131,7 +130,7 @@ public final class Selector {
         return requiredValue;
     }
 
-    /** Selectors of the same text are equal; that two texts mean the same is not found out. */
+    /** Selectors are equal if their texts are equal. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Selector selector && text.equals(selector.text);

@@ -1,6 +1,6 @@
 package io.corduroy.selector;
 
-/** Says that a text is no selector: in which column, what was found there and what was expected. */
+/** An invalid selector. The message gives the column, what was found and what was expected. */
 public final class SelectorException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -12,10 +12,9 @@ public final class SelectorException extends Exception {
     }
 
     /**
-     * Returns the place of the problem.
+     * Returns the position of the error.
      *
-     * @return the number of the offending character, counted in Java chars from 1; one beyond the length if the text
-     *     ended too early
+     * @return the column in Java chars, from 1; the length plus one if the text ended too early
      */
     public int column() {
         return column;

@@ -5,11 +5,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A word of the selector language.
+ * A token of the selector language.
  *
- * @param text as it stands in the selector
+ * @param text the source text
  * @param column where it begins, counted from 1
- * @param value what a literal means; null for everything else
+ * @param value a literal's value; null for other tokens
  */
 record Token(Kind kind, String text, int column, @Nullable Object value) {
     enum Kind {
@@ -43,7 +43,7 @@ record Token(Kind kind, String text, int column, @Nullable Object value) {
         COMMA
     }
 
-    /** The names that no identifier may have, in any case (3.8.1.1). */
+    /** Reserved words, which are case-insensitive (3.8.1.1). */
     private static final Map<String, Kind> RESERVED = Map.ofEntries(
             Map.entry("NULL", Kind.NULL),
             Map.entry("TRUE", Kind.TRUE),
@@ -71,7 +71,7 @@ record Token(Kind kind, String text, int column, @Nullable Object value) {
         return kind == other;
     }
 
-    /** How a message to the selector's author names this token. */
+    /** Describes this token for an error message. */
     String description() {
         if (kind == Kind.END) {
             return "the end";

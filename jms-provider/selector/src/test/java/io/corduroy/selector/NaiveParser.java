@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * A second way to read a selector, for the tests alone: not by descent but by cutting the tokens at the operator that binds most
- * loosely, again and again. Shares no line with the compiled form, and says no more about what is wrong than that it is.
+ * An independent parser for tests, which repeatedly splits the tokens at the loosest operator. It shares no code with
+ * the real parser and gives no error details.
  */
 final class NaiveParser {
     private static final Set<String> COMPARISONS = Set.of("=", "<>", "<", "<=", ">", ">=");

@@ -6,10 +6,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A second reading of 3.8.1, written for the tests alone: trees that are evaluated by looking at each node, with boxed
- * values, exactly as the specification words it, and printed as a selector. It shares no line with the compiled form.
+ * An independent implementation of 3.8.1 for tests: trees that are interpreted with boxed values, exactly as the
+ * specification words it, and printed as selectors. It shares no code with the compiled form.
  *
- * <p>A value is a Java box, null for unknown, or {@link #ILL_TYPED} for arithmetic on something that is no number.
+ * <p>A value is a Java box, null for unknown, or {@link #ILL_TYPED} for arithmetic on a non-numeric value.
  */
 sealed interface NaiveSelector {
     Object ILL_TYPED = new Object();

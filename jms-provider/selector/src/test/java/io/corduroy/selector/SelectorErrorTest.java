@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is no selector is refused when it is presented, with the place and a way out; hostile texts harm nobody. */
+/** Invalid selectors are rejected at compile time with a position and a hint, and hostile input does no harm. */
 class SelectorErrorTest {
     @ParameterizedTest
     @CsvSource(
