@@ -10,8 +10,8 @@ import javax.naming.Reference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What queues and topics have in common that an administrator binds: a name at the broker, and a place in a directory. Public, since
- * servers set its properties by reflection.
+ * Base class of the queues and topics that an administrator binds in JNDI. Public, since servers set its properties by
+ * reflection.
  */
 public abstract class AdministeredObject implements AdministeredDestination, Referenceable, Serializable {
     private static final long serialVersionUID = 1L;
@@ -19,18 +19,18 @@ public abstract class AdministeredObject implements AdministeredDestination, Ref
     private String name = "";
     private @Nullable Reference reference;
 
-    /** The name at the broker. */
+    /** The destination's name on the broker. */
     public final String getName() {
         return name;
     }
 
-    /** Sets the name at the broker. */
+    /** Sets the destination's name on the broker. */
     @ConfigProperty
     public final void setName(String newName) {
         name = newName;
     }
 
-    /** The name at the broker, as definitions of an application call it: Open Liberty takes their {@code name} for the JNDI name. */
+    /** Alias of {@link #getName} for destination definitions, whose {@code name} Open Liberty uses as the JNDI name. */
     public final String getDestinationName() {
         return name;
     }
@@ -55,7 +55,7 @@ public abstract class AdministeredObject implements AdministeredDestination, Ref
         return present;
     }
 
-    /** Equal to the destination that it stands for; as long as it has no valid name, only to its like. */
+    /** Equal to the destination it represents. Without a valid name, equal only to one of the same class and name. */
     @Override
     public final boolean equals(@Nullable Object other) {
         return CorduroyDestination.find(this)
@@ -70,7 +70,7 @@ public abstract class AdministeredObject implements AdministeredDestination, Ref
         return CorduroyDestination.find(this).map(Object::hashCode).orElse(0);
     }
 
-    /** The name alone, as of the destination that it stands for. */
+    /** The name only, like the destination it represents. */
     @Override
     public final String toString() {
         return name;

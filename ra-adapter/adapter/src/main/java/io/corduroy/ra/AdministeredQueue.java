@@ -4,7 +4,7 @@ import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.CorduroyQueue;
 import jakarta.jms.Queue;
 
-/** A queue that an administrator binds in the server's directory. */
+/** A queue that an administrator binds in JNDI. */
 @jakarta.resource.spi.AdministeredObject(adminObjectInterfaces = Queue.class)
 public final class AdministeredQueue extends AdministeredObject implements Queue {
     private static final long serialVersionUID = 1L;

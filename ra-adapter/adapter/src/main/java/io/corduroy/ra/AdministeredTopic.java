@@ -4,7 +4,7 @@ import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.CorduroyTopic;
 import jakarta.jms.Topic;
 
-/** A topic that an administrator binds in the server's directory. */
+/** A topic that an administrator binds in JNDI. */
 @jakarta.resource.spi.AdministeredObject(adminObjectInterfaces = Topic.class)
 public final class AdministeredTopic extends AdministeredObject implements Topic {
     private static final long serialVersionUID = 1L;

@@ -5,7 +5,7 @@ import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the broker is and as whom to connect, as far as somebody has said so; what is null is left to the next one who may know it.
+ * A broker URL and credentials. A null field is unset and falls back to the next level of configuration.
  *
  * @param url a {@code corduroy:} URL, with options
  * @param clientId the JMS client identifier
@@ -17,18 +17,18 @@ public record BrokerAccess(
         @Nullable String clientId) implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    /** The system property that says where the broker is if nothing is configured. */
+    /** System property with the default broker URL. */
     public static final String URL_PROPERTY = "corduroy.url";
 
-    /** Those that say as whom to connect if nothing is configured. */
+    /** System property with the default user name. */
     public static final String USER_PROPERTY = "corduroy.user";
 
     public static final String PASSWORD_PROPERTY = "corduroy.password";
 
-    /** Nothing said. */
+    /** All fields unset. */
     public static final BrokerAccess UNSAID = new BrokerAccess(null, null, null, null);
 
-    /** This, and what it does not say from another one. User and password come from the same. */
+    /** Fills the unset fields from another instance. A user set here never takes the other's password. */
     public BrokerAccess or(BrokerAccess other) {
         return new BrokerAccess(
                 url == null ? other.url : url,
@@ -38,9 +38,9 @@ public record BrokerAccess(
     }
 
     /**
-     * Makes connections with it.
+     * Creates a connection factory with these settings.
      *
-     * @throws IllegalArgumentException if the URL is none, or has an unknown option
+     * @throws IllegalArgumentException if the URL is invalid or has an unknown option
      */
     public CorduroyXAConnectionFactory factory() {
         BrokerAccess all = or(new BrokerAccess(
@@ -61,7 +61,7 @@ public record BrokerAccess(
         return factory;
     }
 
-    /** The URL without options, among which may be passwords. */
+    /** The URL without its options, which may contain passwords. */
     public String broker() {
         return factory().getUrl().replaceFirst("[?].*", "");
     }

@@ -17,7 +17,7 @@ public abstract class BrokerProperties implements Serializable {
     private @Nullable String user;
     private @Nullable String password;
 
-    /** As said here. */
+    /** The properties set on this bean. */
     protected final BrokerAccess said(@Nullable String clientId) {
         return new BrokerAccess(url, user, password, clientId);
     }

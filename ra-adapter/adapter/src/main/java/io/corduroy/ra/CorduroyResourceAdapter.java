@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The resource adapter: a bean that the server makes, with defaults for all connection factories and message-driven beans.
- * The annotations here and of other beans say what {@code ra.xml} does, for servers that read them; WildFly needs the file.
+ * The resource adapter, which holds the defaults for all connection factories and message-driven beans. The annotations
+ * on the adapter's beans duplicate {@code ra.xml} for servers that read them; WildFly needs the file.
  */
 @Connector(
         description = "Corduroy connection factories and message delivery to message-driven beans",
@@ -54,10 +54,10 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
     private final transient Map<BrokerAccess, RecoveryResource> recovering = new LinkedHashMap<>(); // guarded by itself
     private final transient List<Shown> shown = new ArrayList<>(); // guarded by itself
 
-    /** What the application server lends from the start to the stop. */
+    /** The server's services, available between start and stop. */
     private record Server(WorkManager threads, Timer timer) {}
 
-    /** A bean and what it wants, by identity: servers need not give their factories an equals. */
+    /** Identifies an activation by identity, because servers need not implement {@code equals} on their factories. */
     private record Key(MessageEndpointFactory endpoints, ActivationSpec spec) {
         @Override
         public boolean equals(@Nullable Object other) {
@@ -75,14 +75,14 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
 
     // Configuration
 
-    /** What is configured here. */
+    /** The connection properties set on the adapter. */
     public BrokerAccess access() {
         return said(null);
     }
 
-    // Life
+    // Lifecycle
 
-    /** An embedded broker runs from here to {@link #stop()}, whoever is connected. */
+    /** Starts the adapter. An embedded broker runs until {@link #stop()}, even without connections. */
     @Override
     public void start(BootstrapContext context) throws ResourceAdapterInternalException {
         try {
@@ -123,7 +123,10 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         LOG.info("resource adapter stopped");
     }
 
-    /** WildFly keeps ended timers, and with a thread's class loader the application that has defined what this was started for. */
+    /**
+     * Cancels the timer and clears its context class loader. WildFly retains cancelled timers, which would leak the
+     * application.
+     */
     private static void end(Timer timer) {
         TimerTask last = new TimerTask() {
             @Override
@@ -139,9 +142,9 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         }
     }
 
-    // For operators
+    // JMX
 
-    /** Lets an operator see an MXBean until this is stopped; not at all if it is not started. */
+    /** Registers an MXBean until the adapter stops. Does nothing unless it is started. */
     public void show(String type, String name, Object bean) {
         synchronized (shown) {
             if (server != null) {
@@ -205,7 +208,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
 
     // Recovery
 
-    /** One for each broker and user, through which the server's transaction manager finds and decides what a crash has left prepared. */
+    /** One resource per broker and user, with which the transaction manager recovers prepared branches. */
     @Override
     public XAResource[] getXAResources(ActivationSpec[] specs) {
         Set<BrokerAccess> brokers = new LinkedHashSet<>();
@@ -222,7 +225,7 @@ public final class CorduroyResourceAdapter extends BrokerProperties implements R
         }
     }
 
-    // A bean that may be compared and sent
+    // Equality and serialization
 
     @Override
     public boolean equals(@Nullable Object other) {

@@ -5,19 +5,19 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
-/** Asks another resource of the broker everything that it is asked. */
+/** An XA resource that delegates every call to another resource of the broker. */
 public abstract class ForwardingResource implements BrokerResource {
 
-    /** One question to the broker. */
+    /** One call on an XA resource. */
     protected interface Question<T> {
-        /** Asks it. */
+        /** Makes the call. */
         T ask(XAResource resource) throws XAException;
     }
 
     /** For subclasses. */
     protected ForwardingResource() {}
 
-    /** Puts the question to the other resource. */
+    /** Makes the call on the delegate. */
     protected abstract <T> T ask(Question<T> question) throws XAException;
 
     @Override
@@ -25,7 +25,7 @@ public abstract class ForwardingResource implements BrokerResource {
         return ask(broker -> ((BrokerResource) broker).brokerIdentity());
     }
 
-    // Work
+    // Association
 
     @Override
     public void start(Xid xid, int flags) throws XAException {
@@ -58,7 +58,7 @@ public abstract class ForwardingResource implements BrokerResource {
         return ask(broker -> broker.setTransactionTimeout(seconds));
     }
 
-    // Its end
+    // Completion
 
     @Override
     public int prepare(Xid xid) throws XAException {

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Through this a transaction manager finds and ends branches that a crash has left prepared. It has a connection of its own, which it
- * makes when it is first asked, and again after a failure: the broker may come later than the server.
+ * The resource with which a transaction manager recovers prepared branches. It connects on first use and after a
+ * failure, because the broker may start later than the server. Thread-safe.
  */
 final class RecoveryResource extends ForwardingResource {
 

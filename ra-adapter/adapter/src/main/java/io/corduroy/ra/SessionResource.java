@@ -4,18 +4,18 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
-/** A session's resource as the server's transaction manager has it: knows whether the session is in a transaction now. */
+/** The XA resource that the server enlists for a session. It tracks whether the session is in a transaction. */
 public class SessionResource extends ForwardingResource {
 
     private final XAResource session;
     private volatile boolean inTransaction;
 
-    /** Over what the client's session gives. */
+    /** Wraps the client session's resource. */
     public SessionResource(XAResource session) {
         this.session = session;
     }
 
-    /** Whether the server has taken the session into a transaction, and not out of it again. */
+    /** Whether the session is currently enlisted in a transaction. */
     public final boolean isInTransaction() {
         return inTransaction;
     }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the API promises holds on pooled connections, and the web and EJB restrictions hold only in those containers. */
+/** The API's guarantees hold on pooled connections, and the web and EJB restrictions apply only in those containers. */
 @Timeout(60)
 class ContainerRulesTest {
     private final TestServer server = new TestServer();

@@ -100,7 +100,7 @@ class OutboundTest {
                 operator.administer(AdminVerb.NODE_STAT, Map.of()).get(0).get("clients"));
     }
 
-    /** TomEE does so to see what nobody holds any more, and asks a pooled connection always as it has asked for it first. */
+    /** TomEE uses a proxy to detect unreferenced handles, and repeats a pooled connection's first request. */
     @Test
     void aServerMayPutAProxyBeforeASessionAndNeedNotKnowHowItIsUsed() throws Exception {
         ManagedConnection managed = configuration.createManagedConnection(null, null);

@@ -58,7 +58,7 @@ final class TestServer implements BootstrapContext, WorkManager, AutoCloseable {
     /** So often it will have no thread. */
     final AtomicInteger refusals = new AtomicInteger();
 
-    /** Its threads are there before anybody needs one: they would keep the class loaders of who made them start. */
+    /** Starts its threads early, because they would retain the class loader of the thread that starts them. */
     TestServer() {
         threads.prestartAllCoreThreads();
     }

@@ -5,7 +5,9 @@ import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import javax.transaction.xa.Xid;
 
-/** A bean's session as the server's transaction manager has it: tells what nobody else hears of. */
+/**
+ * The XA resource of a message-driven bean's session. It counts rollbacks and prevents the commit of a failed delivery.
+ */
 final class BeanResource extends SessionResource {
 
     private final Deliveries deliveries;
@@ -18,8 +20,8 @@ final class BeanResource extends SessionResource {
     }
 
     /**
-     * The bean has not done its work, so the transaction must not be committed, whatever the server thinks: WildFly commits when what fails
-     * is not the bean but its way there, as while it is undeployed.
+     * Forces the transaction to roll back. WildFly otherwise commits when the invocation fails before it reaches the
+     * bean, as during undeployment.
      *
      * @return false if the session is in no transaction
      */
@@ -28,7 +30,7 @@ final class BeanResource extends SessionResource {
         return isInTransaction();
     }
 
-    /** Whether the work of the last transaction was undone. */
+    /** Whether the last transaction was rolled back. */
     boolean wasRolledBack() {
         return rolledBack;
     }

@@ -4,13 +4,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves a bean alone that fails whatever it gets, as while its database is away: everything that waits would use up its deliveries in a moment, and be
- * moved to the dead-letter queue.
+ * Throttles a bean that fails on every message, as when its database is down. The whole backlog would otherwise exhaust
+ * its deliveries and be dead-lettered.
  *
- * <p>It opens after ten failures without a success, unless all were with one message, whose fault it is then; or at once when a message did not even reach the
- * bean. After a pause it lets one message through, and if that fails, too, opens for twice as long.
+ * <p>It opens after ten consecutive failures, unless all involved the same message, and immediately if a message did
+ * not reach the bean. After a pause it allows one delivery. If that fails too, the pause doubles.
  *
- * <p>Times are by {@link System#nanoTime()}. Not for several threads.
+ * <p>Times are {@link System#nanoTime()} values. Not thread-safe.
  */
 final class CircuitBreaker {
 
@@ -29,27 +29,27 @@ final class CircuitBreaker {
     private long openedNs;
     private long closingNs;
 
-    /** @param longestPauseMs 0: it never opens */
+    /** @param longestPauseMs the maximum pause; 0 disables the breaker */
     CircuitBreaker(long longestPauseMs) {
         this.longestPauseMs = longestPauseMs;
     }
 
-    /** Whether the bean has failed whatever it got since the last success. */
+    /** Whether the breaker has opened since the last success. */
     boolean isFailing() {
         return openings > 0;
     }
 
-    /** How long the bean gets nothing, in ms. */
+    /** The remaining pause, in milliseconds. */
     long pauseMs(long nowNs) {
         return isFailing() ? Math.max(0, TimeUnit.NANOSECONDS.toMillis(closingNs - nowNs)) : 0;
     }
 
-    /** How many messages the bean may have at a time, once a pause is over. */
+    /** The number of concurrent deliveries allowed after the pause. */
     int room(int most) {
         return isFailing() ? 1 : most;
     }
 
-    /** The bean has done its work. */
+    /** Records a successful delivery. */
     void succeeded() {
         failures = 0;
         lastFailed = null;
@@ -58,9 +58,9 @@ final class CircuitBreaker {
     }
 
     /**
-     * The bean has not done its work, or its transaction was rolled back.
+     * Records a failed or rolled-back delivery.
      *
-     * @param begunNs when it got the message: what was begun before the last opening says nothing new
+     * @param begunNs start of the delivery; one that began before the last opening is ignored
      * @param message its JMSMessageID; null if it had none, or never reached the bean
      */
     void failed(long begunNs, long nowNs, @Nullable String message) {

@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a message-driven bean wants: the properties of Jakarta Messaging 3.1, section 13.1, as strings in the specification's spelling, and
- * a few of ours. {@link #validate} names each that is wrong.
+ * The activation properties of a message-driven bean: those of Jakarta Messaging 3.1, section 13.1, in the
+ * specification's spelling, and Corduroy's own. {@link #validate} reports every invalid one.
  */
 @Activation(messageListeners = MessageListener.class)
 public final class CorduroyActivationSpec extends BrokerProperties implements ActivationSpec, EndpointSpec {
@@ -67,7 +67,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
     /** Called by the application server. */
     public CorduroyActivationSpec() {}
 
-    // Checking
+    // Validation
 
     @Override
     public void validate() throws InvalidPropertyException {
@@ -152,9 +152,9 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return type.endsWith(".jms.Topic");
     }
 
-    // As the adapter reads it
+    // For the adapter
 
-    /** Where the broker is, as far as it is said here. */
+    /** The connection properties set on this spec. */
     @Override
     public BrokerAccess access() {
         return said(clientId);
@@ -166,13 +166,13 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return new EndpointActivation(this, defaults, endpoints, threads, timer);
     }
 
-    /** Sets how the bean consumes where its connections are made, as far as it says so. */
+    /** Applies this spec's consumer options to the factory. */
     CorduroyXAConnectionFactory consumingBy(CorduroyXAConnectionFactory factory) {
         options().forEach(factory::setOption);
         return factory;
     }
 
-    /** What is said of the properties that are options of a connection, under the same names. */
+    /** The properties that are set and are also URL options of the same name. */
     private Map<String, String> options() {
         Map<String, @Nullable Object> all = new TreeMap<>();
         all.put("prefetch", prefetch);
@@ -195,7 +195,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         return DURABLE.equalsIgnoreCase(subscriptionDurability);
     }
 
-    /** Whether it names a topic; a JNDI object knows by itself. */
+    /** Whether {@code destinationType} is a topic. A JNDI destination has its own type. */
     boolean isTopic() {
         return destinationType != null && isTopicType(destinationType);
     }
@@ -236,7 +236,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         destinationLookup = newDestinationLookup;
     }
 
-    /** The name of the queue or topic at the broker, which need not be bound anywhere. */
+    /** The queue or topic name on the broker, which needs no JNDI binding. */
     public @Nullable String getDestination() {
         return destination;
     }
@@ -306,7 +306,7 @@ public final class CorduroyActivationSpec extends BrokerProperties implements Ac
         subscriptionName = newSubscriptionName;
     }
 
-    /** Whether several servers share the subscription: each message comes to one of them. */
+    /** Whether several servers share the subscription, so that each message goes to one of them. */
     public Boolean getShareSubscriptions() {
         return shareSubscriptions;
     }

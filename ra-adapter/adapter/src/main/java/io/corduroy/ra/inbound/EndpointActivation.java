@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings messages to one message-driven bean, from its activation to its deactivation: connects, and when the broker is lost for good,
- * connects again, so that nobody has to deploy anew.
+ * Delivers messages to one message-driven bean between activation and deactivation. When the client gives up on a
+ * connection, it opens another, so the bean need not be redeployed. Thread-safe.
  */
 public final class EndpointActivation implements MessageDrivenBeanMXBean, EndpointSpec.Endpoint {
 
@@ -31,7 +31,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
     private final BrokerAccess access;
     private final MessageEndpointFactory endpoints;
     private final ServerThreads threads;
-    /** That of whoever activates the bean: for names that it looks up. */
+    /** The activating thread's class loader, for JNDI lookups. */
     private final ClassLoader application = Thread.currentThread().getContextClassLoader();
 
     private final Timer timer;
@@ -43,7 +43,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
     private boolean paused;
     private boolean connecting;
     private @Nullable Service service;
-    /** Was lost before anybody was served by it. */
+    /** A connection that was lost before its service was installed. */
     private @Nullable XAConnection lostEarly;
 
     private String disconnectedSince = LastFailure.now();
@@ -52,10 +52,10 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
     private @Nullable Shown shown;
 
     /**
-     * For one bean.
+     * Creates the activation of one bean.
      *
-     * @param defaults where the broker is if the bean does not say so
-     * @param timer of the adapter: one that is made for a bean keeps the class loader of its application, in WildFly for ever
+     * @param defaults the connection properties that apply unless the bean sets them
+     * @param timer the adapter's timer; one created per bean would leak the application's class loader in WildFly
      */
     public EndpointActivation(
             CorduroyActivationSpec spec,
@@ -71,7 +71,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         this.closingIdle = new Later(this::closeIdle);
     }
 
-    /** A timer keeps its tasks until their time, also cancelled ones. */
+    /** A task that drops its action when cancelled, because a timer retains cancelled tasks until they are due. */
     private static final class Later extends TimerTask {
         private final AtomicReference<@Nullable Runnable> what;
 
@@ -96,7 +96,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
 
     // Connecting
 
-    /** Begins to connect and returns at once: the broker may come later than the bean. */
+    /** Starts connecting and returns at once, because the broker may start later than the bean. */
     @Override
     public void start() {
         synchronized (this) {
@@ -116,7 +116,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         }
         try {
             threads.run(this::connect);
-        } catch (WorkException | RuntimeException e) { // which would end the timer of all beans
+        } catch (WorkException | RuntimeException e) { // an exception would stop the shared timer
             onFailed(e);
         }
     }
@@ -156,7 +156,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         }
     }
 
-    // Losing the broker
+    // Connection loss
 
     private void onLost(XAConnection which, JMSException why) {
         Service lost;
@@ -226,14 +226,14 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         }
         try {
             threads.run(() -> present.pool().closeIdle(spec.getSessionIdleMs()));
-        } catch (WorkException | RuntimeException e) { // which would end the timer of all beans
+        } catch (WorkException | RuntimeException e) { // an exception would stop the shared timer
             LOG.debug("could not schedule the closing of idle sessions; retrying later: {}", spec, e);
         }
     }
 
     // Stopping
 
-    /** Takes no more messages, waits for those that the bean works on, and gives back the rest. */
+    /** Stops delivery, waits for the messages in progress and releases the prefetched ones. */
     @Override
     public void stop() {
         Service last;
@@ -263,7 +263,7 @@ public final class EndpointActivation implements MessageDrivenBeanMXBean, Endpoi
         return last;
     }
 
-    // By an operator
+    // JMX operations
 
     @Override
     public void pause() {

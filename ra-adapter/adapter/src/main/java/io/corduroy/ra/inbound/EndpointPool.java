@@ -20,14 +20,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sessions for one message-driven bean, each of which brings it one message at a time; there are as many as messages were waiting at once
- * of late, up to a limit (Jakarta Messaging 3.1, 11.2.3).
+ * The session pool of one message-driven bean (Jakarta Messaging 3.1, 11.2.3). Each session delivers one message at a
+ * time, and the pool grows with demand up to a limit. Thread-safe.
  */
 final class EndpointPool implements ServerSessionPool {
 
     private static final Logger LOG = LoggerFactory.getLogger(EndpointPool.class);
 
-    /** What beans implement; with it the server knows whether it is in a transaction. */
+    /** The listener method, whose transaction attribute the server looks up. */
     static final Method ON_MESSAGE = onMessage();
 
     private final XAConnection connection;
@@ -38,7 +38,7 @@ final class EndpointPool implements ServerSessionPool {
     private final boolean transacted;
 
     // Guarded by this
-    private final ArrayDeque<Idle> free = new ArrayDeque<>(); // the last used first
+    private final ArrayDeque<Idle> free = new ArrayDeque<>(); // most recently used first
     private int busyCount;
     private boolean closed;
     private final CircuitBreaker breaker;
@@ -74,7 +74,7 @@ final class EndpointPool implements ServerSessionPool {
         }
     }
 
-    /** Waits while all sessions are busy: the client keeps what it has got, and asks for no more. */
+    /** Blocks while all sessions are busy. The client then holds its prefetched messages and requests no more. */
     @Override
     public ServerSession getServerSession() throws JMSException {
         synchronized (this) {
@@ -119,7 +119,7 @@ final class EndpointPool implements ServerSessionPool {
         return new EndpointSession(this, session, resource, endpoints, threads, deliveries);
     }
 
-    /** A bean has done its work. */
+    /** Records a successful delivery. */
     void onSuccess() {
         boolean first;
         synchronized (this) {
@@ -132,9 +132,9 @@ final class EndpointPool implements ServerSessionPool {
     }
 
     /**
-     * A message goes back.
+     * Records a failed delivery.
      *
-     * @param begunNs when the bean was to get it, by {@link System#nanoTime()}
+     * @param begunNs start of the delivery, by {@link System#nanoTime()}
      * @param message its JMSMessageID, or null if it has none or the bean never got it
      */
     void onFailure(long begunNs, @Nullable String message) {
@@ -158,7 +158,7 @@ final class EndpointPool implements ServerSessionPool {
         return breaker.isFailing();
     }
 
-    /** A session has brought its message, or is gone. */
+    /** Returns a session to the pool; null if it was closed. */
     void onDone(@Nullable EndpointSession reusable) {
         boolean late;
         synchronized (this) {
@@ -182,7 +182,7 @@ final class EndpointPool implements ServerSessionPool {
         return busyCount + free.size();
     }
 
-    /** Closes sessions that have had nothing to do for so long. */
+    /** Closes the sessions that have been idle for at least this long. */
     void closeIdle(int idleMs) {
         List<Idle> unused = new ArrayList<>();
         synchronized (this) {
@@ -194,7 +194,7 @@ final class EndpointPool implements ServerSessionPool {
         unused.forEach(each -> each.session().close());
     }
 
-    /** Lets the bean finish what it works on. Idle sessions stay until {@link #closeIdle}. */
+    /** Waits for the deliveries in progress. Idle sessions stay until {@link #closeIdle}. */
     void close(int timeoutMs) {
         long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         synchronized (this) {

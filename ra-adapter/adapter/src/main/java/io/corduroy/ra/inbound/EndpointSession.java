@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings one message at a time to a bean, on a thread of the server. Around it the server begins and ends a transaction if the bean wants
- * one, and takes the session into it, so that the message is consumed if and only if the bean's work is committed.
+ * Delivers one message at a time to a bean, on a server thread. For a transacted bean the server enlists the session in
+ * a transaction around each delivery, so the message is consumed if and only if the bean's work commits.
  */
 final class EndpointSession implements ServerSession, MessageListener {
 
@@ -29,14 +29,14 @@ final class EndpointSession implements ServerSession, MessageListener {
     private final Deliveries deliveries;
     private @Nullable MessageEndpoint endpoint;
 
-    /** When the server was told to bring the present message. */
+    /** When the current delivery was scheduled. */
     private long begunNs;
-    /** What the bean got, if it got it. */
+    /** The message passed to the bean, if any. */
     private @Nullable Message message;
 
     private boolean failed;
 
-    /** @param resource null if the bean's work is in no transaction */
+    /** @param resource null if delivery is not transacted */
     EndpointSession(
             EndpointPool pool,
             Session session,
@@ -68,13 +68,13 @@ final class EndpointSession implements ServerSession, MessageListener {
             threads.run(this::deliver);
         } catch (WorkException e) {
             LOG.warn("the server's work manager rejected a delivery; the message will be redelivered", e);
-            close(); // the message goes back
+            close(); // releases the message
             pool.onFailure(begunNs, null);
             pool.onDone(null);
         }
     }
 
-    // On a thread of the server
+    // On a server thread
 
     private void deliver() {
         boolean reusable = false;
@@ -98,7 +98,7 @@ final class EndpointSession implements ServerSession, MessageListener {
             deliveries.lastFailure.set(e);
         } finally {
             if (!reusable) {
-                close(); // what is left in it goes back
+                close(); // releases its undelivered messages
             }
             judge(reusable);
             pool.onDone(reusable ? this : null);
@@ -119,7 +119,7 @@ final class EndpointSession implements ServerSession, MessageListener {
             deliveries.onFailed(e);
             if (resource == null || !resource.fail()) {
                 deliveries.givenBack.incrementAndGet();
-                throw e; // the client gives the message back
+                throw e; // the client releases the message
             }
             LOG.debug("message-driven bean failed; its transaction is rolled back", e);
         }
@@ -129,7 +129,7 @@ final class EndpointSession implements ServerSession, MessageListener {
         Message present = message;
         message = null;
         if (ended && present == null) {
-            return; // the message was taken back unseen, as what follows one that failed
+            return; // recalled before delivery, as happens after an earlier message fails
         }
         if (!ended || failed || (resource != null && resource.wasRolledBack())) {
             pool.onFailure(begunNs, idOf(present));

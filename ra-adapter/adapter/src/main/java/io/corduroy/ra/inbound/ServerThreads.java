@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's threads. Those of WildFly have in their hands what they did last, and the class loader of who asked for it, until they work
- * again; an application must not be kept by that when it is undeployed.
+ * Runs tasks on the server's work manager without leaking an undeployed application. An idle WildFly thread retains its
+ * last task and the submitter's class loader.
  */
 record ServerThreads(WorkManager threads) {
 
@@ -22,13 +22,13 @@ record ServerThreads(WorkManager threads) {
         }
 
         @Override
-        public void release() {} // the server ends, and waits no longer than it wants
+        public void release() {} // the server has its own shutdown timeout
     }
 
     /**
-     * Lets one of them do something soon.
+     * Schedules a task.
      *
-     * @throws WorkException if there is none
+     * @throws WorkException if the server rejects it
      */
     void run(Runnable what) throws WorkException {
         Thread caller = Thread.currentThread();

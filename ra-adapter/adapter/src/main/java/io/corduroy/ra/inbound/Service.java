@@ -20,16 +20,16 @@ import javax.naming.NamingException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What there is while a bean is served: a connection, sessions for the bean, and who brings messages into them. */
+/** The connection, session pool and connection consumer of a connected message-driven bean. */
 record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer consumer) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Service.class);
 
     /**
-     * Connects, and lets messages come.
+     * Connects and starts delivery.
      *
-     * @param access where the broker is if no connection factory is looked up
-     * @param onLost told which connection is lost for good, and why
+     * @param access the connection properties, unless a connection factory is looked up
+     * @param onLost receives the connection and the cause when the client gives up on it
      */
     static Service begin(
             CorduroyActivationSpec spec,
@@ -58,7 +58,7 @@ record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer co
         if (name != null) {
             return spec.isTopic() ? new CorduroyTopic(name) : new CorduroyQueue(name);
         }
-        String jndiName = String.valueOf(spec.getDestinationLookup()); // one of both is there, or it is not valid
+        String jndiName = String.valueOf(spec.getDestinationLookup()); // validation requires one of the two
         Object found = lookUp(jndiName);
         if (found instanceof Destination destination) {
             return CorduroyDestination.ofOurs(destination);
@@ -66,7 +66,7 @@ record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer co
         throw new NamingException("destinationLookup: " + jndiName + " is not a queue or topic: " + found);
     }
 
-    @SuppressWarnings("BanJNDI") // the name is the deployer's
+    @SuppressWarnings("BanJNDI") // the deployer configures the name
     private static Object lookUp(String jndiName) throws NamingException {
         return InitialContext.doLookup(jndiName);
     }
@@ -109,7 +109,7 @@ record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer co
                 : connection.createConnectionConsumer(topic, selector, pool, 1);
     }
 
-    /** Takes no more messages, waits for those that the bean works on, and gives back the rest. */
+    /** Stops delivery, waits for the messages in progress and releases the prefetched ones. */
     void end(int timeoutMs) {
         try {
             consumer.close();

@@ -1,5 +1,5 @@
 /**
- * How messages come to message-driven beans.
+ * Message delivery to message-driven beans.
  *
  * <p>Internal; only the activation spec and the MXBean are supported.
  */

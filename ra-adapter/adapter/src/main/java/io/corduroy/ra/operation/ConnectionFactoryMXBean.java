@@ -1,25 +1,25 @@
 package io.corduroy.ra.operation;
 
 /**
- * One pool of connections, as far as the adapter sees it: {@code io.corduroy:type=ConnectionFactory,name="corduroy://localhost:9750"}.
- * Who waits for a connection the server knows.
+ * Metrics of one connection pool: {@code io.corduroy:type=ConnectionFactory,name="corduroy://localhost:9750"}. Only the
+ * server reports callers that wait for a connection.
  */
 public interface ConnectionFactoryMXBean {
-    /** Where the broker is. */
+    /** The broker URL. */
     String getBroker();
 
-    /** Connections of the pool. */
+    /** Open connections in the pool. */
     int getConnectionsOpen();
 
-    /** Of these, used by an application now. */
+    /** Connections that an application is using. */
     int getConnectionsInUse();
 
-    /** Sessions and contexts that an application did not close; the server's log says where it got them. */
+    /** Sessions and contexts that an application did not close. The server's log shows where they were allocated. */
     long getLeaksFound();
 
     /** Connections that could not be made, or were lost. */
     long getConnectionsFailed();
 
-    /** When the last one failed and why, or empty. */
+    /** Time and cause of the last connection failure, or empty. */
     String getLastFailure();
 }

@@ -3,19 +3,19 @@ package io.corduroy.ra.operation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** What failed last and when, as an operator reads it. Thread-safe. */
+/** The time and cause of the last failure, as text for JMX. Thread-safe. */
 public final class LastFailure {
     private volatile String text = "";
 
-    /** Nothing has failed yet. */
+    /** Starts with no failure. */
     public LastFailure() {}
 
-    /** Something has failed now. */
+    /** Records a failure at the current time. */
     public void set(Throwable why) {
         text = now() + " " + why;
     }
 
-    /** The present time in UTC, to the second. */
+    /** The current time in UTC, to the second. */
     public static String now() {
         return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
     }

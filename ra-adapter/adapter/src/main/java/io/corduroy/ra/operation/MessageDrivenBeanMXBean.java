@@ -1,55 +1,55 @@
 package io.corduroy.ra.operation;
 
 /**
- * One message-driven bean that is active: {@code io.corduroy:type=MessageDrivenBean,name="…"}, with the name that the server has for it.
- * Messages are counted since its activation, each as often as it comes.
+ * Metrics and operations of one active message-driven bean: {@code io.corduroy:type=MessageDrivenBean,name="…"}, under
+ * the server's name for it. Counts start at activation and include redeliveries.
  */
 public interface MessageDrivenBeanMXBean {
-    /** Where the broker is, unless a connection factory that the bean names says otherwise. */
+    /** The broker URL, unless the bean's connection factory overrides it. */
     String getBroker();
 
     /** The queue or topic, or its JNDI name, and the subscription. */
     String getDestination();
 
-    /** Whether messages can come; also while the client seeks a broker that was lost a moment ago. */
+    /** Whether the bean is connected. It stays true while the client reconnects. */
     boolean isConnected();
 
-    /** Since when they cannot, such as {@code 2031-05-01T10:00:00Z}; empty if they can. */
+    /** When the bean was disconnected, such as {@code 2031-05-01T10:00:00Z}; empty if it is connected. */
     String getDisconnectedSince();
 
     /** Sessions open for the bean. */
     int getSessionsOpen();
 
-    /** Of these, with a message that the bean works on. */
+    /** Sessions with a delivery in progress. */
     int getSessionsBusy();
 
-    /** How many there can be. */
+    /** The maximum number of sessions. */
     int getSessionsLimit();
 
-    /** Messages that the bean got. */
+    /** Messages delivered to the bean. */
     long getMessagesDelivered();
 
-    /** Of these, those with which it threw an exception. */
+    /** Deliveries in which the bean threw an exception. */
     long getMessagesFailed();
 
-    /** Of these, those that went back to the broker: with a transaction, or since the bean had none and failed. */
+    /** Messages released for redelivery, by a rollback or by a failure outside a transaction. */
     long getMessagesGivenBack();
 
-    /** Whether it has failed whatever it got since it last did its work, and therefore gets one message at a time, after pauses. */
+    /** Whether repeated failures have throttled the bean to one message at a time, with back-off. */
     boolean isFailing();
 
-    /** When the bean, or connecting for it, failed last and why, or empty. */
+    /** Time and cause of the last delivery or connection failure, or empty. */
     String getLastFailure();
 
     /** Whether an operator has paused it. */
     boolean isPaused();
 
     /**
-     * Takes no more messages until {@link #resume} or the next activation, and gives back what was fetched ahead. Returns when the bean
-     * works on none, at the latest after its {@code stopTimeoutMs}. A non-durable subscription misses what is sent meanwhile.
+     * Stops delivery until {@link #resume} or the next activation, and releases the prefetched messages. Waits up to
+     * {@code stopTimeoutMs} for the deliveries in progress. A non-durable subscription misses what is sent meanwhile.
      */
     void pause();
 
-    /** Lets messages come again; also at once after a failure, instead of waiting for the next attempt. */
+    /** Resumes delivery. After a connection failure, retries immediately. */
     void resume();
 }

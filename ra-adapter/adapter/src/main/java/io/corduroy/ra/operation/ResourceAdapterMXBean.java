@@ -1,8 +1,8 @@
 package io.corduroy.ra.operation;
 
-/** One resource adapter that is started: {@code io.corduroy:type=ResourceAdapter,name="corduroy://localhost:9750"}. */
+/** A started resource adapter: {@code io.corduroy:type=ResourceAdapter,name="corduroy://localhost:9750"}. */
 public interface ResourceAdapterMXBean {
-    /** Where the broker is for everybody who does not say so. */
+    /** The default broker URL. */
     String getBroker();
 
     /** The version of the provider. */

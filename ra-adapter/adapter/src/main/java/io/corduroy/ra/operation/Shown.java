@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Something that an operator sees from now on until this is closed, which has to happen: JMX would keep its class loader. */
+/** An MXBean registration. It must be closed, or JMX leaks the class loader. */
 public final class Shown implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Shown.class);
@@ -21,8 +21,8 @@ public final class Shown implements AutoCloseable {
     }
 
     /**
-     * Registers an MXBean as {@code io.corduroy:type=…,name="…"}, with {@code ,number=2} and so on if there is one already. Never
-     * fails: what cannot be shown works all the same, and the log says so.
+     * Registers an MXBean as {@code io.corduroy:type=…,name="…"}, adding {@code ,number=2} and so on if the name is
+     * taken. A failure is only logged.
      */
     public static Shown as(String type, String name, Object bean) {
         String keys = "io.corduroy:type=" + type + ",name=" + ObjectName.quote(name);

@@ -1,5 +1,5 @@
 /**
- * What an operator sees of the resource adapter, and can do with it, by JMX.
+ * The resource adapter's JMX metrics and operations.
  *
  * <p>Internal; not a supported API.
  */

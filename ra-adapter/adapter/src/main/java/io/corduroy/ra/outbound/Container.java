@@ -5,13 +5,13 @@ import javax.naming.NamingException;
 
 /** Where the adapter runs. */
 enum Container {
-    /** The calling thread belongs to no component, so the directory does not say. It is treated like {@link #SERVER}. */
+    /** The calling thread belongs to no component, so the lookup fails. Treated like {@link #SERVER}. */
     UNKNOWN,
     /** A web or EJB container. */
     SERVER,
     APPLICATION_CLIENT;
 
-    /** Asks the name that the Jakarta EE platform defines for this purpose. */
+    /** Looks up the name that the Jakarta EE platform defines for this purpose. */
     @SuppressWarnings("BanJNDI") // a constant name
     static Container ofCaller() {
         try {

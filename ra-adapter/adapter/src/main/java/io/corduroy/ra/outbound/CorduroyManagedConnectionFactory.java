@@ -32,8 +32,8 @@ import javax.security.auth.Subject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pool of connections, as the server configures it: what it does not say, the resource adapter does. Its connection factories are
- * for every domain; subclasses tell servers apart what they look up.
+ * The configuration of one connection pool. Unset properties default to the resource adapter's. Its connection
+ * factories serve both messaging domains; the subclasses only declare other interfaces to the server.
  */
 @ConnectionDefinition(
         connectionFactory = ConnectionFactory.class,
@@ -126,14 +126,14 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         adapter = ours;
     }
 
-    /** Where and as whom connections are made by default. */
+    /** The default URL and credentials of this pool. */
     public BrokerAccess access() {
         BrokerAccess own = said(clientId);
         CorduroyResourceAdapter present = adapter;
         return present == null ? own : own.or(present.access());
     }
 
-    /** Shown to operators as long as the resource adapter runs: a pool is not told that it ends. */
+    /** The pool's MXBean. It stays registered until the adapter stops, because a pool has no shutdown callback. */
     private synchronized PoolFigures figures() {
         PoolFigures present = figures;
         if (present == null) {
@@ -156,13 +156,13 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         return new PooledConnectionFactory(this, pool);
     }
 
-    /** Without a server there are neither pools nor its rules: a connection factory as applications make it. */
+    /** Outside a server, returns a plain client factory without pooling or container restrictions. */
     @Override
     public CorduroyXAConnectionFactory createConnectionFactory() {
         return access().factory();
     }
 
-    /** A process is either an application client or a server, so the first answer holds. */
+    /** A process is either an application client or a server, so the first known result is cached. */
     boolean isInApplicationClient() {
         Container known = container;
         if (known == null || known == Container.UNKNOWN) {
@@ -201,11 +201,11 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         return figures().isLoggedIn(access(null, request));
     }
 
-    /** As whom: the server's subject comes first, then what the application has said, then what is configured. */
+    /** Resolves the credentials: from the server's subject, else from the application, else from the configuration. */
     private BrokerAccess access(@Nullable Subject subject, @Nullable ConnectionRequestInfo request) {
         if (subject != null) {
             for (PasswordCredential each : subject.getPrivateCredentials(PasswordCredential.class)) {
-                String user = each.getUserName(); // GlassFish names nobody by an empty name
+                String user = each.getUserName(); // GlassFish passes "" for no user
                 if (equals(each.getManagedConnectionFactory()) && user != null && !user.isEmpty()) {
                     return new BrokerAccess(null, user, new String(each.getPassword()), null).or(access());
                 }
@@ -259,7 +259,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         return null;
     }
 
-    /** Those whose link was lost for good. */
+    /** The connections that the client has given up on. */
     @Override
     @SuppressWarnings({"rawtypes", "unchecked"})
     public Set getInvalidConnections(Set connections) {
@@ -277,7 +277,7 @@ public class CorduroyManagedConnectionFactory extends BrokerProperties
         logWriter = writer;
     }
 
-    /** What the server has set; this adapter writes to the server's log by SLF4J. */
+    /** The writer that the server set. It is unused, because the adapter logs through SLF4J. */
     @Override
     public @Nullable PrintWriter getLogWriter() {
         return logWriter;

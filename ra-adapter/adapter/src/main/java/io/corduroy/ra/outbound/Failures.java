@@ -7,19 +7,19 @@ import jakarta.resource.ResourceException;
 import jakarta.resource.spi.CommException;
 import jakarta.resource.spi.SecurityException;
 
-/** Failures on their way between the broker's client, the server's pool and the application. */
+/** Converts between JMS exceptions and resource exceptions. */
 final class Failures {
 
     private Failures() {}
 
-    /** What the server hears. */
+    /** The exception for the server. */
     static ResourceException of(JMSException why) {
         return why instanceof JMSSecurityException
                 ? new SecurityException(why.getMessage(), why)
                 : new CommException(why.getMessage(), why);
     }
 
-    /** What the application hears if the server refuses something: the client's own exception if there is one. */
+    /** The exception for the application: the client's own if it is among the causes. */
     static JMSException of(String refusal, ResourceException why) {
         for (Throwable cause = why; cause != null; cause = cause.getCause()) {
             if (cause instanceof JMSException its) {

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between an application in a web or EJB container and an object of the client: forbids what is the server's affair, and knows
- * what was opened, so that it ends with the use of the pooled session.
+ * The proxy between an application in a web or EJB container and a client object. It rejects the methods that
+ * containers forbid, and tracks opened objects so that they close with the {@link SessionUse}.
  */
 final class Guard implements InvocationHandler {
 
@@ -42,10 +42,10 @@ final class Guard implements InvocationHandler {
             new ConcurrentHashMap<>(); // as many as the messaging API has methods
 
     /**
-     * What applies to each call of a method.
+     * The checks for one method.
      *
-     * @param isForbidden whether it is the server's affair
-     * @param isWork whether it belongs into the transaction of the caller: a producer of a topic publishes
+     * @param isForbidden whether containers forbid it
+     * @param isWork whether it sends, publishes or receives, and so must join the caller's transaction
      */
     private record Rule(boolean isForbidden, boolean isWork) {
         static Rule of(Method method) {
@@ -62,7 +62,7 @@ final class Guard implements InvocationHandler {
     private final SessionUse use;
     /** Null for the session or context itself. */
     private final @Nullable Made made;
-    /** The server's handle, held as long as the application holds this; null for the handle itself. */
+    /** The server's handle, kept reachable as long as this proxy; null for the handle itself. */
     private final @Nullable Object given;
 
     /** Which of the use's successive sessions this belongs to. */
@@ -99,9 +99,9 @@ final class Guard implements InvocationHandler {
                 return JMSContext.SESSION_TRANSACTED;
             }
             if (rule.isWork) {
-                use.enlist(); // which may give it another session
+                use.enlist(); // may switch to another session
             }
-            Object session = use.target(); // also for what was made in it: that is closed with it
+            Object session = use.target(); // also fails child objects of a closed session
             if (method.getName().equals("getExceptionListener")) {
                 return null; // the pooled connection's listener is the adapter's own
             }
@@ -155,7 +155,7 @@ final class Guard implements InvocationHandler {
         }
     }
 
-    /** Whether messages come is the pooled connection's state, which has to be known when somebody else uses it. */
+    /** Records the started state, which must be known when the pooled connection is reused. */
     private boolean startsOrWaits(Method method, Object @Nullable [] arguments) throws JMSException {
         if (method.getName().equals("start")) {
             use.setStarted(true);
@@ -182,7 +182,7 @@ final class Guard implements InvocationHandler {
                 new Guard(use, turn, new Made(use, method, arguments, result), given));
     }
 
-    /** Those of the messaging API; of two that say the same the narrower is enough, but both do no harm. */
+    /** The JMS interfaces of a class. Redundant supertypes do no harm. */
     private static Class<?>[] interfacesOf(Class<?> type) {
         Set<Class<?>> found = new LinkedHashSet<>();
         for (Class<?> each = type; each != null; each = each.getSuperclass()) {

@@ -7,8 +7,8 @@ import jakarta.resource.spi.DissociatableManagedConnection;
 import jakarta.resource.spi.LazyEnlistableManagedConnection;
 
 /**
- * A pooled session that the server takes into a transaction when an application does something with it, and may take away from an
- * application that does nothing (Jakarta Connectors 2.1, 7.16). To have its interfaces is a promise to ask the {@link ServerPool}.
+ * A pooled session that the server enlists on first use and may dissociate from an idle application (Jakarta Connectors
+ * 2.1, 7.16). Implementing these interfaces obliges the adapter to call the {@link ServerPool} first.
  */
 final class LazySession extends ManagedSession
         implements LazyEnlistableManagedConnection, DissociatableManagedConnection {

@@ -7,12 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A producer, consumer or browser that an application has made in a session. If the server gives the application another session, it is
- * made again there at its next use, and set as it was.
+ * A producer, consumer or browser that an application created in a pooled session. If the server switches the session,
+ * it is recreated with the same settings on its next use.
  */
 final class Made {
 
-    /** What an application has called once, to be called again. */
+    /** A recorded call that can be replayed. */
     private interface Call {
         Object on(Object target) throws InvocationTargetException, IllegalAccessException;
     }
@@ -33,7 +33,7 @@ final class Made {
         this.move = use.moves();
     }
 
-    /** As it is in the session that the application has now. */
+    /** The object in the current session, recreated if necessary. */
     synchronized Object in(Object session) throws InvocationTargetException, IllegalAccessException {
         int now = use.moves();
         if (move != now && !closed) {

@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the server keeps in its pool: a connection with one session, which takes part in the server's transactions. Applications use it
- * one after the other, or together within a transaction; each use is a {@link SessionUse}.
+ * A pooled connection with one session, which joins the server's transactions. Applications use it in turn, or together
+ * within one transaction. Each allocation is a {@link SessionUse}.
  */
 class ManagedSession implements ManagedConnection {
 
@@ -70,7 +70,7 @@ class ManagedSession implements ManagedConnection {
         return access;
     }
 
-    /** Whether its link was not lost for good. */
+    /** False once the client has given up on the connection. */
     boolean isUsable() {
         return !lost;
     }
@@ -100,7 +100,7 @@ class ManagedSession implements ManagedConnection {
         return use.handle();
     }
 
-    /** The server lets an application go on with this session instead of the one that it has had. */
+    /** Moves an application's handle from its previous session to this one. */
     @Override
     public void associateConnection(Object handle) throws ResourceException {
         SessionUse use = SessionUse.of(handle);
@@ -112,17 +112,17 @@ class ManagedSession implements ManagedConnection {
         uses.add(use);
     }
 
-    /** Who uses it has to go on with other sessions. */
+    /** Detaches all handles. They get another session on their next use. */
     public void dissociateConnections() {
         List.copyOf(uses).forEach(SessionUse::leave);
     }
 
-    /** The use is another session's now, or nobody's. */
+    /** Removes a use that was moved or dissociated. */
     void onLeft(SessionUse use) {
         uses.remove(use);
     }
 
-    /** The application has closed what it got. */
+    /** Notifies the server that the application closed its handle. */
     void onClosed(SessionUse use) {
         if (uses.remove(use)) {
             ConnectionEvent event = new ConnectionEvent(this, ConnectionEvent.CONNECTION_CLOSED);
@@ -131,7 +131,7 @@ class ManagedSession implements ManagedConnection {
         }
     }
 
-    /** Consumers get messages only while it is started; a pooled session is as the last use has left it. */
+    /** Starts or stops delivery. A pooled connection keeps the state that its last use left. */
     synchronized void setStarted(boolean start) throws JMSException {
         if (start == started) {
             return;
@@ -191,16 +191,16 @@ class ManagedSession implements ManagedConnection {
         return new LocalWork(session);
     }
 
-    // Life
+    // Lifecycle
 
-    /** It goes back to the pool: whoever has not closed what he got has it no more. */
+    /** Invalidates the handles that are still open when the connection returns to the pool. */
     @Override
     public void cleanup() {
         for (SessionUse left : new ArrayList<>(uses)) {
             left.onTakenBack();
             uses.remove(left);
         }
-        session.liftFence(); // the next user has nothing to do with a transaction that timed out
+        session.liftFence(); // a timed-out transaction must not affect the next user
     }
 
     @Override
@@ -214,7 +214,7 @@ class ManagedSession implements ManagedConnection {
         }
     }
 
-    // What it says
+    // Metadata
 
     @Override
     public ManagedConnectionMetaData getMetaData() {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the connections of one pool tell about themselves. */
+/** The metrics of one connection pool. Thread-safe. */
 final class PoolFigures implements ConnectionFactoryMXBean {
     private final String broker;
     private final Set<ManagedSession> open = ConcurrentHashMap.newKeySet();

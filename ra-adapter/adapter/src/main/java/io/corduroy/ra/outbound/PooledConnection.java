@@ -21,8 +21,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection as an application in a web or EJB container sees it. It has nothing until its session is made, which is when the server
- * puts that into the transaction of the caller; and only one session at a time (Jakarta Messaging 3.1, 12.2).
+ * The connection that an application in a web or EJB container sees. It holds no resources until it creates a session,
+ * which the server then enlists in the caller's transaction. It allows one session at a time (Jakarta Messaging 3.1,
+ * 12.2).
  */
 final class PooledConnection implements Connection, QueueConnection, TopicConnection {
 
@@ -124,7 +125,7 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
         return (TopicSession) open(Domain.TOPICS, modeOf(transacted, acknowledgeMode));
     }
 
-    // Life
+    // Lifecycle
 
     @Override
     public synchronized void start() throws JMSException {
@@ -152,7 +153,7 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
         all.forEach(SessionUse::close);
     }
 
-    // What it says
+    // Metadata
 
     @Override
     public @Nullable String getClientID() throws JMSException {
@@ -172,7 +173,7 @@ final class PooledConnection implements Connection, QueueConnection, TopicConnec
         return null;
     }
 
-    // The server's affairs
+    // Forbidden in containers
 
     @Override
     public void setClientID(String clientId) throws JMSException {

@@ -28,7 +28,7 @@ public final class PooledConnectionFactory
 
     private final CorduroyManagedConnectionFactory configuration;
 
-    @SuppressWarnings("serial") // the server's, which makes them so
+    @SuppressWarnings("serial") // the server's managers are serializable
     private final ConnectionManager pool;
 
     private @Nullable Reference reference;
@@ -38,7 +38,7 @@ public final class PooledConnectionFactory
         this.pool = pool;
     }
 
-    /** Where and as whom it connects. */
+    /** The broker URL and credentials. */
     public BrokerAccess access() {
         return configuration.access();
     }
@@ -129,7 +129,7 @@ public final class PooledConnectionFactory
                 : (JMSContext) SessionUse.open(sessions.allocate(), sessions, Domain.CONTEXT, true, sessionMode));
     }
 
-    // In the server's directory
+    // JNDI
 
     @Override
     public void setReference(Reference newReference) {

@@ -8,23 +8,23 @@ import jakarta.resource.spi.LazyEnlistableConnectionManager;
 import jakarta.resource.spi.TransactionSupport.TransactionSupportLevel;
 import java.util.List;
 
-/** The server's pool as sessions of one user come from it, and what some servers do only when a session is used. */
+/** The server's connection manager for one user, including lazy enlistment and association. */
 record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory configuration, SessionRequest request) {
 
-    /** Servers that offer to wait, and lose messages by it (WildFly) or sight of what nobody closes (TomEE): see decisions/0003. */
+    /** Servers whose lazy mode loses messages (WildFly) or hides leaks (TomEE); see decisions/0003. */
     private static final List<String> UNFIT =
             List.of("org.jboss.jca.", "org.apache.geronimo.connector.", "org.apache.openejb.");
 
     private static final String NO_SESSION = "cannot allocate a connection from the server's pool";
 
-    /** Whether the server of this one is given {@link LazySession}s. */
+    /** Whether this manager's server gets {@link LazySession}s. */
     static boolean takesLazySessions(ConnectionManager manager) {
         boolean offered = manager instanceof LazyEnlistableConnectionManager
                 || manager instanceof LazyAssociatableConnectionManager;
         return offered && UNFIT.stream().noneMatch(manager.getClass().getName()::startsWith);
     }
 
-    /** The server's handle for a use of a session. */
+    /** Allocates a session and returns the server's handle. */
     Object allocate() throws JMSException {
         try {
             return manager.allocateConnection(configuration, request);
@@ -40,7 +40,7 @@ record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory co
         }
     }
 
-    /** Asks for another session for a use that has lost its own. */
+    /** Requests a session for a dissociated handle. */
     void associate(Object handle) throws JMSException {
         if (manager instanceof LazyAssociatableConnectionManager lazy) {
             try {
@@ -51,14 +51,14 @@ record ServerPool(ConnectionManager manager, CorduroyManagedConnectionFactory co
         }
     }
 
-    /** A use has ended that had no session. */
+    /** Notifies the server that a dissociated handle was closed. */
     void onClosedWithoutSession(Object handle) {
         if (manager instanceof LazyAssociatableConnectionManager lazy) {
             lazy.inactiveConnectionClosed(handle, configuration);
         }
     }
 
-    /** Something is going to be sent or received: if there is a transaction, the session has to be in it. */
+    /** Enlists a lazy session in the caller's transaction, if any, before a send or receive. */
     void enlist(ManagedSession session) throws JMSException {
         if (session instanceof LazySession
                 && !session.isInTransaction()

@@ -1,8 +1,8 @@
 package io.corduroy.ra.outbound;
 
 /**
- * What the server gets for one use of a pooled session, and gives back to the adapter, which makes a Session or a JMSContext of it. Some
- * servers put a proxy of theirs before it, which has its interfaces; for that this one is public.
+ * The server's handle for one use of a pooled session, from which the adapter makes a Session or JMSContext. Public,
+ * because some servers wrap it in a proxy with the same interfaces.
  */
 public interface SessionHandle {
 

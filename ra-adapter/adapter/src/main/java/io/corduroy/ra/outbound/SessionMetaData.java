@@ -6,7 +6,7 @@ import jakarta.jms.ConnectionMetaData;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.ManagedConnectionMetaData;
 
-/** What the server may show of a pooled session. */
+/** The metadata of a pooled session. */
 record SessionMetaData(BrokerAccess access) implements ManagedConnectionMetaData {
 
     private static final ConnectionMetaData PROVIDER = CorduroyXAConnectionFactory.metaData();

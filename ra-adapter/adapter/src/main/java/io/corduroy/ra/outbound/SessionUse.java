@@ -14,24 +14,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One use of a pooled session by an application, from its allocation to its close: what was made in it and left open is closed with it.
- * The server knows it by a {@link SessionHandle}. The application holds it as a Session or JMSContext, each method of which goes through a
- * {@link Guard}.
+ * One use of a pooled session by an application, from allocation to close. Objects left open are closed with it. The
+ * server holds it as a {@link SessionHandle}, and the application as a Session or JMSContext behind a {@link Guard}.
  */
 final class SessionUse {
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionUse.class);
 
     private final Object handle;
-    /** Shown if it is never closed. */
+    /** The allocation's stack trace, logged for a leak. */
     private final Throwable place = new Throwable("allocated here");
 
     private final Leaks leaks;
-    /** What the application has, which the server's pool does not know. */
+    /** The interface that the application uses, which the server's pool does not know. */
     private volatile Domain domain = Domain.SESSION;
-    /** Where it comes from; null if no application has it at all: WildFly's recovery takes handles for itself, and closes none. */
+    /**
+     * The source pool; null if no application has this use. WildFly's recovery allocates handles and never closes them.
+     */
     private volatile @Nullable ServerPool pool;
-    /** Whether messages come, now and in the next session. */
+    /** Whether delivery is started. It carries over to the next session. */
     private volatile boolean started;
 
     /** Whether it lost its session to a timeout. The fence follows the application to its next session. */
@@ -40,9 +41,9 @@ final class SessionUse {
     private volatile boolean dupsOk;
 
     // Guarded by this
-    /** Null if the server has taken it away, until the next call of the application. */
+    /** Null from dissociation until the application's next call. */
     private @Nullable ManagedSession managed;
-    /** How often it was taken away. */
+    /** Number of dissociations. */
     private int moves;
 
     private boolean closed;
@@ -69,7 +70,7 @@ final class SessionUse {
         return Proxy.newProxyInstance(SessionUse.class.getClassLoader(), types, guard);
     }
 
-    /** The use for which the server has this handle, or a proxy of it. */
+    /** The use behind a handle, or behind the server's proxy of one. */
     static SessionUse of(Object handle) {
         if (handle instanceof SessionHandle ours && ours.use() instanceof SessionUse use) {
             return use;
@@ -78,10 +79,10 @@ final class SessionUse {
     }
 
     /**
-     * What the application gets of it: a JMSContext, or else a Session of both domains.
+     * Creates the application's proxy: a JMSContext, or a Session of both domains.
      *
-     * @param given the handle as the server has given it, which has to live as long: some servers take back what nobody holds
-     * @param start whether messages come at once
+     * @param given the server's handle, which must stay reachable because some servers reclaim unreferenced ones
+     * @param start whether delivery starts at once
      * @param mode the session mode that the application asked for
      */
     static Object open(Object given, ServerPool pool, Domain domain, boolean start, int mode) throws JMSException {
@@ -161,13 +162,13 @@ final class SessionUse {
         return present;
     }
 
-    /** The session or context of the client, which does what is asked. */
+    /** The client session or context that receives the calls. */
     Object target() throws JMSException {
         ManagedSession present = managed();
         return isContext() ? present.context() : present.session();
     }
 
-    /** Before anything is sent or received: some servers take a session into the transaction only now. */
+    /** Call before each send or receive, because some servers enlist a session lazily. */
     void enlist() throws JMSException {
         ServerPool asked = pool;
         if (asked != null) {
@@ -199,7 +200,7 @@ final class SessionUse {
         managed().setStarted(start);
     }
 
-    /** A pooled session is as its last use has left it. */
+    /** Applies this use's started state, since a pooled session keeps that of its last use. */
     private void prepare(ManagedSession next) throws JMSException {
         if (isContext()) {
             next.context().setAutoStart(started);
@@ -207,7 +208,7 @@ final class SessionUse {
         next.setStarted(started);
     }
 
-    // What is made in it
+    // Child objects
 
     synchronized void onMade(Object made) {
         if (made instanceof AutoCloseable closeable) {
@@ -246,9 +247,9 @@ final class SessionUse {
         }
     }
 
-    /** The connection ends, and with it what was temporary (6.2.2). */
+    /** Deletes the temporary destinations when the connection closes (6.2.2). */
     void deleteTemporary() {
-        closeOpened(); // nobody may consume from them
+        closeOpened(); // a destination with consumers cannot be deleted
         List<TemporaryDestination> left;
         synchronized (this) {
             left = List.copyOf(temporary);
@@ -263,9 +264,9 @@ final class SessionUse {
         }
     }
 
-    // Life
+    // Lifecycle
 
-    /** The server gives it another session. */
+    /** Associates this use with another session. */
     void moveTo(ManagedSession next) throws JMSException {
         leave();
         prepare(next);
@@ -274,7 +275,7 @@ final class SessionUse {
         }
     }
 
-    /** The server takes its session away. What was made in it is {@link Made} again in the next one. */
+    /** Dissociates this use from its session. Each {@link Made} object is recreated in the next one. */
     void leave() {
         closeOpened();
         ManagedSession former;
@@ -295,7 +296,7 @@ final class SessionUse {
         return moves;
     }
 
-    /** The application closes its session or context. */
+    /** Handles the application's close of its session or context. */
     void close(int ofTurn) {
         boolean keeps;
         synchronized (this) {
@@ -337,7 +338,7 @@ final class SessionUse {
         }
     }
 
-    /** The server takes the session back before the application has closed this. */
+    /** Handles the server reclaiming the session before the application has closed it. */
     void onTakenBack() {
         boolean ownedByConnection;
         synchronized (this) {

@@ -1,5 +1,6 @@
 /**
- * What applications get from a look-up or by injection: connections whose sessions are the server's, pooled and in its transactions.
+ * The connection factories that applications look up or inject. The server pools their sessions and enlists them in its
+ * transactions.
  *
  * <p>Internal; only the classes that deployments and JMX name are supported.
  */

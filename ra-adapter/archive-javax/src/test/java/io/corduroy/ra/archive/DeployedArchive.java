@@ -39,7 +39,7 @@ final class DeployedArchive implements AutoCloseable {
         classes = new URLClassLoader(jars.toArray(URL[]::new), new Interfaces());
     }
 
-    /** What a server shows to everybody. */
+    /** The classes that a server exposes to all deployments. */
     private static final class Interfaces extends ClassLoader {
         Interfaces() {
             super(getPlatformClassLoader());
