@@ -19,8 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
- * Runs {@link Post} against a broker in a process of its own, kills that process with −9 in the middle, starts it again,
- * and says what became of every message. Exit status 1 if anything was lost, repeated, or out of order.
+ * Runs {@link Post} against a broker process, kills the broker with −9 halfway, restarts it and accounts for every
+ * message. The exit status is 1 if a message was lost, duplicated or reordered.
  */
 public final class Demo {
 

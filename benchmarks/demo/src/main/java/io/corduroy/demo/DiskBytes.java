@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Measures how many bytes a stored message takes on disk beyond its own body, and how many forces it costs. */
+/** Measures the disk overhead and the number of batches per stored message. */
 final class DiskBytes {
 
     private static final int MESSAGES = 6_400;

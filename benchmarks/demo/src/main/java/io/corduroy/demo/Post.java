@@ -19,8 +19,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JMS program of the demo. It knows {@code jakarta.jms} and nothing of the provider: producers send the lines of a
- * text to a queue with several consumers and to a topic with a durable subscriber, and note what they did and saw.
+ * The demo's JMS program, which uses only {@code jakarta.jms}. It sends the lines of a text to a queue with several
+ * consumers and to a topic with a durable subscriber, and records every send and receipt.
  */
 final class Post implements AutoCloseable {
 
@@ -61,9 +61,9 @@ final class Post implements AutoCloseable {
     }
 
     /**
-     * Sends {@code rounds} times the text; returns when all producers are done.
+     * Sends the text {@code rounds} times and returns when all producers are done.
      *
-     * @param halfTime is told when about half of it is sent
+     * @param halfTime runs when about half is sent
      */
     void send(int rounds, Runnable halfTime) throws JMSException, InterruptedException {
         CountDownLatch half = new CountDownLatch(rounds / 2 + 1);
@@ -141,7 +141,7 @@ final class Post implements AutoCloseable {
             String producer = message.getStringProperty("producer");
             long number = message.getLongProperty("number");
             history.received(consumer, producer, number, message.getJMSRedelivered());
-            history.acknowledging(producer, number); // the session does, as soon as this listener has returned
+            history.acknowledging(producer, number); // the session acknowledges when this listener returns
         } catch (JMSException e) {
             failure.compareAndSet(null, e);
         }

@@ -1,4 +1,4 @@
-/** The ten-minute demo: an unmodified JMS program, a broker that is killed under it, and the account of every message. */
+/** The ten-minute demo: it kills the broker under an unmodified JMS program and accounts for every message. */
 @NullMarked
 package io.corduroy.demo;
 

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Fills queues while nobody consumes, then times how they are drained.
+ * Fills queues with no consumers attached, then times the drain.
  *
- * <p>What counts is the time of the drain, from before consumers are connected to the last message. Latencies are gaps between two
- * arrivals: the largest one shows whether the provider ever stalls. With shares, consumers select one of them, and every message that had to be
- * looked at for it counts.
+ * <p>The time runs from before the consumers connect to the last message. Latencies are the gaps between arrivals, so
+ * the largest shows a stall. With {@code shares}, consumers select a fraction of the messages, and every scanned
+ * message counts.
  */
 final class Backlog implements Load {
 
@@ -40,7 +40,7 @@ final class Backlog implements Load {
         return drain(workload, fill(workload), conductor);
     }
 
-    /** Sends and receives for a while, and leaves nothing behind. */
+    /** Runs a steady load, which leaves no messages behind. */
     private void warmUp() throws Exception {
         Map<String, String> options = workload.asOptions();
         options.putAll(Map.of(
@@ -52,7 +52,7 @@ final class Backlog implements Load {
         requireRight(new Steady(provider, Workload.of(options), request -> "").run());
     }
 
-    /** Fills and drains a smaller backlog in the same way: a drain runs code that nothing else does, and compiling it is not what is compared. */
+    /** Fills and drains a smaller backlog, so that the JIT has compiled the drain path before the measurement. */
     private void rehearse() throws Exception {
         Map<String, String> options = workload.asOptions();
         options.put("messages", Integer.toString(Math.min(workload.messages(), REHEARSED)));
@@ -101,7 +101,7 @@ final class Backlog implements Load {
         return judge.judge(inlets.receivers(), arrived * Math.max(1, what.shares()), (inlets.lastNs() - fromNs) / 1e9);
     }
 
-    /** Of what was sent, what is in a destination that is drained and in the share that is selected. */
+    /** The sent messages that are in a drained destination and match the selector. */
     private static List<BitSet> drained(Workload what, List<BitSet> sent) {
         Set<Integer> destinations = new HashSet<>();
         for (int i = 0; i < what.consumers(); i++) {

@@ -4,22 +4,22 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
 
-/** Who conducts a run: has started the driver, holds the server, and does what the driver cannot do itself. */
+/** The driver's interface to the benchmark process, which started it and controls the server. */
 public interface Conductor {
 
-    /** What a driver asks for, and waits for. */
+    /** A blocking request of the driver. */
     enum Request {
-        /** What to do next; the answer is {@code run} and options beside those of the command line. A driver is ended by its conductor. */
+        /** Asks for the next run. The response is {@code run} and extra options. Only the conductor ends a driver. */
         NEXT,
-        /** To take down what both processes have used: all before was warm-up, from now on it counts. */
+        /** Ends the warm-up and starts measuring both processes' resource use. */
         BEGIN,
-        /** The same at the end: everything that counts has come, or is given up. */
+        /** Ends the measurement. */
         END,
-        /** To start the server; the answer is when that was, by {@link System#nanoTime()}. */
+        /** Starts the server. The response is the start time, by {@link System#nanoTime()}. */
         START_SERVER,
-        /** To kill the server with −9 and to start it again on what it has left. */
+        /** Kills the server with −9 and restarts it on the same data. */
         RESTART_SERVER,
-        /** To make the operating system forget what it holds of files; the answer is {@code false} where that is not permitted. */
+        /** Drops the page cache. The response is {@code false} if that is not permitted. */
         DROP_CACHES;
 
         private static final String PREFIX = "ask ";
@@ -30,10 +30,10 @@ public interface Conductor {
         }
     }
 
-    /** Returns once it is done; with the answer, empty if there is none. */
+    /** Blocks until the request is done and returns the response, which may be empty. */
     String ask(Request request) throws IOException;
 
-    /** Asks on standard output, and has the answer on standard input: a line each. */
+    /** Writes each request as a line and reads a line in response. */
     static Conductor over(PrintStream out, BufferedReader in) {
         return request -> {
             out.println(Request.PREFIX + request);

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A process that drives one provider with one workload, as often as its {@link Conductor} says. They talk over standard input and output;
- * each run ends with its result in a line.
+ * The client process: runs a workload against one provider as often as its {@link Conductor} requests. They communicate
+ * over standard input and output, and each run ends with a result line.
  *
- * <p>Arguments: the class of a connection factory with a constructor for a URL, or of a {@link Provider} with the same; the URL; options
+ * <p>Arguments: the class of a connection factory or {@link Provider} whose constructor takes a URL; the URL; options
  * of {@link Workload} as {@code key=value}.
  */
 public final class Driver {
 
-    /** The answer to a driver that is to go on; options follow. */
+    /** The response that starts a run; options follow. */
     public static final String RUN = "run";
 
     private Driver() {}
 
-    /** Runs workloads until nobody asks for more. */
+    /** Runs workloads until the conductor requests no more. */
     public static void main(String[] args) throws Exception {
         Provider provider = provider(args[0], args[1]);
         Map<String, String> options = options(List.of(args).subList(2, args.length));
@@ -35,7 +35,7 @@ public final class Driver {
             all.putAll(options(List.of(next.substring(RUN.length()).strip().split(" +"))));
             System.out.println(load(provider, Workload.of(all), conductor).run().asLine());
         }
-        System.exit(0); // whatever threads a provider has left
+        System.exit(0); // a provider may have left threads running
     }
 
     private static Map<String, String> options(List<String> words) {

@@ -5,8 +5,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
- * How long it takes from the start of the server's process until the first persistent message is confirmed. The driver is there before, has
- * loaded its classes, and tries again at once whenever nobody listens; so the figure is the server's.
+ * Measures the time from the start of the server process to the first confirmed persistent message. The driver is
+ * already running with its classes loaded and retries every few milliseconds, so only the server's startup counts.
  */
 final class First implements Load {
 
@@ -26,7 +26,7 @@ final class First implements Load {
     @Override
     public Result run() throws Exception {
         for (int i = 0; i < workload.producers(); i++) {
-            attempt(); // nobody listens: loads what is needed to find that out
+            attempt(); // fails, but loads the client's classes
         }
         long startedNs = Long.parseLong(conductor.ask(Conductor.Request.START_SERVER));
         while (!attempt()) {

@@ -27,7 +27,7 @@ final class Inlets implements AutoCloseable {
         return receivers;
     }
 
-    /** @param fromNs what was due before is not counted */
+    /** @param fromNs messages due earlier are not counted */
     void start(long fromNs) throws Exception {
         receivers.forEach(receiver -> receiver.countFrom(fromNs));
         for (Provider.Inlet inlet : inlets) {
@@ -35,7 +35,7 @@ final class Inlets implements AutoCloseable {
         }
     }
 
-    /** Waits until so many have come, or none comes any more. */
+    /** Waits until this many messages have arrived or progress stops. */
     void await(long arrivals) {
         long progressNs = System.nanoTime();
         long before = -1;
@@ -52,7 +52,7 @@ final class Inlets implements AutoCloseable {
         }
     }
 
-    /** When the last message has come. */
+    /** Arrival time of the last message. */
     long lastNs() {
         return receivers.stream().mapToLong(Receiver::lastNs).max().orElseThrow();
     }

@@ -73,7 +73,7 @@ final class JmsInlet implements Provider.Inlet, MessageListener {
         }
     }
 
-    /** Leaves nothing behind: the next run on the same server would take it for its own, in the wrong order. */
+    /** Acknowledges the remainder, which would otherwise appear out of order in the next run on this server. */
     @Override
     public void close() throws IOException {
         try {

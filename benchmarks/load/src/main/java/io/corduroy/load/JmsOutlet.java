@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A producer with a connection and a session of its own. */
+/** A producer with its own connection and session. */
 final class JmsOutlet implements Provider.Outlet, CompletionListener {
 
     private final JmsProvider provider;

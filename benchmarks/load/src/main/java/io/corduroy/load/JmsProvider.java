@@ -8,18 +8,18 @@ import jakarta.jms.JMSException;
 import jakarta.jms.Message;
 import jakarta.jms.MessageProducer;
 
-/** Any provider of Jakarta Messaging: all that is used is in the specification. */
+/** Any Jakarta Messaging provider, used only through the standard API. */
 public class JmsProvider implements Provider {
 
-    /** Name of the property that says of each message which of so many it is, for selectors. */
+    /** The property that selector workloads filter on: the message number modulo {@code shares}. */
     static final String SHARE = "share";
 
-    /** The share that is asked for. */
+    /** The value that consumers select. */
     static final int WANTED = 7;
 
     private final ConnectionFactory factory;
 
-    /** One that makes its connections with this factory. */
+    /** Connects through this factory. */
     public JmsProvider(ConnectionFactory factory) {
         this.factory = factory;
     }
@@ -38,7 +38,7 @@ public class JmsProvider implements Provider {
         return new JmsInlet(factory, workload, number, arrivals);
     }
 
-    /** Sends without waiting; for a provider that calls it otherwise. The listener is called when the message is confirmed. */
+    /** Sends asynchronously and calls the listener on confirmation. Override it for a provider with another API. */
     protected void sendWithoutWaiting(
             MessageProducer producer, Destination to, Message message, CompletionListener listener)
             throws JMSException {

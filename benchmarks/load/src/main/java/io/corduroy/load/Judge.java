@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
-/** Compares what has come with what had to come. */
+/** Checks the received messages against the sent ones. */
 final class Judge {
 
     private final Workload workload;
@@ -15,17 +15,17 @@ final class Judge {
         this.expected = List.copyOf(expected);
     }
 
-    /** How many arrivals there have to be, by all consumers together. */
+    /** The expected number of arrivals over all consumers. */
     long arrivals() {
         long messages = expected.stream().mapToLong(BitSet::cardinality).sum();
         return workload.destination() == Workload.Kind.QUEUE ? messages : messages * workload.consumers();
     }
 
     /**
-     * The judgment.
+     * Counts losses, duplicates and reorderings.
      *
-     * @param counted how many messages count, by all consumers together
-     * @param seconds that these took
+     * @param counted the measured messages over all consumers
+     * @param seconds the time that they took
      */
     Result judge(List<Receiver> receivers, long counted, double seconds) {
         Histogram latencies = new Histogram(3);
@@ -44,7 +44,7 @@ final class Judge {
         return new Result(counted, seconds, lost, duplicates, disordered, latencies);
     }
 
-    /** Of a queue somebody has to have it, of a topic everybody. */
+    /** A queue message must reach one consumer, and a topic message all of them. */
     private long lost(List<Receiver> receivers, int producer) {
         long lost = 0;
         BitSet nobody = (BitSet) expected.get(producer).clone();
@@ -57,7 +57,7 @@ final class Judge {
         return workload.destination() == Workload.Kind.QUEUE ? nobody.cardinality() : lost;
     }
 
-    /** What two consumers of a queue have although neither was told that it may have come before. */
+    /** Counts the queue messages that two consumers received without a redelivered flag. */
     private long sharedByTwo(List<Receiver> receivers, int producer) {
         if (workload.destination() != Workload.Kind.QUEUE) {
             return 0;

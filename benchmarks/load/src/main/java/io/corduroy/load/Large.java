@@ -21,8 +21,8 @@ import java.util.zip.CheckedInputStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * A message of any length, sent from a file and saved to a file, one at a time, through the stream properties that a provider has for it. The heap of the
- * driver's VM says that nobody holds it in memory. A message counts with its bytes in MiB, and as lost if the file is another one.
+ * Streams one large message from a file to a file, through the provider's stream properties. The driver's small heap
+ * proves that the client does not buffer it. It counts as one message per MiB, and as lost if the checksums differ.
  */
 final class Large implements Load {
 
@@ -88,7 +88,7 @@ final class Large implements Load {
         }
     }
 
-    /** Bytes that no one can compress; returns their sum. */
+    /** Writes incompressible bytes and returns their checksum. */
     private long write(Path file) throws IOException {
         Random random = new Random(SEED);
         byte[] block = new byte[MIB];

@@ -3,19 +3,19 @@ package io.corduroy.load;
 import java.nio.ByteBuffer;
 
 /**
- * What every message says of itself, at the beginning of its body.
+ * The header at the start of every message body.
  *
  * <pre>
- *   u32 producer   u64 number, from 0 without gaps   u64 when it was to be sent, in ns   u8 1 if sent again   filling
+ *   u32 producer   u64 number, from 0 without gaps   u64 due time, in ns   u8 1 if resent   padding
  * </pre>
  *
- * @param dueNs by the clock of this machine; where a rate is given this is the time at which it was due, however late it was sent,
- *     so that a pause of the provider counts for all who would have sent meanwhile (coordinated omission)
- * @param again whether the producer has sent it before and could not know what became of it: then twice is no mistake of the provider
+ * @param dueNs the send time by this machine's clock; at a fixed rate the scheduled time, so that a provider's pause
+ *     counts for every message it delays (coordinated omission)
+ * @param again whether it is resent after an unknown outcome, so that a duplicate is not the provider's fault
  */
 public record Letter(int producer, long number, long dueNs, boolean again) {
 
-    /** Bytes that a body has at least. */
+    /** The minimum body size. */
     public static final int HEADER_BYTES = 21;
 
     Letter(int producer, long number, long dueNs) {

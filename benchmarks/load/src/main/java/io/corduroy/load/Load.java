@@ -1,6 +1,6 @@
 package io.corduroy.load;
 
-/** Something that is done to a provider, and measured. */
+/** One kind of measured workload. */
 interface Load {
 
     Result run() throws Exception;

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
 /**
- * Bodies as applications send them: orders in JSON, the same in each run, with what repeats (names of fields, articles) and what does not
- * (numbers, prices).
+ * Realistic, compressible bodies: JSON orders with repeating field names and articles and random numbers. They are the
+ * same in each run.
  */
 final class Orders {
 
@@ -34,7 +34,7 @@ final class Orders {
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Fills a body from a place on with other orders for each number. */
+    /** Fills a body from an offset on, with different orders for each number. */
     static void fill(byte[] body, int from, long number) {
         int start = Math.floorMod(number * 7_919, POOL_BYTES / 2);
         for (int at = from; at < body.length; at += POOL_BYTES / 2) {

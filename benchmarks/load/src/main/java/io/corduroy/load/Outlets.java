@@ -5,7 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
-/** The producers of a workload, each on a thread of its own. */
+/** The producers of a workload, each on its own thread. */
 final class Outlets {
 
     private final List<Sender> senders = new ArrayList<>();
@@ -32,7 +32,7 @@ final class Outlets {
         return all;
     }
 
-    /** By producer, the numbers of what the provider has confirmed, once all have ended. */
+    /** Waits for all producers and returns the confirmed message numbers of each. */
     List<BitSet> awaitConfirmed() throws InterruptedException {
         for (Thread thread : threads) {
             thread.join();

@@ -3,31 +3,29 @@ package io.corduroy.load;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** When a producer's messages are due: at equal distances whatever has become of those before, or whenever it gets there. */
+/** Schedules a producer's messages: at fixed intervals regardless of earlier delays, or without pause. */
 final class Pace {
 
-    /** Below this a thread would sleep too long. */
+    /** Shorter waits spin, because a sleep would overshoot. */
     private static final long SPIN_NS = TimeUnit.MICROSECONDS.toNanos(80);
 
     private final long startNs;
-    private final double intervalNs; // 0: as fast as it goes
+    private final double intervalNs; // 0: unthrottled
 
-    /**
-     * @param ratePerSecond of all producers together; 0: as fast as it goes
-     */
+    /** @param ratePerSecond total over all producers; 0 is unthrottled */
     Pace(long startNs, int ratePerSecond, int producer, int producers) {
         this.intervalNs = ratePerSecond == 0 ? 0 : 1e9 * producers / ratePerSecond;
         this.startNs = startNs + (long) (intervalNs * producer / producers);
     }
 
-    /** Waits for a time by {@link System#nanoTime()}, not to the microsecond. */
+    /** Sleeps until about a {@link System#nanoTime()} value. */
     static void awaitNs(long ns) {
         for (long leftNs = ns - System.nanoTime(); leftNs > 0; leftNs = ns - System.nanoTime()) {
             LockSupport.parkNanos(leftNs);
         }
     }
 
-    /** Waits until a message is due, and returns when that was. */
+    /** Waits until a message is due and returns its due time. */
     long await(long number) {
         if (intervalNs == 0) {
             return System.nanoTime();

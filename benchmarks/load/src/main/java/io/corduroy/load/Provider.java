@@ -2,12 +2,12 @@ package io.corduroy.load;
 
 import java.io.IOException;
 
-/** A messaging provider, as the load sees it: any of Jakarta Messaging, or one with an API of its own. */
+/** A messaging system under test, with a JMS API or its own. */
 public interface Provider {
 
-    /** Where messages are put in: one producer, for one thread. */
+    /** A producer, used by one thread. */
     interface Outlet extends AutoCloseable {
-        /** Sends a letter as the workload's style says; fails for an earlier one if that was sent without waiting. */
+        /** Sends a message in the workload's style. May report the failure of an earlier asynchronous send. */
         void send(Letter letter) throws Exception;
 
         /** Returns when everything is confirmed. */
@@ -17,21 +17,21 @@ public interface Provider {
         void close() throws IOException;
     }
 
-    /** Where messages come out: one consumer. */
+    /** A consumer. */
     interface Inlet extends AutoCloseable {
-        /** Lets them come; on any thread, one at a time. */
+        /** Starts delivery, one message at a time on any thread. */
         void start() throws Exception;
 
         @Override
         void close() throws IOException;
     }
 
-    /** Takes what comes out. */
+    /** Receives a consumer's messages. */
     interface Arrivals {
-        /** A message has come; {@code redelivered} if the provider says that it may have come before. */
+        /** Handles a message; {@code redelivered} is the provider's flag. */
         void arrived(Letter letter, boolean redelivered);
 
-        /** None will come any more. */
+        /** Reports that the consumer has failed. */
         void failed(Exception why);
     }
 

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What one consumer has received: each producer's messages to a destination in their order, none twice. Not for several threads.
+ * Tracks one consumer's messages, checking for duplicates and for order per producer and destination. Not thread-safe.
  */
 final class Receipts {
 
@@ -16,17 +16,15 @@ final class Receipts {
     private long disordered;
     private long count;
 
-    /**
-     * @param destinations to which each producer sends in turn; there is no order between them
-     */
+    /** @param destinations the number that each producer sends to in turn; there is no order between them */
     Receipts(int destinations) {
         this.destinations = destinations;
     }
 
     /**
-     * Takes one down.
+     * Records a message.
      *
-     * @param redelivered whether the provider says that it may have come before
+     * @param redelivered the provider's redelivered flag
      */
     void add(Letter letter, boolean redelivered) {
         OfProducer of = producer(letter.producer());
@@ -68,7 +66,7 @@ final class Receipts {
         return producer(producer).seen;
     }
 
-    /** Those that came as if nobody could have had them before. */
+    /** The messages received without the redelivered flag. */
     BitSet unmarkedOf(int producer) {
         BitSet unmarked = (BitSet) of(producer).clone();
         unmarked.andNot(producer(producer).marked);

@@ -3,10 +3,10 @@ package io.corduroy.load;
 import java.util.concurrent.atomic.AtomicReference;
 import org.HdrHistogram.Histogram;
 
-/** Takes down what has come to one consumer, and how long it was on its way. */
+/** Records one consumer's arrivals and their latencies. */
 final class Receiver implements Provider.Arrivals {
 
-    /** Instead of a time: latencies are the gaps between arrivals. */
+    /** Passed as the start time to record the gaps between arrivals as latencies. */
     static final long GAPS = Long.MIN_VALUE;
 
     private final Histogram latencies = new Histogram(3); // ns
@@ -20,7 +20,7 @@ final class Receiver implements Provider.Arrivals {
         this.receipts = new Receipts(workload.destinationsPerProducer());
     }
 
-    /** What was due before is warm-up, and not among the latencies. */
+    /** Excludes the messages due earlier, as warm-up, from the latencies. */
     void countFrom(long ns) {
         fromNs = ns;
     }
@@ -43,12 +43,12 @@ final class Receiver implements Provider.Arrivals {
         failure.compareAndSet(null, why);
     }
 
-    /** How many different messages have come; any thread. */
+    /** The number of distinct messages received. Thread-safe. */
     long count() {
         return count;
     }
 
-    /** When the last one has come; any thread. */
+    /** Arrival time of the last message. Thread-safe. */
     long lastNs() {
         return lastNs;
     }

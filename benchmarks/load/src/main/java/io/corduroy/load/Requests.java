@@ -17,8 +17,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests, each of which waits for its reply on a temporary queue. A round trip counts as one message, a reply that does not come as a lost one, one
- * that belongs to another request as out of order.
+ * Request/reply over temporary queues. A round trip counts as one message, a missing reply as lost, and the reply to
+ * another request as out of order.
  */
 final class Requests implements Load {
 

@@ -8,13 +8,13 @@ import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 
 /**
- * What came of a workload.
+ * The result of one run.
  *
- * @param received messages that count, by all consumers together
+ * @param received the measured messages over all consumers
  * @param seconds from the first to the last of them
  * @param lost confirmed and not received
  * @param duplicates received again without being marked
- * @param disordered received behind a later one of the same producer
+ * @param disordered received after a later message of the same producer
  * @param latencies from when a message was due to when its listener was called, ns
  * @param sends from when a message was due to when its send returned, ns; empty if the load does not time sends
  */
@@ -59,7 +59,7 @@ public record Result(
         return lost == 0 && duplicates == 0 && disordered == 0;
     }
 
-    /** One line, for the process that has asked. */
+    /** Encodes the result as one line for the benchmark process. */
     String asLine() {
         return "received=" + received + " seconds=" + seconds + " lost=" + lost + " duplicates=" + duplicates
                 + " disordered=" + disordered + " latencies="

@@ -3,7 +3,7 @@ package io.corduroy.load;
 import java.util.concurrent.atomic.AtomicReference;
 import org.HdrHistogram.Histogram;
 
-/** One producer's thread: sends until the time is over or it has sent its share, and counts what was confirmed. */
+/** One producer's thread. It sends until its time or message limit and counts the confirmed messages. */
 final class Sender implements Runnable {
 
     private final Provider provider;
@@ -15,9 +15,7 @@ final class Sender implements Runnable {
     private final Histogram sends = new Histogram(3);
     private volatile long confirmed;
 
-    /**
-     * @param messages how many it sends at most
-     */
+    /** @param messages how many it sends at most */
     Sender(Provider provider, Workload workload, int number, Span span, long messages) {
         this.provider = provider;
         this.workload = workload;
@@ -66,7 +64,7 @@ final class Sender implements Runnable {
         }
     }
 
-    /** Where the server is killed a send may fail, and is tried again as applications would. */
+    /** Retries a failed send, as an application would, if the workload kills the server. */
     private void send(Provider.Outlet outlet, Letter letter) throws Exception {
         if (workload.killAfterMs() == 0) {
             outlet.send(letter);

@@ -3,11 +3,11 @@ package io.corduroy.load;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When producers send, by {@link System#nanoTime()}.
+ * The sending period, by {@link System#nanoTime()}.
  *
- * @param startNs the first message
- * @param fromNs what is due before is warm-up
- * @param endNs the last message
+ * @param startNs start of the warm-up
+ * @param fromNs start of the measurement
+ * @param endNs end of the measurement
  */
 record Span(long startNs, long fromNs, long endNs) {
 
@@ -27,7 +27,7 @@ record Span(long startNs, long fromNs, long endNs) {
     }
 
     /**
-     * Whether a producer has done its part. However slow a provider is, at least one message of each counts: a result without any would say nothing.
+     * Whether a producer is done. Each sends at least one measured message, however slow the provider is.
      *
      * @param dueNs when its next message is due
      * @param lastNs when its last one was, or {@link #NONE}

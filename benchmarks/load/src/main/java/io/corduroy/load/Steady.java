@@ -3,7 +3,7 @@ package io.corduroy.load;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** Sends and receives at the same time for a while; what is due after the warm-up counts. */
+/** Sends and receives concurrently, and measures the messages due after the warm-up. */
 final class Steady implements Load {
 
     private static final long LEAD_NS = TimeUnit.MILLISECONDS.toNanos(500); // to connect

@@ -8,28 +8,28 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
- * What is sent and received, how, and for how long.
+ * The parameters of a load.
  *
- * @param shape what happens in which order
+ * @param shape the kind of load
  * @param destination queue or topic
- * @param destinations how many of them; producers and consumers are spread over them
- * @param producers each with a connection, session and thread of its own
- * @param consumers the same; of a topic each gets everything. With none, confirmed sends are counted
+ * @param destinations their number; producers and consumers are distributed over them
+ * @param producers each with its own connection, session and thread
+ * @param consumers likewise; on a topic each receives every message. With none, confirmed sends are counted
  * @param style how producers send
- * @param window messages per transaction, or at most unconfirmed ones with {@link Style#WINDOW}
- * @param text whether bodies are like those of applications, and can be compressed as those; otherwise zeros
- * @param ratePerSecond of all producers together; 0: as fast as it goes
+ * @param window messages per transaction, or the limit on unconfirmed ones with {@link Style#WINDOW}
+ * @param text whether bodies are realistic JSON instead of zeros
+ * @param ratePerSecond total over all producers; 0 is unthrottled
  * @param acknowledgeEvery 0: {@code AUTO_ACKNOWLEDGE}; otherwise {@code CLIENT_ACKNOWLEDGE} after so many messages
- * @param shares 0: none; otherwise each message says which of so many shares it belongs to, and consumers select one of them
- * @param killAfterMs 0: never; otherwise the server is killed so long after the warm-up, and started again
- * @param messages in a backlog, by all producers together
+ * @param shares if not 0, consumers use a selector that matches one in this many messages
+ * @param killAfterMs if not 0, the server is killed and restarted this long after the warm-up
+ * @param messages backlog size over all producers
  * @param drained how many destinations of a backlog are drained; 0: all
- * @param cold whether the operating system has to forget its copy of a backlog before
+ * @param cold whether the page cache is dropped before a backlog is read
  * @param filled whether an earlier turn has stored the messages of a replay or a correlation load
- * @param inputProperty in which this provider takes the stream that a large body is read from
- * @param saveProperty in which it takes the stream that a large body is written to
- * @param warmupMs not counted
- * @param measureMs counted, from the first to the last message sent
+ * @param inputProperty the provider's property for the input stream of a large body
+ * @param saveProperty the provider's property for the output stream of a large body
+ * @param warmupMs duration of the warm-up
+ * @param measureMs duration of the measured sending
  */
 public record Workload(
         Shape shape,
@@ -55,7 +55,7 @@ public record Workload(
         int warmupMs,
         int measureMs) {
 
-    /** What happens in which order. */
+    /** The kind of load. */
     public enum Shape {
         /** Sending and receiving at the same time. */
         STEADY,
@@ -69,11 +69,11 @@ public record Workload(
         LARGE,
         /** Reading a stream from its start, repeatedly. */
         REPLAY,
-        /** A consumer per reply, selected by JMSCorrelationID from behind a backlog. */
+        /** A consumer per reply, selected by JMSCorrelationID from the end of a backlog. */
         CORRELATION
     }
 
-    /** What kind of destinations. */
+    /** The destination type. */
     public enum Kind {
         /** One consumer gets a message. */
         QUEUE,
@@ -91,13 +91,13 @@ public record Workload(
         BLOCKING,
         /** A CompletionListener, with at most so many unconfirmed ones. */
         WINDOW,
-        /** {@code commit} after so many. */
+        /** One {@code commit} per window of messages. */
         TRANSACTED
     }
 
     /**
-     * The plain case: one producer and one consumer of one queue. With one processor for each process most of the 15 s are needed for
-     * compiling; before, a figure says how fast the virtual machine compiles.
+     * The defaults: one producer and one consumer of one queue. With one processor per process, JIT compilation takes
+     * most of the 15 s warm-up.
      */
     static Workload standard() {
         return new Workload(
@@ -125,7 +125,7 @@ public record Workload(
                 10_000);
     }
 
-    /** Says what cannot be. */
+    /** Validates the parameters. */
     public Workload {
         if (destinations < 1 || producers < 1 || consumers < 0 || window < 1 || measureMs < 1) {
             throw new IllegalArgumentException("a workload needs at least one of each: " + destinations
@@ -150,7 +150,7 @@ public record Workload(
         return persistent ? DeliveryMode.PERSISTENT : DeliveryMode.NON_PERSISTENT;
     }
 
-    /** What a destination is called. */
+    /** The name of a destination. */
     public String destinationName(int index) {
         return "load." + index % destinations;
     }
@@ -166,7 +166,7 @@ public record Workload(
         return (producer * own + (int) (number % own)) % destinations;
     }
 
-    /** What a consumer subscribes to: of queues its part, of topics all. */
+    /** A consumer's destinations: its part of the queues, or all topics. */
     public List<Integer> destinationsOfConsumer(int consumer) {
         int consumed = drained == 0 ? destinations : drained;
         int own = destination == Kind.QUEUE ? Math.max(1, consumed / consumers) : consumed;
@@ -176,7 +176,7 @@ public record Workload(
                 .toList();
     }
 
-    /** In words that {@link #of} reads. */
+    /** The options from which {@link #of} rebuilds this workload. */
     Map<String, String> asOptions() {
         Map<String, String> options = new LinkedHashMap<>();
         options.put("shape", shape.name());
@@ -204,7 +204,7 @@ public record Workload(
         return options;
     }
 
-    /** What options say; what they do not say is as in {@link #standard}. */
+    /** Parses options, with the defaults of {@link #standard}. */
     static Workload of(Map<String, String> options) {
         Map<String, String> all = standard().asOptions();
         options.forEach((key, value) -> {

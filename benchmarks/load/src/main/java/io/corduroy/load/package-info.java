@@ -1,3 +1,3 @@
-/** Drives any Jakarta Messaging provider with a load, judges what arrives, and records how long it took. */
+/** Drives a load against any Jakarta Messaging provider, verifies the messages and records throughput and latency. */
 @org.jspecify.annotations.NullMarked
 package io.corduroy.load;

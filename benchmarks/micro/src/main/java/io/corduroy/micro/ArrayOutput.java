@@ -4,7 +4,7 @@ import io.corduroy.transport.FrameCodec;
 import io.corduroy.transport.FrameOutput;
 import java.nio.ByteBuffer;
 
-/** Takes a frame's own bytes into an array that is used again; payloads are referred to, as the transport does. */
+/** Writes a frame's header into a reused array. Payloads are only referenced, as in the transport. */
 final class ArrayOutput implements FrameOutput {
 
     private final byte[] bytes = new byte[4_096];
@@ -55,7 +55,7 @@ final class ArrayOutput implements FrameOutput {
         payloadBytes += payload.remaining();
     }
 
-    /** A frame with its payload behind it, as it comes from a socket. */
+    /** A frame followed by its payload, as read from a socket. */
     static <F> ByteBuffer whole(FrameCodec<F> codec, F frame, ByteBuffer payload) {
         ArrayOutput head = new ArrayOutput();
         codec.encode(frame, head);

@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Orders in JSON, sent and read, as they are and compressed. */
+/** Encodes and decodes JSON orders with and without compression. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -34,13 +34,13 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 3, time = 1)
 public class CompressionBenchmark {
 
-    private static final int DIFFERENT = 64; // more than a processor learns by heart
+    private static final int DIFFERENT = 64; // too many for the branch predictor to learn
 
-    /** Of {@link Algorithm}, or none. */
+    /** The name of an {@link Algorithm}, or NONE. */
     @Param({"NONE", "LZ4", "ZSTD"})
     public String algorithm = "NONE";
 
-    /** Of the text. */
+    /** The length of the text. */
     @Param({"1024", "10240", "102400"})
     public int length;
 
@@ -60,7 +60,7 @@ public class CompressionBenchmark {
     private BodyCompression compression = BodyCompression.NONE;
     private int next;
 
-    /** Makes the texts, and says how long messages are. */
+    /** Creates the texts and prints the encoded size. */
     @Setup
     public void prepare() throws JMSException {
         compression =
@@ -74,14 +74,14 @@ public class CompressionBenchmark {
         System.out.println("bytes of a message: " + bytes / DIFFERENT);
     }
 
-    /** What {@code send} does before it says anything to the broker. */
+    /** The encoding work of {@code send}. */
     @Benchmark
     public ByteBuffer encode() throws JMSException {
         next = (next + 1) % DIFFERENT;
         return new CorduroyTextMessage(texts[next]).encode(Map.of(), compression);
     }
 
-    /** What a listener does that reads the text. */
+    /** The decoding work of a listener that reads the text. */
     @Benchmark
     public String decode() throws JMSException {
         next = (next + 1) % DIFFERENT;

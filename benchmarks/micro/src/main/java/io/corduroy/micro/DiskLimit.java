@@ -25,20 +25,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How close the log comes to its disk: forced batches per second, against a bare loop that writes as many bytes in as many writes to a file that was filled in the
- * same way, and forces each. In rounds, the two in turns; ratios within a round.
+ * Compares the log's fsync rate with a bare loop that makes the same writes and fsyncs on a preallocated file. The two
+ * alternate, and ratios are taken within a round.
  *
- * <p>Appenders wait until their own record is forced. Where there are several, a thread appends for those who were answered while another forces what came before,
- * as a partition and its flusher do.
+ * <p>Each appender waits for the fsync of its record. With several, one thread appends for those already confirmed
+ * while another fsyncs, like a partition and its flush thread.
  *
- * <p>Argument: a directory on the disk that is to be measured (default: {@code target/disk-limit}).
+ * <p>Argument: a directory on the disk to measure (default: {@code target/disk-limit}).
  */
 public final class DiskLimit {
 
     private static final int ROUNDS = 7;
     private static final int HEAD_BYTES = 12;
     private static final int PAYLOAD_BYTES = 1_024;
-    private static final int ZEROS_BYTES = 1 << 20; // as the log fills its segments
+    private static final int ZEROS_BYTES = 1 << 20;
     private static final long FILE_BYTES = 64L << 20;
 
     private final Path directory;
@@ -50,10 +50,10 @@ public final class DiskLimit {
     }
 
     /**
-     * What one side has done.
+     * The result of one side.
      *
-     * @param lengths bytes of each write, which is followed by a force
-     * @param records in all of them
+     * @param lengths bytes of each write, which is followed by an fsync
+     * @param records the total number of records
      */
     private record Run(int[] lengths, long records, long tookNs) {
 
@@ -73,7 +73,7 @@ public final class DiskLimit {
         System.out.println(limit.race(32, 1_000));
     }
 
-    /** A line that says what came of it. */
+    /** Runs the comparison and returns a summary line. */
     String race(int appenders, int forces) throws IOException {
         bare(log(appenders, forces / 4).lengths()); // warms both up
         List<Run> ours = new ArrayList<>();
@@ -121,7 +121,7 @@ public final class DiskLimit {
         }
     }
 
-    /** One appender: there is nothing to do while it waits. */
+    /** One appender needs no second thread. */
     private static Run inTurns(PartitionLog log, int forces) throws IOException {
         int[] lengths = new int[forces];
         long fromNs = System.nanoTime();
@@ -147,7 +147,7 @@ public final class DiskLimit {
                 Samples.NOW_MS, ByteBuffer.allocate(HEAD_BYTES), ByteBuffer.allocate(PAYLOAD_BYTES), Durability.FORCED);
     }
 
-    /** Those who wait for their records, and a log that two threads share by turns; the lock stands for the partition's loop. */
+    /** Several appenders on a log that two threads share. The lock stands in for the partition's event loop. */
     private static final class Appenders {
         private final PartitionLog log;
         private int answered;
@@ -199,7 +199,7 @@ public final class DiskLimit {
             notifyAll();
         }
 
-        /** One after the other, as they come: a flush that waits takes who is there. */
+        /** Appends one record at a time, so that a waiting flush takes those that are ready. */
         private void appendForAnswered() {
             try {
                 while (appendOne()) {

@@ -20,7 +20,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A message's way through a partition: sent, flushed, applied, confirmed, dispatched, acknowledged; no thread, socket or disk. */
+/**
+ * A message's path through a partition: sent, flushed, applied, confirmed, dispatched, acknowledged; no thread, socket
+ * or disk.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(org.openjdk.jmh.annotations.Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

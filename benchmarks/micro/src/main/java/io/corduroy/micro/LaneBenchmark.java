@@ -48,7 +48,7 @@ public class LaneBenchmark {
         progress.onAppended(sequence, true);
     }
 
-    /** Fills three lanes; of the third nearly everything is acknowledged. */
+    /** Fills three lanes and acknowledges almost all of the third. */
     @Setup
     public void fill() {
         full = progress();
@@ -67,7 +67,7 @@ public class LaneBenchmark {
         }
     }
 
-    /** What a backlog of a million costs a consumer at its head: a message comes, the oldest is found, taken, acknowledged. */
+    /** Appends one message, then takes and acknowledges the oldest of a million. */
     @Benchmark
     public long appendTakeAcknowledge() {
         append(consumed);
@@ -89,7 +89,7 @@ public class LaneBenchmark {
         return last;
     }
 
-    /** A look at any one entry: where it lies, and whether it waits. */
+    /** Random access to an entry's state and position. */
     @Benchmark
     public long lookUpAnywhere() {
         random = random * 6_364_136_223_846_793_005L + 1_442_695_040_888_963_407L;
@@ -97,7 +97,7 @@ public class LaneBenchmark {
         return full.isPending(sequence) ? full.lane().positionOf(sequence) : 0;
     }
 
-    /** Taken and given back: a rollback far within the backlog. */
+    /** Takes and releases a random entry, like a rollback deep in the backlog. */
     @Benchmark
     public boolean takeAndGiveBackAnywhere() {
         random = random * 6_364_136_223_846_793_005L + 1_442_695_040_888_963_407L;

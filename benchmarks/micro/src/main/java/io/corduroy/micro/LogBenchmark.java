@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A log above a disk that costs nothing: appending, sealing with the checksum, and what a flush needs besides the write. */
+/** The log's CPU cost without a disk: appending, sealing with the checksum, and flush bookkeeping. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

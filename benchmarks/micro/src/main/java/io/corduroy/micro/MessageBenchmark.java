@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
-/** A text message with three properties, as the application makes it and gets it. */
+/** Encodes and decodes a text message with three properties. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -45,7 +45,7 @@ public class MessageBenchmark {
             1,
             Origin.HERE);
 
-    /** What {@code send} has to do before it can say anything to the broker. */
+    /** The encoding work of {@code send}. */
     @Benchmark
     public ByteBuffer encode() throws JMSException {
         CorduroyTextMessage message = new CorduroyTextMessage(Samples.TEXT);
@@ -55,7 +55,7 @@ public class MessageBenchmark {
         return message.encode();
     }
 
-    /** A listener that looks at nothing. */
+    /** A listener that reads nothing. */
     @Benchmark
     public Message decodeUntouched() throws JMSException {
         return decoder.decode(encoded.duplicate(), headers);

@@ -23,7 +23,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
-/** A partition with one client and no thread: every task is run at once, on a disk that costs nothing. */
+/** Runs a partition with one client on the calling thread, on a {@link VoidStorage}. */
 final class Turntable implements PartitionShell {
 
     private static final ClientInstanceId CLIENT = new ClientInstanceId(7, 1);
@@ -34,7 +34,7 @@ final class Turntable implements PartitionShell {
     private long nowMs = Samples.NOW_MS;
     private boolean again;
 
-    /** @param said takes what the partition says to the client */
+    /** @param said receives the frames sent to the client */
     Turntable(Consumer<ServerFrame> said) {
         this.said = said;
         VoidStorage disk = new VoidStorage();
@@ -51,7 +51,7 @@ final class Turntable implements PartitionShell {
         engine.onConnected(CLIENT, new ClientInfo(true, "", ""));
     }
 
-    /** Says something without waiting for what comes of it. */
+    /** Submits a command without running the resulting tasks. */
     void tell(ClientFrame.Command command) {
         engine.onCommand(CLIENT, command, nowMs);
     }
@@ -65,7 +65,7 @@ final class Turntable implements PartitionShell {
         }
     }
 
-    /** As each millisecond of a busy server does. */
+    /** Advances the clock by a millisecond and runs the timers. */
     void tick() {
         nowMs++;
         engine.onTimer(nowMs);

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A disk that keeps names and lengths and forgets all bytes, so that a log above it costs nothing but itself. It reads zeros. */
+/**
+ * A storage that keeps file names and lengths but discards all bytes, so that only the log's cost is measured. Reads
+ * return zeros.
+ */
 final class VoidStorage implements Storage {
 
     private final Map<String, VoidFile> files = new TreeMap<>();

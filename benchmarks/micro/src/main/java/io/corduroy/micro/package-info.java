@@ -1,3 +1,3 @@
-/** What single operations cost: codecs, the log's batches, lanes, selectors, and a message's way through a partition. */
+/** Microbenchmarks of the codecs, the log, lanes, selectors and a message's path through a partition. */
 @org.jspecify.annotations.NullMarked
 package io.corduroy.micro;

@@ -35,7 +35,7 @@ class BenchmarksTest {
                 .filter(method -> method.isAnnotationPresent(Benchmark.class));
     }
 
-    /** A few hundred times each, in this VM: no figure comes of it, but a benchmark that breaks is noticed. */
+    /** Runs each benchmark a few hundred times in this JVM, to detect breakage and not to measure. */
     @Test
     void everyBenchmarkRuns() throws RunnerException {
         Options options = new OptionsBuilder()

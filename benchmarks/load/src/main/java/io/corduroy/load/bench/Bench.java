@@ -139,12 +139,12 @@ public final class Bench implements Callable<Integer> {
         return right ? 0 : 1;
     }
 
-    /** The others are measured all the same. */
+    /** Reports a failure. The other contenders are still measured. */
     private void failed(Scenario scenario, Contender contender, int round, IOException why) {
         out.printf("%-20s round %d  %-14s FAILED: %s%n", scenario.name(), round, contender.name(), why.getMessage());
     }
 
-    /** Half of what the best of the others reaches. */
+    /** Half the maximum throughput of the fastest other contender. */
     private int halfRate(Round round, List<Contender> all) throws IOException, InterruptedException {
         double most = 0;
         for (Contender contender : all.subList(Math.min(1, all.size() - 1), all.size())) {

@@ -3,15 +3,15 @@ package io.corduroy.load.bench;
 import java.util.Map;
 
 /**
- * Calls of the operating system in the part that counts.
+ * System call counts during the measurement.
  *
- * @param forces of a file to the disk ({@code fsync}, {@code fdatasync}, {@code msync})
- * @param writes of bytes to a file at a position ({@code pwrite64}, {@code pwritev})
- * @param submits of asynchronous writes ({@code io_submit}), each of which may hold several
+ * @param forces {@code fsync}, {@code fdatasync} and {@code msync} calls
+ * @param writes {@code pwrite64} and {@code pwritev} calls
+ * @param submits {@code io_submit} calls, each of which may hold several writes
  */
 record Calls(long forces, long writes, long submits) {
 
-    /** What is traced, and what it counts as. */
+    /** The traced events and the count that each belongs to. */
     static final Map<String, String> TRACED = Map.of(
             "syscalls:sys_enter_fsync", "forces",
             "syscalls:sys_enter_fdatasync", "forces",

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** A Java process on one processor, whose output goes to a file or is read by us. It ends with this process at the latest, also when that is told to. */
+/**
+ * A child process pinned to one processor, whose output is logged or read. A shutdown hook ends it with this process.
+ */
 final class Child implements AutoCloseable {
 
     private static final Path TASKSET = Path.of("/usr/bin/taskset");
@@ -38,15 +40,15 @@ final class Child implements AutoCloseable {
         pins = false;
     }
 
-    /** Whether processes can be bound to processors here, and shall be. */
+    /** Whether pinning is available and enabled. */
     static boolean canPin() {
         return pins && Files.isExecutable(TASKSET) && Runtime.getRuntime().availableProcessors() > 1;
     }
 
     /**
-     * The beginning of a command line for the Java that runs this.
+     * The start of a command line for this JVM's {@code java}.
      *
-     * @param vm its options
+     * @param vm the JVM options
      */
     static List<String> java(List<String> vm, List<Path> classPath) {
         List<String> line = new ArrayList<>();
@@ -58,11 +60,11 @@ final class Child implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts a process.
      *
-     * @param processor that it may use, where that can be arranged
-     * @param command as typed
-     * @param log takes what it says on standard error, and on standard output if that is not read
+     * @param processor the processor to pin it to, if possible
+     * @param command the command line
+     * @param log receives standard error, and standard output unless that is read
      */
     static Child start(int processor, List<String> command, Path log, boolean read) throws IOException {
         List<String> line = new ArrayList<>();
@@ -84,7 +86,7 @@ final class Child implements AutoCloseable {
         return process.pid();
     }
 
-    /** Options of its VM, whoever gave them; empty where the system does not say. */
+    /** Its actual JVM options; empty without {@code /proc}. */
     List<String> vmOptions() throws IOException {
         Path file = Path.of("/proc", Long.toString(pid()), "cmdline");
         return Files.exists(file)
@@ -95,13 +97,13 @@ final class Child implements AutoCloseable {
                 : List.of();
     }
 
-    /** Says a line to it. */
+    /** Writes a line to its standard input. */
     void tell(String line) throws IOException {
         process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
         process.getOutputStream().flush();
     }
 
-    /** With −9. */
+    /** Kills it with −9. */
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
@@ -110,15 +112,15 @@ final class Child implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Does something with a line at once. */
+    /** Handles each line of output as it arrives. */
     interface Lines {
         void line(String line) throws IOException, InterruptedException;
     }
 
     /**
-     * Gives away its lines until one comes that begins so.
+     * Passes output lines to the handler until one has the prefix.
      *
-     * @return that one; or what was said last by a child that has ended, empty if that was nothing
+     * @return that line; if the process ends first, its last line or the empty string
      */
     String awaitLine(String beginning, Lines lines) throws IOException, InterruptedException {
         String last = "";

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The table of a scenario: medians over rounds, and medians of the ratios within each round, which a noisy machine spares. */
+/** The result table of a scenario: medians over rounds, and medians of per-round ratios, which cancel machine noise. */
 final class Comparison {
 
     private final List<Measurement> all;
@@ -14,7 +14,7 @@ final class Comparison {
         this.all = List.copyOf(all);
     }
 
-    /** One line per provider; the first is what ratios are taken of. */
+    /** One line per contender. Ratios compare the first with each other one. */
     String table(List<String> contenders) {
         StringBuilder table = new StringBuilder(String.format(
                 "%-14s %12s %9s %9s %9s %9s %10s %10s %10s %10s %9s %9s%n",
@@ -77,7 +77,7 @@ final class Comparison {
         return counted.length == 0 ? "?" : String.format(Locale.ROOT, format, median(counted));
     }
 
-    /** How often as many messages per second the first has as the second. */
+    /** The median ratio of the first contender's throughput to the second's. */
     double ratio(String first, String second) {
         return median(of(first).stream()
                 .mapToDouble(mine -> of(second).stream()

@@ -12,20 +12,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A provider with its settings: how its server is started and its clients connect.
+ * A provider under test: how to start its servers and connect its clients.
  *
- * @param name as it is chosen and reported
+ * @param name its name on the command line and in reports
  * @param module of {@code benchmarks/contenders}, whose class path it runs on
- * @param factory class of its connection factory, or of a provider for the load, which has a constructor for a URL
+ * @param factory class of its connection factory or provider, whose constructor takes a URL
  * @param url for {@link String#format} with the ports of all servers
- * @param lastingUrl the same for clients that shall outlive the server
+ * @param lastingUrl the URL for clients that must survive a server restart
  * @param jms whether it has the API of Jakarta Messaging
- * @param options of the load, such as how this provider calls something
- * @param vm options of the server's VM, as the start script of its distribution has them; without what is about consoles that
- *     are not there
- * @param servers how many processes there are; the first one leads
- * @param server main class and arguments, for a start; of ours, what follows the name of its command; what follows {@code --set}, and lines of its output that begin with
- *     {@link #SETTINGS}, are reported as its settings
+ * @param options provider-specific workload options
+ * @param vm the server's JVM options from its distribution's start script, without console options
+ * @param servers the number of server processes; the first one leads
+ * @param server the main class and arguments, or Corduroy's command arguments; {@code --set} values and output lines
+ *     that begin with {@link #SETTINGS} are reported as its settings
  */
 record Contender(
         String name,
@@ -53,9 +52,9 @@ record Contender(
     /** Makes the command line of a server. */
     interface StartCommand {
         /**
-         * The first one's index is 0.
+         * The command of the server with this zero-based index.
          *
-         * @param ports of all servers, their own first; the 11 after each are free as well
+         * @param ports the first port of each server; the 11 after each are free as well
          */
         List<String> command(int index, List<Integer> ports, Path data, Durability durability);
     }
@@ -152,7 +151,7 @@ record Contender(
                 server);
     }
 
-    /** Three nodes, each message forced by two of them before it is confirmed. */
+    /** Three nodes, two of which fsync each message before it is confirmed. */
     private static Contender corduroyCluster(String name, String options) {
         String url = "corduroy://127.0.0.1:%d,127.0.0.1:%d,127.0.0.1:%d" + options;
         return new Contender(
@@ -234,7 +233,7 @@ record Contender(
                 server);
     }
 
-    /** Finds one; {@code NAME@DIRECTORY} is the same from another checkout of ours, built there. */
+    /** Finds a contender. {@code NAME@DIRECTORY} selects its build in another checkout. */
     static Contender named(String name) {
         int at = name.indexOf('@');
         if (at > 0) {
@@ -270,7 +269,7 @@ record Contender(
         return String.format(scenario.killsServer() ? lastingUrl : url, ports.toArray());
     }
 
-    /** Whether it knows such a thing at all. */
+    /** Whether it supports the scenario. */
     boolean can(Scenario scenario) {
         return (jms || !scenario.needsJms())
                 && (!scenario.needsStreams() || !jms || name.startsWith(STREAMS))
@@ -281,17 +280,17 @@ record Contender(
         return name.startsWith(SecuredSetup.NAME);
     }
 
-    /** How many lines with {@link #SETTINGS} are written when everything is ready. */
+    /** The number of {@link #SETTINGS} lines that show that all servers are ready. */
     int announcements() {
         return isOurs() ? 0 : servers;
     }
 
     /**
-     * Starts the servers, the first one first.
+     * The command lines of the servers, in start order.
      *
      * @param contenders where contenders were built
-     * @param common options of the VM, for all the same
-     * @param data for a directory each, if there are several
+     * @param common JVM options shared by all contenders
+     * @param data the data directory, with a subdirectory per server if there are several
      */
     List<List<String>> serverCommands(
             Path contenders, List<String> common, Path data, List<Integer> ports, Durability durability)
@@ -322,7 +321,7 @@ record Contender(
             all.addAll(common);
             Path libraries = contenders.resolve(module).resolve("target/native/lib/linux-x86_64");
             if (Files.isDirectory(libraries)) {
-                all.add("-Djava.library.path=" + libraries); // which its build has unpacked for this system
+                all.add("-Djava.library.path=" + libraries); // unpacked by its build
             }
             command.addAll(Child.java(all, classPath(contenders)));
         }
@@ -333,7 +332,7 @@ record Contender(
         return Path.of(module).endsWith("corduroy");
     }
 
-    /** What its build has written down, and jars of a distribution that it has unpacked. */
+    /** The class path that its build recorded, plus the jars of an unpacked distribution. */
     List<Path> classPath(Path contenders) throws IOException {
         Path target = contenders.resolve(module).resolve("target");
         Path file = target.resolve("classpath.txt");
@@ -344,7 +343,7 @@ record Contender(
                     .forEach(path::add);
             Path unpacked = target.resolve("mq").resolve("lib");
             if (Files.isDirectory(unpacked)) {
-                path.add(unpacked.resolve("imqbroker.jar")); // names the others
+                path.add(unpacked.resolve("imqbroker.jar")); // its manifest lists the others
             }
             return path;
         } catch (NoSuchFileException e) {

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a process has used since it began, as Linux counts it.
+ * A process's resource use since its start, from {@code /proc}.
  *
- * @param cpuMs of all its threads
- * @param residentKib at most at any time
- * @param waits how often one of its threads has given up the processor to wait for something
+ * @param cpuMs CPU time of all threads
+ * @param residentKib peak resident memory
+ * @param waits voluntary context switches
  */
 record Cost(long cpuMs, long residentKib, long waits) {
 
@@ -19,7 +19,7 @@ record Cost(long cpuMs, long residentKib, long waits) {
 
     private static final long MS_PER_TICK = 10; // USER_HZ is 100 on every Linux that Java runs on
 
-    /** Zeros where the system does not say. */
+    /** Reads a process's totals; zeros without {@code /proc}. */
     static Cost of(long pid) throws IOException {
         Path proc = Path.of("/proc", Long.toString(pid));
         if (!Files.exists(proc.resolve("stat"))) {

@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * The device below a directory, and what it was given to write. Linux counts for a process too, but there a small write into the page cache counts with
- * its whole folio: a mebibyte for a kilobyte, where a file was filled by large writes.
+ * Counts the bytes written to the device that holds a directory. Linux's per-process count is unusable: it charges a
+ * small write for its whole folio, up to 1 MiB if the file was filled by large writes.
  *
- * @param statistics of all devices, a line each
- * @param name of the device, as in there
+ * @param statistics the file with one line per device
+ * @param name the device's name in that file
  */
 record Disk(Path statistics, String name) {
 
     private static final Path STATISTICS = Path.of("/proc/diskstats");
-    private static final int SECTOR_BYTES = 512; // whatever the device's own are
+    private static final int SECTOR_BYTES = 512; // regardless of the device's sector size
     private static final int NAME = 2;
     private static final int SECTORS_WRITTEN = 9;
 
@@ -24,7 +24,7 @@ record Disk(Path statistics, String name) {
         return new Disk(STATISTICS, device == null ? "" : device.toString());
     }
 
-    /** Since the machine was started, by everybody; empty if the system does not say, as for a file system without a device. */
+    /** Bytes written by all processes since boot; empty if unknown, as for a file system without a device. */
     OptionalLong writtenBytes() throws IOException {
         if (!Files.isReadable(statistics)) {
             return OptionalLong.empty();

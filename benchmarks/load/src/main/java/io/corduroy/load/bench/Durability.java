@@ -1,9 +1,9 @@
 package io.corduroy.load.bench;
 
-/** When a persistent message counts as sent, for every provider alike. */
+/** When the server confirms a persistent message. It is the same for every provider. */
 enum Durability {
-    /** When it is on the disk. */
+    /** After fsync. */
     FSYNC,
-    /** When the operating system has it. */
+    /** After the write to the page cache. */
     OS
 }

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One provider in one round.
+ * The result of one contender in one round.
  *
- * @param server what its process has used in the part that counts
- * @param driver the same of the process with the clients
- * @param calls of the server in that part, if anybody could count them
- * @param writtenBytes by the disk in that part, if anybody knows
+ * @param server the server's resource use during the measurement
+ * @param driver the client process's resource use
+ * @param calls the server's system calls, if they could be counted
+ * @param writtenBytes bytes written to the disk, if known
  * @param settings of the server, both virtual machines and the load
  */
 record Measurement(
@@ -33,7 +33,7 @@ record Measurement(
         return result.sends().getTotalCount() == 0 ? Double.NaN : result.sends().getValueAtPercentile(99) / 1e3;
     }
 
-    /** A line of JSON, for whoever wants to look at it otherwise. */
+    /** One line of {@code results.jsonl}. */
     String asJson() {
         return String.format(
                 Locale.ROOT,

@@ -10,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/**
- * Looks a thousand times a second at what the processors do for the processes of a run, between two marks, and writes down the stacks: one a line,
- * frames from the outermost to the innermost, and how often it was seen ("collapsed").
- */
+/** Samples a run's processes with async-profiler every millisecond and writes collapsed stacks. */
 final class Profiler {
 
     private final Path library;
@@ -27,10 +24,10 @@ final class Profiler {
     }
 
     /**
-     * For a run.
+     * Creates the profiler of a run.
      *
-     * @param directory takes the library that is attached, and what it writes
-     * @param run begins the names of the files
+     * @param directory receives the agent library and the profiles
+     * @param run prefix of the file names
      * @throws IOException if there is no profiler for this system
      */
     static Profiler of(Path directory, String run) throws IOException {

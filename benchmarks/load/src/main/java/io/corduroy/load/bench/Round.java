@@ -27,7 +27,7 @@ final class Round {
         this.furtherOptions = List.copyOf(furtherOptions);
     }
 
-    /** Measures a provider once, with processes and a directory that are new. */
+    /** Measures a contender once, with new processes and a new directory. */
     Measurement run(Scenario scenario, Contender contender, int round) throws IOException, InterruptedException {
         return run(scenario, contender, round, Optional.empty());
     }
@@ -39,12 +39,12 @@ final class Round {
         }
     }
 
-    /** Looks at what a provider does in a scenario. */
+    /** Creates the profiler for a contender in a scenario. */
     Profiler profiler(Scenario scenario, Contender contender) throws IOException {
         return Profiler.of(directory, scenario.name() + "-" + contender.name());
     }
 
-    /** Starts a provider that is to be measured several times. */
+    /** Starts a contender for repeated measurements. */
     Sitting sit(Scenario scenario, Contender contender, int number) throws IOException, InterruptedException {
         List<String> options = new ArrayList<>(contender.options());
         options.addAll(scenario.options());

@@ -98,34 +98,34 @@ record Scenario(String name, Durability durability, List<String> options) {
         ALL.put(name, new Scenario(name, durability, List.of(options)));
     }
 
-    /** Whether it needs half of the rate that others reach at most. */
+    /** Whether its rate is half the other contenders' maximum. */
     boolean needsHalfRate() {
         return name.equals(HALF_RATE);
     }
 
-    /** What shows how much they reach at most. */
+    /** The scenario that determines that maximum. */
     static Scenario maximum() {
         return named("blocking-8");
     }
 
-    /** The same with a rate, of all producers together. */
+    /** This scenario at a total rate over all producers. */
     Scenario at(int ratePerSecond) {
         List<String> all = new ArrayList<>(options);
         all.add("rate=" + ratePerSecond);
         return new Scenario(name, durability, all);
     }
 
-    /** Whether messages are due at equal distances. */
+    /** Whether it sends at a fixed rate. */
     boolean hasRate() {
         return options.stream().anyMatch(option -> option.startsWith("rate="));
     }
 
-    /** Whether the driver is there first, and has the server started. */
+    /** Whether the driver starts first and requests the server's start. */
     boolean driverStarts() {
         return options.contains("shape=FIRST");
     }
 
-    /** Whether it leaves everything as it was, so that it can be run again and again with the same processes. */
+    /** Whether it can be repeated with the same processes. */
     boolean isRepeatable() {
         return !killsServer() && options.stream().noneMatch(option -> option.matches("shape=(BACKLOG|FIRST|LARGE)"));
     }
@@ -139,14 +139,14 @@ record Scenario(String name, Durability durability, List<String> options) {
         return options.contains("destination=STREAM");
     }
 
-    /** Whether only a provider of Jakarta Messaging can do it. */
+    /** Whether it requires a Jakarta Messaging provider. */
     boolean needsJms() {
         return options.stream()
                 .anyMatch(option -> option.matches(
                         "(shape=(REQUESTS|LARGE|CORRELATION)|shares=.*|acknowledge-every=.*|persistent=false)"));
     }
 
-    /** Whether clients have to connect again. */
+    /** Whether the server is killed during the run. */
     boolean killsServer() {
         return options.stream().anyMatch(option -> option.startsWith("kill-after-ms="));
     }

@@ -37,7 +37,9 @@ final class SecuredSetup {
         return data + ".users";
     }
 
-    /** The load's user is no administrator, whose checks would be cheaper. */
+    /**
+     * Starts the server and sets up its rules. The load's user is not an administrator, whose checks would be cheaper.
+     */
     void start(Server server) throws IOException, InterruptedException {
         for (String user : List.of("root", "load")) {
             run("user", "add", user, "--password", "benchmark", "--users", users(data));

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The servers of a round, on the first processor: started, and the first of them killed and started again on the same directory. */
+/** A contender's server processes, pinned to the first processor. The first server can be killed and restarted. */
 final class Server implements AutoCloseable {
 
     private static final int PROCESSOR = 0;
@@ -28,10 +28,10 @@ final class Server implements AutoCloseable {
     private long residentKib;
 
     /**
-     * @param commands of each process
-     * @param port of the first one
-     * @param announcements how many lines with settings say that all are ready
-     * @param directory for what is written about it
+     * @param commands the command line of each process
+     * @param port the first server's port
+     * @param announcements the number of settings lines that show that all are ready
+     * @param directory receives the tracer's files
      */
     Server(List<List<String>> commands, int port, int announcements, Path log, Path directory) {
         this.commands = List.copyOf(commands);
@@ -41,7 +41,7 @@ final class Server implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Returns at once; when it was, by {@link System#nanoTime()}. */
+    /** Starts the processes without waiting and returns the start time, by {@link System#nanoTime()}. */
     long start() throws IOException {
         long nowNs = System.nanoTime();
         for (List<String> command : commands) {
@@ -50,12 +50,12 @@ final class Server implements AutoCloseable {
         return nowNs;
     }
 
-    /** Of the first one. */
+    /** The first server's process ID. */
     long pid() {
         return children.get(0).pid();
     }
 
-    /** Attaches what counts its calls; threads that start later are seen, but one that starts just then might not be. */
+    /** Attaches the system call counter. It sees later threads, but may miss one that starts at that moment. */
     void trace() throws IOException, InterruptedException {
         if (tracer.isPresent()) {
             tracer.get().close();
@@ -83,14 +83,14 @@ final class Server implements AutoCloseable {
         }
     }
 
-    /** Kills it with −9 and starts it again; returns without waiting for it. */
+    /** Kills the first server with −9 and restarts it without waiting. */
     void restart() throws IOException, InterruptedException {
         residentKib = cost().residentKib();
         children.get(0).kill();
         children.set(0, Child.start(PROCESSOR, commands.get(0), log, false));
     }
 
-    /** Of all together. */
+    /** The total over all servers. */
     Cost cost() throws IOException {
         Cost cost = Cost.NONE;
         for (Child child : children) {
@@ -116,7 +116,7 @@ final class Server implements AutoCloseable {
                 .toList();
     }
 
-    /** What the first one was told on its command line, what all say of themselves, and options of the first one's VM. */
+    /** The first server's {@code --set} values and JVM options, and the settings that all servers print. */
     String settings() throws IOException {
         StringBuilder settings = new StringBuilder();
         List<String> command = commands.get(0);
@@ -139,7 +139,7 @@ final class Server implements AutoCloseable {
         if (tracer.isPresent()) {
             tracer.get().close();
         }
-        for (int i = children.size() - 1; i >= 0; i--) { // or the others would take over
+        for (int i = children.size() - 1; i >= 0; i--) { // the leader last, to avoid a failover
             children.get(i).close();
         }
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One provider at work in a scenario: a server on a directory and processor of its own, and a driver on another processor. */
+/** A running contender in one scenario: its server and its driver, on separate processors. */
 final class Sitting implements AutoCloseable {
 
     private static final int DRIVER_PROCESSOR = 1;
@@ -49,10 +49,10 @@ final class Sitting implements AutoCloseable {
     /**
      * Starts both processes.
      *
-     * @param number for the name of its log
+     * @param number part of the log file's name
      * @param contenders where the class paths of providers are
      * @param directory where servers may write
-     * @param vm options of the server's VM that all have in common
+     * @param vm the server's JVM options shared by all contenders
      * @param options of the workload
      */
     static Sitting start(
@@ -99,9 +99,9 @@ final class Sitting implements AutoCloseable {
     /**
      * Runs the workload.
      *
-     * @param round what the result is called
-     * @param more options for this run
-     * @param profiler looks on while it is measured
+     * @param round the round number of the result
+     * @param more extra options for this run
+     * @param profiler runs during the measurement
      */
     Measurement measure(int round, List<String> more, Optional<Profiler> profiler)
             throws IOException, InterruptedException {

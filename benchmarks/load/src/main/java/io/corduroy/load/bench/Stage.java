@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Does what a driver asks for while it runs, and remembers what both processes have used between its marks. */
+/** Serves a driver's requests during one run, and records both processes' resource use between BEGIN and END. */
 final class Stage implements Child.Lines {
 
     private static final Path DROP_CACHES = Path.of("/proc/sys/vm/drop_caches");
@@ -26,10 +26,10 @@ final class Stage implements Child.Lines {
     private OptionalLong writtenBytes = OptionalLong.empty();
 
     /**
-     * For one run.
+     * Prepares one run.
      *
-     * @param next its options, beside those of the driver's command line
-     * @param profiler looks on between the marks
+     * @param next the run's options, in addition to the driver's command line
+     * @param profiler runs during the measurement
      */
     Stage(Server server, Child driver, Disk disk, List<String> next, Optional<Profiler> profiler) {
         this.server = server;
@@ -51,7 +51,7 @@ final class Stage implements Child.Lines {
         return calls;
     }
 
-    /** By the disk, between the marks; empty if nobody knows. */
+    /** Bytes written to the disk during the measurement, if known. */
     OptionalLong writtenBytes() {
         return writtenBytes;
     }
@@ -87,7 +87,7 @@ final class Stage implements Child.Lines {
             case START_SERVER -> Long.toString(server.start());
             case RESTART_SERVER -> {
                 server.restart();
-                serverCost = Cost.NONE; // the new one's
+                serverCost = Cost.NONE; // the new process counts from zero
                 yield "";
             }
             case DROP_CACHES -> Boolean.toString(dropCaches());

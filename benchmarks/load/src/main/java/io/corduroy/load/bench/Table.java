@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All who take part in a scenario. Where it can be repeated they sit together, are warmed up one after the other, and then take turns of
- * a few seconds: machines that are shared differ from one minute to the next, compilers need long to finish, and neither is what
- * is compared. Otherwise each turn has new processes on a new directory.
+ * Runs all contenders of a scenario. If it is repeatable, they stay running, warm up one after the other and then take
+ * turns of a few seconds, which cancels machine drift and JIT compilation. Otherwise each turn uses new processes and a
+ * new directory.
  */
 final class Table implements AutoCloseable {
 
-    /** At full speed, whatever the rate: a thousand messages a second are compiled for a minute. */
+    /** The warm-up is unthrottled: at 1,000 messages per second, JIT compilation takes a minute. */
     private static final List<String> WARM_UP = List.of("measure-ms=500", "rate=0");
 
-    /** And then at the rate, at which other ways through the same code are taken: a compiler that comes late is what the slowest percent shows. */
+    /** A second warm-up at the target rate, which takes other code paths. Late compilation would show in the p99. */
     private static final List<String> WARM_UP_AT_RATE = List.of("measure-ms=500");
 
     private static final List<String> TURN = List.of("warmup-ms=500");
@@ -27,12 +27,12 @@ final class Table implements AutoCloseable {
     private final Map<String, Sitting> sittings = new LinkedHashMap<>();
     private final Failures failures;
 
-    /** Hears of a turn that came to nothing. */
+    /** Receives failed turns. */
     interface Failures {
         void failed(Scenario scenario, Contender contender, int round, IOException why);
     }
 
-    /** Starts and warms up those who can stay. */
+    /** Starts and warms up the contenders if the scenario is repeatable. */
     Table(Round round, Scenario scenario, List<Contender> contenders, Failures failures)
             throws IOException, InterruptedException {
         this.round = round;
@@ -64,7 +64,7 @@ final class Table implements AutoCloseable {
         return measure(contender, number, Optional.empty());
     }
 
-    /** One more turn, which costs more and counts for nothing: where the processors spend their time. */
+    /** Runs an extra turn under the profiler and discards its result. */
     void profile(Contender contender) throws IOException, InterruptedException {
         measure(contender, 0, Optional.of(round.profiler(scenario, contender)));
     }
@@ -86,7 +86,7 @@ final class Table implements AutoCloseable {
         }
     }
 
-    /** What has failed once would only disturb the others. */
+    /** Stops a failed contender, so that it does not disturb the others. */
     private void leave(Contender contender) throws IOException {
         Sitting sitting = sittings.remove(contender.name());
         if (sitting != null) {

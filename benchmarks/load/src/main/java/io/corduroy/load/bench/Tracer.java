@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Counts the calls of processes, with {@code perf}, which sits in the kernel and costs the process little. It is attached when the
- * process has started, sees the threads that come later, too, and counts only between {@link #begin} and {@link #end}.
+ * Counts system calls between {@link #begin} and {@link #end} with {@code perf}, which has little overhead. It attaches
+ * to running processes and also sees their later threads.
  */
 final class Tracer implements AutoCloseable {
 
@@ -36,7 +36,7 @@ final class Tracer implements AutoCloseable {
         this.counts = counts;
     }
 
-    /** Nothing where there is no {@code perf}, or it may not look. */
+    /** Attaches to the processes; empty if {@code perf} is missing or not permitted. */
     static Optional<Tracer> of(List<Long> pids, Path directory) throws IOException, InterruptedException {
         if (!Files.isExecutable(PERF)) {
             return Optional.empty();
@@ -49,7 +49,7 @@ final class Tracer implements AutoCloseable {
                         "stat",
                         "-x,",
                         "-D",
-                        "-1", // until it is told to
+                        "-1", // disabled until begin()
                         "--control",
                         "fifo:" + in + "," + out,
                         "-e",
@@ -61,8 +61,7 @@ final class Tracer implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("perf.log").toFile())
                 .start();
-        // Open for both directions: a pipe that nobody has at the other end yet would block us, or tell us that it has
-        // ended.
+        // Open the pipes read-write: otherwise they would block or report EOF until perf opens the other end.
         RandomAccessFile control = new RandomAccessFile(in.toFile(), "rw");
         RandomAccessFile answers = new RandomAccessFile(out.toFile(), "rw");
         Tracer tracer = new Tracer(

@@ -1,3 +1,3 @@
-/** Compares providers: each workload in rounds, provider by provider, servers and clients in processes of their own. */
+/** Compares providers in alternating rounds, with servers and clients in separate processes. */
 @org.jspecify.annotations.NullMarked
 package io.corduroy.load.bench;

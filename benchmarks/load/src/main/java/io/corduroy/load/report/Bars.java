@@ -2,7 +2,7 @@ package io.corduroy.load.report;
 
 import java.util.List;
 
-/** One figure of all contenders of a scenario: a bar to the median, a mark for each round. */
+/** A bar chart of one metric for a scenario's contenders: a bar to the median and a mark for each round. */
 final class Bars {
 
     private static final double WIDTH = 480;

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** What a reader has to know before believing a figure, as far as the runs themselves tell it. */
+/** The report's caveats that follow from the runs themselves. */
 final class Caveats {
 
     private static final int ENOUGH_ROUNDS = 5;

@@ -3,7 +3,7 @@ package io.corduroy.load.report;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** What is compared; NaN where a run does not tell it. */
+/** A metric that is compared. Its value is NaN if a run does not report it. */
 enum Figure {
     PER_SECOND("messages/s", Unit.NUMBER, true, run -> run.number("perSecond")),
     P50("p50", Unit.MICROSECONDS, false, run -> run.number("p50us")),
@@ -14,7 +14,7 @@ enum Figure {
     SERVER_CPU("server CPU per message", Unit.MICROSECONDS, false, run -> run.perMessage("serverCpuMs") * 1e3),
     CLIENT_CPU("client CPU per message", Unit.MICROSECONDS, false, run -> run.perMessage("driverCpuMs") * 1e3),
     RESIDENT("server's resident memory", Unit.MEBIBYTES, false, run -> run.number("serverResidentKib") / 1024),
-    /** As the disk counts: Linux' count of a process takes the whole folio of the page cache for a small write. */
+    /** The device's count, because Linux charges a process a whole folio for a small write. */
     WRITTEN("bytes written per message", Unit.NUMBER, false, run -> run.perMessage("diskWrittenBytes")),
     FORCES("forces per message", Unit.NUMBER, false, run -> run.perMessage("forces")),
     WAITS("server's waits per message", Unit.NUMBER, false, run -> run.perMessage("serverWaits"));
@@ -51,7 +51,7 @@ enum Figure {
         return value.applyAsDouble(run);
     }
 
-    /** With its unit, in three digits or so; a dash if unknown. */
+    /** Formats a value with its unit and about three digits; a dash if unknown. */
     String text(double figure) {
         if (Double.isNaN(figure)) {
             return "–";

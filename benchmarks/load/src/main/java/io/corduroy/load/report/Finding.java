@@ -12,9 +12,9 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * Why a target is missed, for readers of a report in which it is.
+ * The explanation of a missed target, for the report.
  *
- * @param holds what it is held by
+ * @param holds the bottleneck
  * @param tried what was tried, with its ratio
  * @param needed what would have to change
  */
@@ -22,7 +22,7 @@ record Finding(Pattern scenarios, Figure figure, String holds, String tried, Str
 
     private static final List<Finding> ALL = read();
 
-    /** The first in the list that is about this. */
+    /** The first finding for this scenario and metric. */
     static Optional<Finding> of(String scenario, Figure figure) {
         return ALL.stream()
                 .filter(each -> each.figure == figure

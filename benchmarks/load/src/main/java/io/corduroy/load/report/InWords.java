@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a scenario does, for readers who do not know its name. */
+/** One-sentence descriptions of the scenarios. */
 final class InWords {
 
     private static final Map<Pattern, String> ALL = new LinkedHashMap<>();
@@ -42,7 +42,7 @@ final class InWords {
         ALL.put(Pattern.compile(name), words);
     }
 
-    /** Empty if nothing is known of it. */
+    /** The description; empty for an unknown scenario. */
     static String of(String scenario) {
         for (Map.Entry<Pattern, String> each : ALL.entrySet()) {
             Matcher matcher = each.getKey().matcher(scenario);

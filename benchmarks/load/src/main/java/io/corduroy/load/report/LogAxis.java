@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A logarithmic axis between two values and two places.
+ * A logarithmic axis that maps values to coordinates.
  *
  * @param from above 0
  * @param to above {@code from}
- * @param fromPlace of {@code from}; may be greater than {@code toPlace}, as in a picture's height
+ * @param fromPlace coordinate of {@code from}; may exceed {@code toPlace}, as on a vertical axis
  */
 record LogAxis(double from, double to, double fromPlace, double toPlace) {
 

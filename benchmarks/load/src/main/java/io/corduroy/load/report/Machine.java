@@ -8,14 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** What figures depend on. */
+/** Describes the benchmark machine. */
 final class Machine {
 
     private static final double GIB = 1L << 30;
 
     private Machine() {}
 
-    /** This machine, which is taken for the one that was measured, by the names of its parts. */
+    /** The hardware and software of this machine, which is assumed to be the measured one. */
     static Map<String, String> here(Path results) throws IOException {
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put(

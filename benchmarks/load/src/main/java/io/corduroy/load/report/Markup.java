@@ -10,7 +10,7 @@ final class Markup {
     private final StringBuilder out = new StringBuilder();
     private final Deque<String> open = new ArrayDeque<>();
 
-    /** Opens an element; attributes are names and values in turn, numbers with at most two digits behind the point. */
+    /** Opens an element. Attributes alternate names and values; numbers get at most two decimals. */
     Markup open(String name, Object... attributes) {
         start(name, attributes);
         out.append('>');
@@ -43,7 +43,7 @@ final class Markup {
         return open(name, attributes).text(text).close();
     }
 
-    /** What another one has written. */
+    /** Appends other markup. */
     Markup add(Markup other) {
         out.append(other);
         return this;
@@ -70,7 +70,7 @@ final class Markup {
                 .replace("\"", "&quot;");
     }
 
-    /** All of it; every element has to be closed. */
+    /** The markup. Every element must be closed. */
     @Override
     public String toString() {
         if (!open.isEmpty()) {

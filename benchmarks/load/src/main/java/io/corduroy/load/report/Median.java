@@ -2,7 +2,7 @@ package io.corduroy.load.report;
 
 import java.util.Arrays;
 
-/** The middle of some values, which one bad round does not move. */
+/** Computes medians, which one bad round does not distort. */
 final class Median {
 
     private Median() {}

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** The report as one page of HTML that needs nothing else: no script, no font, no picture from elsewhere. */
+/** The report as one self-contained HTML page, without scripts or external resources. */
 final class Page {
 
     /** Ratios that are drawn; the others are in the table only. */
@@ -22,7 +22,7 @@ final class Page {
     private final Map<String, String> about;
     private final List<String> caveats;
 
-    /** @param about the machine and what else figures depend on, by name */
+    /** @param about the machine and the other test conditions, by name */
     Page(Results results, Map<String, String> about, List<String> caveats) {
         this.results = results;
         this.about = about;
@@ -182,7 +182,7 @@ final class Page {
         page.close();
     }
 
-    /** A start has one message: not how many a second, but how long it took. */
+    /** The startup scenario has one message, so it shows latency instead of throughput. */
     private static Figure barsOf(String scenario) {
         return scenario.equals("first-message") ? Figure.P50 : Figure.PER_SECOND;
     }

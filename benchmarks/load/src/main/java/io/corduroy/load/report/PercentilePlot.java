@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/**
- * Latency by percentile, both logarithmic: to the right each step is a tenth of the messages. Rounds are faint, their median is strong.
- */
+/** A log-log plot of latency by percentile. Each round is a faint line, and their median a strong one. */
 final class PercentilePlot {
 
     private static final double WIDTH = 480;
@@ -33,14 +31,14 @@ final class PercentilePlot {
         this.y = y;
     }
 
-    /** A line's end and who it is. */
+    /** The end of a contender's line and the position of its label. */
     private record End(String contender, double x, double y, double label) {
         End labelAt(double place) {
             return new End(contender, x, y, place);
         }
     }
 
-    /** A picture, or words if nothing was recorded. */
+    /** The plot, or a note if too little was recorded. */
     static Markup of(Results results, String scenario) {
         List<Percentiles.Point> all = results.runs().stream()
                 .filter(run -> run.scenario().equals(scenario))
@@ -192,7 +190,7 @@ final class PercentilePlot {
         return points.stream().collect(Collectors.joining("L", "M", ""));
     }
 
-    /** Labels do not cover each other: each is moved down as far as it must be, and all are moved up if that is too far. */
+    /** Separates overlapping labels by moving them down, then back up if they pass the bottom. */
     private static List<End> apart(List<End> ends) {
         List<End> sorted = new ArrayList<>(ends);
         sorted.sort(Comparator.comparingDouble(End::y));

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 record Percentiles(List<Point> points, long count) {
 
     /**
-     * A share of the values and what they do not exceed.
+     * One point of the distribution.
      *
      * @param quantile 0 to 1
-     * @param valueUs largest value of that share
+     * @param valueUs the latency at that quantile
      */
     record Point(double quantile, double valueUs) {}
 
@@ -32,7 +32,7 @@ record Percentiles(List<Point> points, long count) {
         points = List.copyOf(points);
     }
 
-    /** Reads the lines of a file; what is no percentile is passed over. */
+    /** Parses a file, skipping the lines that are not percentiles. */
     static Percentiles of(List<String> lines) {
         List<Point> points = new ArrayList<>();
         long count = 0;
@@ -50,7 +50,7 @@ record Percentiles(List<Point> points, long count) {
         return count == 0;
     }
 
-    /** What that share of the values does not exceed; empty if nothing was recorded. */
+    /** The latency at a quantile; empty if nothing was recorded. */
     OptionalDouble at(double quantile) {
         return points.stream()
                 .filter(point -> point.quantile() >= quantile)
@@ -58,10 +58,7 @@ record Percentiles(List<Point> points, long count) {
                 .findFirst();
     }
 
-    /**
-     * The median of several, percentile by percentile, as far as the smallest of them reaches: beyond, a percentile would be one
-     * value of one round.
-     */
+    /** The median of several rounds at each percentile, up to the resolution of the smallest round. */
     static Percentiles median(List<Percentiles> rounds) {
         long count = rounds.stream()
                 .mapToLong(Percentiles::count)

@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a process has spent its processor's time.
+ * A process's CPU time by category.
  *
  * @param process {@code server} or {@code client}
- * @param samples how often each kind of work was seen
+ * @param samples the sample count of each category
  */
 record Profile(String process, Map<Work, Long> samples) {
 
     static final List<String> PROCESSES = List.of("server", "client");
 
-    /** A share of the time. */
+    /** A category's fraction of the time. */
     record Share(Work work, double part) {}
 
     Profile {
         samples = Map.copyOf(samples);
     }
 
-    /** Reads what async-profiler has written: stacks, each with a count behind it. */
+    /** Reads async-profiler's collapsed stacks, each followed by its count. */
     static Profile read(String process, Path collapsed) throws IOException {
         Map<Work, Long> samples = new EnumMap<>(Work.class);
         for (String line : Files.readAllLines(collapsed)) {

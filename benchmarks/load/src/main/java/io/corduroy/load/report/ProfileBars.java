@@ -3,7 +3,7 @@ package io.corduroy.load.report;
 import java.util.List;
 import java.util.Locale;
 
-/** Where a process has spent its time: a bar for each kind of work, and what that is for a message. */
+/** A bar chart of a profile, with each category's CPU time per message. */
 final class ProfileBars {
 
     private static final double WIDTH = 480;

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Ours compared with the peer that does best against it, in one figure of one scenario.
+ * Compares Corduroy with its strongest peer in one metric of one scenario.
  *
  * @param peer the best of those with the same target
- * @param rounds ours by theirs in each round in which both were right; may be empty
+ * @param rounds Corduroy's value divided by the peer's in each round where both were correct; may be empty
  */
 record Ratio(
         String scenario,
@@ -45,7 +45,10 @@ record Ratio(
         return target.map(Target::text).orElse("–");
     }
 
-    /** One for the brokers, and one for each other peer; what no round tells is left out, unless ours was wrong. */
+    /**
+     * One ratio per group of peers with the same target. Ratios without data are omitted unless Corduroy's run failed
+     * verification.
+     */
     static List<Ratio> of(Results results, String scenario, Figure figure) {
         List<String> peers = results.peers(scenario, name -> true);
         return peers.stream()
@@ -78,7 +81,7 @@ record Ratio(
                 right ? Verdict.of(figure, median, target) : Verdict.WRONG);
     }
 
-    /** The least and the greatest of the rounds. */
+    /** The range over the rounds. */
     String spread() {
         return rounds.size() < 2
                 ? ""

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** How many times better ours is than the best peer, one line a scenario: a mark for each round, a strong one for the median, a gate for the target. */
+/**
+ * Plots the advantage over the best peer, one row per scenario: a mark per round, a strong one for the median and a
+ * line for the target.
+ */
 final class RatioPlot {
 
     private static final double WIDTH = 480;

@@ -51,7 +51,7 @@ record Results(String ours, List<Run> runs, Map<String, List<Profile>> profiles)
         return runs.stream().anyMatch(run -> run.scenario().equals(scenario) && !Double.isNaN(figure.of(run)));
     }
 
-    /** Median over rounds, those left out that were wrong; NaN if none is left. */
+    /** The median over the correct rounds; NaN if there is none. */
     double median(String scenario, String contender, Figure figure) {
         return Median.of(of(scenario, contender).stream()
                 .filter(Run::isRight)
@@ -60,7 +60,7 @@ record Results(String ours, List<Run> runs, Map<String, List<Profile>> profiles)
                 .toArray());
     }
 
-    /** Ours by theirs, round by round, where both were right. */
+    /** Our value divided by the peer's, for each round in which both were correct. */
     List<Double> ratios(String scenario, String peer, Figure figure) {
         return of(scenario, ours).stream()
                 .filter(Run::isRight)
@@ -72,7 +72,7 @@ record Results(String ours, List<Run> runs, Map<String, List<Profile>> profiles)
                 .toList();
     }
 
-    /** Those whose name passes, without ours. */
+    /** The other contenders whose names match. */
     List<String> peers(String scenario, Predicate<String> name) {
         return contenders(scenario).stream()
                 .filter(each -> !each.equals(ours) && name.test(each))

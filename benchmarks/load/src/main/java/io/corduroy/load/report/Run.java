@@ -3,10 +3,10 @@ package io.corduroy.load.report;
 import java.util.Map;
 
 /**
- * One provider in one round of one scenario, as a line of {@code results.jsonl} tells it.
+ * One line of {@code results.jsonl}: a contender in one round of a scenario.
  *
  * @param round the same for the runs that were made side by side
- * @param values of the line, by their names
+ * @param values the line's fields by name
  */
 record Run(String scenario, String contender, String round, Map<String, Object> values, Percentiles latencies) {
 
@@ -14,12 +14,12 @@ record Run(String scenario, String contender, String round, Map<String, Object> 
         values = Map.copyOf(values);
     }
 
-    /** NaN if the line does not say, or says that it is unknown. */
+    /** A numeric field; NaN if it is missing or unknown. */
     double number(String key) {
         return values.get(key) instanceof Number number ? number.doubleValue() : Double.NaN;
     }
 
-    /** What the server has used for a message; NaN if unknown or if no message came. */
+    /** A field divided by the message count; NaN if it is unknown or no message arrived. */
     double perMessage(String key) {
         double received = number("received");
         return received > 0 ? number(key) / received : Double.NaN;

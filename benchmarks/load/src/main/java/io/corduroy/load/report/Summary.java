@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The ratios that a report begins with, figure by figure, in each all scenarios that tell it. */
+/** The ratios at the top of a report, grouped by metric. */
 final class Summary {
 
     private static final List<Figure> FIGURES = List.of(
@@ -20,7 +20,7 @@ final class Summary {
 
     private Summary() {}
 
-    /** Only figures of which there is something to say. */
+    /** Omits the metrics that have no ratios. */
     static Map<Figure, List<Ratio>> of(Results results) {
         Map<Figure, List<Ratio>> all = new LinkedHashMap<>();
         for (Figure figure : FIGURES) {
@@ -36,7 +36,7 @@ final class Summary {
         return all;
     }
 
-    /** Those of which a scenario says something by chance only, such as how many messages come at a fixed rate. */
+    /** Whether a ratio is meaningless without a target, such as throughput at a fixed rate. */
     private static boolean needsTarget(Ratio ratio) {
         return switch (ratio.figure()) {
             case P50, P999, SEND_P99 -> true;

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What has to be shown: ours by the best of the peers.
+ * A required ratio of Corduroy's value to the best peer's.
  *
- * @param scenarios names of those that it holds for
- * @param peers names of those that are to be beaten
- * @param ratio at least, or at most where less is better
+ * @param scenarios matches the scenarios that it applies to
+ * @param peers matches the peers to compare with
+ * @param ratio the minimum, or the maximum if less is better
  */
 record Target(Pattern scenarios, Figure figure, Pattern peers, double ratio) {
 
@@ -47,7 +47,7 @@ record Target(Pattern scenarios, Figure figure, Pattern peers, double ratio) {
         return new Target(Pattern.compile(scenarios), figure, Pattern.compile(BROKERS), ratio);
     }
 
-    /** All of a scenario and figure, for these peers. */
+    /** The first target for a scenario, metric and peer. */
     static Optional<Target> of(String scenario, Figure figure, String peer) {
         return ALL.stream()
                 .filter(target -> target.figure == figure

@@ -3,17 +3,17 @@ package io.corduroy.load.report;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a ratio says. */
+/** The rating of a ratio. */
 enum Verdict {
-    /** As the target asks. */
+    /** The target is met. */
     MET("met", "✓"),
-    /** Better than the peer, not by as much as the target asks. */
+    /** Better than the peer, but short of the target. */
     MISSED("ahead, target missed", "△"),
-    /** Better than the peer, and nothing was asked. */
+    /** Better than the peer, with no target. */
     AHEAD("ahead", "✓"),
     /** Worse than the peer. */
     BEHIND("behind", "✗"),
-    /** Messages were lost, came twice or out of order: no figure excuses that. */
+    /** Messages were lost, duplicated or reordered, which overrides any metric. */
     WRONG("wrong", "✗");
 
     private final String words;
@@ -24,7 +24,7 @@ enum Verdict {
         this.sign = sign;
     }
 
-    /** @param median of ours by theirs */
+    /** @param median the median of our value divided by the peer's */
     static Verdict of(Figure figure, double median, Optional<Target> target) {
         if (target.isPresent() && target.get().isMet(median)) {
             return MET;
@@ -39,7 +39,7 @@ enum Verdict {
         return sign + " " + words;
     }
 
-    /** Class of what is drawn in its colour. */
+    /** Its CSS class. */
     String style() {
         return name().toLowerCase(Locale.ROOT);
     }

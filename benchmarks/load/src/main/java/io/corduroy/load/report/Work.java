@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a processor was busy with when somebody looked, told by the stack. */
+/** The category of a CPU sample, derived from its stack. */
 enum Work {
     COMPILER("compiling Java", Pattern.compile("CompileBroker::|C[12] Compiler")),
     COLLECTOR("collecting garbage", Pattern.compile("WorkerThread::run|GangWorker|VM_Gen|VM_G1|VM_.*Collect")),
@@ -53,7 +53,7 @@ enum Work {
     }
 
     /**
-     * What it is, by the first kind that has a say: what the VM does for itself, then the kernel by all its frames, then our own code by the innermost.
+     * Classifies a stack: JVM work first, then kernel work by any frame, then Corduroy's code by the innermost frame.
      *
      * @param stack frames from the outermost to the innermost, as async-profiler writes them
      */
