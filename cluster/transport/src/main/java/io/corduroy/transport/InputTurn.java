@@ -1,19 +1,24 @@
 package io.corduroy.transport;
 
+import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Divides one turn of a loop among the links that have input. They share an allowance of time and bytes. Once that is
- * used, each still gets a small one of its own, so a light client is served in every turn. On the loop only.
+ * used, a link with little input still gets a small one of its own, so a light client is served in every turn. The others
+ * queue, and get the small allowance one after another as far as the shared one of each turn goes. On the loop only.
  */
 final class InputTurn {
+    static final long SHARED_BYTES = 4 << 20;
+    static final long OWN_BYTES = 64 << 10;
+    static final int LITTLE_BYTES = 4 << 10;
     private static final long SHARED_NS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final long SHARED_BYTES = 4 << 20;
     private static final long OWN_NS = TimeUnit.MICROSECONDS.toNanos(200);
-    private static final long OWN_BYTES = 16 << 10;
 
     private final Loop loop;
+    private final ArrayDeque<Share> waiting = new ArrayDeque<>();
     private boolean running;
+    private boolean wakeAsked;
     private final Runnable end = this::end;
     private long number;
     private long startNs;
@@ -27,28 +32,86 @@ final class InputTurn {
         running = false;
     }
 
+    private boolean isUsedUp(long nowNs) {
+        if (!running) {
+            running = true;
+            number++;
+            startNs = nowNs;
+            bytes = 0;
+            loop.atEndOfTurn(end);
+        }
+        return nowNs - startNs >= SHARED_NS || bytes >= SHARED_BYTES;
+    }
+
+    /** A timer, because a queued task could run again and again within this turn. */
+    private void askForWake() {
+        if (!wakeAsked) {
+            wakeAsked = true;
+            loop.schedule(0, this::serveWaiting);
+        }
+    }
+
+    private void serveWaiting() {
+        try {
+            do {
+                waiting.remove().serve();
+            } while (!waiting.isEmpty() && !isUsedUp(loop.nowNs()));
+        } finally {
+            wakeAsked = false;
+            if (!waiting.isEmpty()) {
+                askForWake();
+            }
+        }
+    }
+
     /** One link's part of each turn. */
     final class Share {
+        private final Runnable resume;
+        private boolean queued;
+        private boolean served;
         private long turn;
         private long ownStartNs;
         private long ownBytes;
 
-        boolean isUsedUp() {
+        /** @param resume offers the link's held input again */
+        Share(Runnable resume) {
+            this.resume = resume;
+        }
+
+        /**
+         * Whether the link may take its next frame, or part of one. If not, it is resumed in a later turn.
+         *
+         * @param inputBytes what it holds, with the whole of a large frame that it is gathering
+         */
+        boolean mayRead(long inputBytes) {
             long nowNs = loop.nowNs();
-            if (!running) {
-                running = true;
-                number++;
-                startNs = nowNs;
-                bytes = 0;
-                loop.atEndOfTurn(end);
-            }
+            boolean shared = !isUsedUp(nowNs) && waiting.isEmpty();
             if (turn != number) {
                 turn = number;
                 ownStartNs = nowNs;
                 ownBytes = 0;
             }
-            return (nowNs - startNs >= SHARED_NS || bytes >= SHARED_BYTES)
-                    && (nowNs - ownStartNs >= OWN_NS || ownBytes >= OWN_BYTES);
+            boolean own = nowNs - ownStartNs < OWN_NS && ownBytes < OWN_BYTES;
+            if (shared || (own && (served || inputBytes <= LITTLE_BYTES))) {
+                return true;
+            }
+            if (!queued) {
+                queued = true;
+                waiting.add(this);
+                askForWake();
+            }
+            return false;
+        }
+
+        private void serve() {
+            queued = false;
+            served = true;
+            turn = -1;
+            try {
+                resume.run();
+            } finally {
+                served = false;
+            }
         }
 
         void onRead(int count) {

@@ -37,7 +37,6 @@ final class LinkAllowance {
     private @Nullable Cancellable inputTimer;
     private @Nullable Cancellable outputTimer;
     private long readBytes;
-    private boolean yielded;
     private boolean peerGone;
 
     /** @param maxQueuedBytes with more unwritten output, the peer's requests are not read */
@@ -47,33 +46,18 @@ final class LinkAllowance {
         this.sender = sender;
         this.maxQueuedBytes = maxQueuedBytes;
         this.owner = owner;
-        this.share = loop.inputTurn().new Share();
+        this.share = loop.inputTurn().new Share(owner::readHeld);
     }
 
     // Input
 
     /** Whether the link may take its next frame, or part of one. */
-    boolean mayRead() {
-        if (share.isUsedUp()) {
-            continueInNextTurn();
-            return false;
-        }
-        return peerGone || !isOutputFull();
+    boolean mayRead(int inputBytes) {
+        return share.mayRead(reservation == null ? inputBytes : Long.MAX_VALUE) && (peerGone || !isOutputFull());
     }
 
     private boolean isOutputFull() {
         return sender.queuedBytes() > maxQueuedBytes;
-    }
-
-    /** A timer, because a queued task could run again and again within this turn. */
-    private void continueInNextTurn() {
-        if (!yielded) {
-            yielded = true;
-            loop.schedule(0, () -> {
-                yielded = false;
-                owner.readHeld();
-            });
-        }
     }
 
     void onRead(int bytes) {
@@ -133,7 +117,7 @@ final class LinkAllowance {
     /** All input has arrived, so holding it back saves no memory. */
     void onPeerGone() {
         peerGone = true;
-        continueInNextTurn();
+        loop.schedule(0, owner::readHeld);
     }
 
     // Output

@@ -165,7 +165,8 @@ final class TcpReceiver<F> {
         if (allowance == null || draining) {
             return false;
         }
-        return (in.isReadable() && !allowance.mayRead()) || !allowance.mayGather(cutter.lengthToGather(in));
+        return (in.isReadable() && !allowance.mayRead(in.readableBytes()))
+                || !allowance.mayGather(cutter.lengthToGather(in));
     }
 
     private void releaseAll() {

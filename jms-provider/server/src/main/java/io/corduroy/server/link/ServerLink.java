@@ -32,7 +32,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -573,7 +572,13 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     }
 
     private List<AttachedPort> ports() {
-        return Arrays.stream(attached).flatMap(Stream::ofNullable).toList();
+        List<AttachedPort> ports = new ArrayList<>();
+        for (AttachedPort port : attached) {
+            if (port != null) {
+                ports.add(port);
+            }
+        }
+        return ports;
     }
 
     /** Tells the client why and ends the link. */
