@@ -192,6 +192,20 @@ class SlicedRequestsTest {
     }
 
     @Test
+    void aClientThatReturnsWhileItIsDroppedAttachesAnewAfterwards() {
+        other.consume(1, queue, MESSAGES);
+        partition.engine.onDisconnected(client.id, true, partition.nowMs);
+
+        partition.connect(client);
+        assertThat(partition.pausedClients).containsExactly(client.id);
+
+        assertThat(client.ask(new ClientFrame.Attach(1, 1, client.attachedAs()), ServerFrame.Attached.class)
+                        .client())
+                .isNotEqualTo(client.attachedAs());
+        assertOtherGetsAll(2);
+    }
+
+    @Test
     void aSuccessorWithTheSameClientIdWaitsForTheEndOfItsPredecessor() {
         partition.disconnect(client, false);
         TestClient successor = partition.connect(new TestClient(partition, "app", true));

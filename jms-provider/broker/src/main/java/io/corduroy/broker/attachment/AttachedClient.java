@@ -68,8 +68,8 @@ public final class AttachedClient {
     private long openedLayouts;
 
     public AttachedClient(
-            ClientInstanceId instance, ClientIdentity info, Effects shell, int partition, WorkScheduler scheduler) {
-        this.work = scheduler.newQueue(busy -> shell.pauseCommands(instance, busy));
+            ClientInstanceId instance, ClientIdentity info, Effects shell, int partition, WorkQueue work) {
+        this.work = work;
         this.instance = instance;
         this.info = info;
         this.link = new LinkSide(instance, shell, partition, info.protocolVersion());

@@ -88,6 +88,12 @@ public final class WorkQueue {
         }
     }
 
+    /** Spends the turn's allowance, so that what follows waits until everything appended so far is applied. */
+    public void yieldUntilApplied() {
+        spend(allowance());
+        then(() -> {});
+    }
+
     /** Adds a step that waits for another queue. */
     public void await(WorkQueue other) {
         repeat(() -> {

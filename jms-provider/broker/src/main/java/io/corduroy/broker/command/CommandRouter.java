@@ -40,6 +40,9 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     /** Commands that may follow an Attach before its response; released clients send none. */
     private static final int MAX_DEFERRED = 8;
 
+    /** After a batch of more messages, the client waits until it is applied; otherwise one turn would apply several. */
+    private static final int MAX_PIPELINED_BATCH = 16_384;
+
     private final int partition;
     private final PartitionSettings config;
     private final PartitionState state;
@@ -430,7 +433,11 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
 
     @Override
     public void onAppend(ClientFrame.Append command) {
+        long before = journal.appendedRecords();
         sends.onAppend(client(), command);
+        if (journal.appendedRecords() - before > MAX_PIPELINED_BATCH) {
+            client().work.yieldUntilApplied();
+        }
     }
 
     @Override

@@ -188,7 +188,10 @@ public final class AttachedClients {
     }
 
     private AttachedClient add(ClientInstanceId instance, ClientIdentity info) {
-        AttachedClient client = new AttachedClient(instance, info, shell, partition, scheduler);
+        AttachedClient leaving = byInstance.get(instance); // the commands of its successor wait for its end
+        WorkQueue work =
+                leaving != null ? leaving.work : scheduler.newQueue(busy -> shell.pauseCommands(instance, busy));
+        AttachedClient client = new AttachedClient(instance, info, shell, partition, work);
         byInstance.put(instance, client);
         inOrder.add(client);
         return client;
@@ -214,9 +217,8 @@ public final class AttachedClients {
     public void onConnected(ClientInstanceId instance, ClientIdentity info) {
         AttachedClient client = byInstance.get(instance);
         if (client != null && client.detaching) {
-            client = findSettled(instance);
-        }
-        if (client == null) {
+            client = add(instance, info);
+        } else if (client == null) {
             client = add(instance, info);
             client.client = departing.containsKey(instance) ? null : state.client(instance);
         } else {

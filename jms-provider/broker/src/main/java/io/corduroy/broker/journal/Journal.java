@@ -271,6 +271,11 @@ public final class Journal {
         appendedRecords++;
     }
 
+    /** How many records this epoch's leader has appended. */
+    public long appendedRecords() {
+        return appendedRecords;
+    }
+
     /** The position after the last appended record. */
     public long endPosition() {
         return log.endPosition();

@@ -96,6 +96,44 @@ final class Lanes {
     }
 
     /**
+     * Moves consecutive sends of a committed transaction into one lane of a queue, as far as they need nothing but an entry. Their
+     * records stay live, so this skips most of the work of {@link #enqueue}: a commit cannot be applied in slices.
+     *
+     * @return the index after the last send that it has moved; {@code from} if there is none
+     */
+    int enqueuePlain(@Nullable Destination queue, Transaction.Sends sends, int from) {
+        int number = sends.lanes[from];
+        if (queue == null
+                || !queue.isQueue()
+                || queue.subscriptions().size() != 1
+                || queue.settings().retains()
+                || queue.settings().stream()
+                || queue.dropsOldest()
+                || !isPlain(sends, from, queue.id(), number)) {
+            return from;
+        }
+        Subscription subscription = queue.subscriptions().get(0);
+        LaneProgress progress = progress(subscription, number);
+        int next = from;
+        do {
+            long sequence = progress.lane()
+                    .append(sends.positions[next], sends.recordIndexes[next], 1, sends.expirations[next], 0, appliedMs);
+            progress.onAppended(sequence, true);
+            queue.traffic().onSent();
+        } while (++next < sends.count && isPlain(sends, next, queue.id(), number));
+        subscription.signal(number);
+        return next;
+    }
+
+    private boolean isPlain(Transaction.Sends sends, int send, int destination, int lane) {
+        return sends.destinations[send] == destination
+                && sends.lanes[send] == lane
+                && sends.dueTimes[send] == 0
+                && sends.duplicateId(send) == null
+                && !records(lane).large().isAt(sends.positions[send], sends.recordIndexes[send]);
+    }
+
+    /**
      * Appends a message to a lane of a destination.
      *
      * @param recordBytes of its record, 0 if that is not known

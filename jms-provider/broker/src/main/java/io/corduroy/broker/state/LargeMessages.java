@@ -181,6 +181,11 @@ public final class LargeMessages {
         return byAddress.isEmpty() ? null : byAddress.get(new Address(position, recordIndex));
     }
 
+    /** Whether a record is that of a large message. */
+    boolean isAt(long position, int recordIndex) {
+        return find(position, recordIndex) != null;
+    }
+
     /** How long the body is that belongs to a record and is not part of it; 0 for most records. */
     public long bodyBytesAt(long position, int recordIndex) {
         Reference reference = find(position, recordIndex);

@@ -89,6 +89,11 @@ final class OpenTransactions {
 
     private void enqueueAll(Transaction transaction, Transaction.Sends sends) {
         for (int i = 0; i < sends.count; i++) {
+            int end = lanes.enqueuePlain(destinations.get(sends.destinations[i]), sends, i);
+            if (end > i) {
+                i = end - 1;
+                continue;
+            }
             Destination destination = comesTo(sends, i);
             if (destination != null && sends.dueTimes[i] != 0) {
                 schedules.add(

@@ -289,16 +289,20 @@ public final class XABranches {
 
     public void onRecover(AttachedClient client, RecoverBranches command) {
         List<Branches.Outcome> all = new ArrayList<>();
-        state.transactions().forEach(open -> {
-            Prepared prepared = open.prepared();
+        long[] ids = state.transactions().sortedKeys();
+        for (int i = 0; i < ids.length && all.size() <= LISTED_AT_ONCE; i++) {
+            Transaction open = ids[i] > command.after() ? state.transactions().get(ids[i]) : null;
+            Prepared prepared = open == null ? null : open.prepared();
             BranchId branch = prepared == null ? null : prepared.branch();
-            if (branch != null && isFirstOf(branch, open)) {
+            if (open != null && branch != null && isFirstOf(branch, open) && mayList(client, branch)) {
                 all.add(new Branches.Outcome(branch, open.id(), BranchState.PREPARED));
             }
+        }
+        known().forEachHeuristic(each -> {
+            if (each.number() > command.after() && mayList(client, each.branch())) {
+                all.add(each);
+            }
         });
-        known().forEachHeuristic(all::add);
-        all.removeIf(
-                each -> each.number() <= command.after() || !client.access.mayDecide(state, ownerOf(each.branch())));
         all.sort(Comparator.comparingLong(Branches.Outcome::number));
         boolean more = all.size() > LISTED_AT_ONCE;
         List<Branches.Outcome> page = more ? all.subList(0, LISTED_AT_ONCE) : all;
@@ -310,6 +314,10 @@ public final class XABranches {
                 page.stream()
                         .map(each -> new BranchEntry(each.branch(), each.state()))
                         .toList()));
+    }
+
+    private boolean mayList(AttachedClient client, BranchId branch) {
+        return client.access.mayDecide(state, ownerOf(branch));
     }
 
     private boolean isFirstOf(BranchId branch, Transaction transaction) {
