@@ -2,6 +2,8 @@ package io.corduroy.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.protocol.BranchId;
+import io.corduroy.protocol.BranchState;
 import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -132,6 +134,24 @@ class SlicedRequestsTest {
         assertThat(other.deliveries()).isEmpty();
 
         client.done(releaseAll(true));
+        assertOtherGetsAll(2);
+    }
+
+    @Test
+    void aPreparedBranchReturnsAllItsMessagesBeforeTheResponse() {
+        BranchId branch = new BranchId(1, new byte[] {1}, new byte[] {2});
+        other.consume(1, queue, MESSAGES);
+        client.done(client.acknowledgment(1, 2, held));
+        client.done(client.prepare(branch, 1, 2, 0, MESSAGES, 1));
+
+        client.tell(new ClientFrame.DecideBranch(1, client.nextRequest(), branch, false));
+        applyOneSlice();
+        applyOneSlice();
+        assertThat(other.deliveries()).isEmpty();
+        assertThat(client.received).isEmpty();
+
+        partition.settle();
+        assertThat(client.take(ServerFrame.BranchDecided.class).state()).isEqualTo(BranchState.ROLLED_BACK);
         assertOtherGetsAll(2);
     }
 
