@@ -3,11 +3,12 @@ package io.corduroy.server.link;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.server.access.NodeAccess;
 import io.corduroy.server.partition.ClientLogin;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -16,10 +17,17 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class ClientRegistry {
 
+    /** A client says Hello as soon as it is connected, so only stalled or hostile peers add up to this. */
+    static final int MAX_SILENT_LINKS = 1_024;
+
     private final int maxLinks;
     private final Map<ClientInstanceId, ServerLink> byInstance = new HashMap<>();
     private final Map<String, ClientInstanceId> byClientId = new HashMap<>();
-    private final List<ServerLink> links = new ArrayList<>();
+    private final Set<ServerLink> links = new LinkedHashSet<>();
+
+    /** The links that have not said Hello, oldest first. */
+    private final Set<ServerLink> silent = new LinkedHashSet<>();
+
     private boolean closed;
 
     /** Counts and limits the connections of each user. */
@@ -48,7 +56,22 @@ final class ClientRegistry {
             return false;
         }
         links.add(link);
+        silent.add(link);
         return true;
+    }
+
+    /** The oldest link that has not said Hello, if there are too many; the caller closes it. */
+    synchronized Optional<ServerLink> takeSurplus() {
+        if (silent.size() <= MAX_SILENT_LINKS) {
+            return Optional.empty();
+        }
+        ServerLink oldest = silent.iterator().next();
+        silent.remove(oldest);
+        return Optional.of(oldest);
+    }
+
+    synchronized void onHello(ServerLink link) {
+        silent.remove(link);
     }
 
     synchronized Entry enter(ClientLogin client, ServerLink link) {
@@ -70,6 +93,7 @@ final class ClientRegistry {
     /** The link is gone and every partition has been told. */
     synchronized void leave(ServerLink link) {
         links.remove(link);
+        silent.remove(link);
         link.login().ifPresent(client -> {
             if (byInstance.remove(client.instance(), link)) {
                 byClientId.remove(client.clientId(), client.instance());

@@ -128,7 +128,21 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             } else {
                 refuseNow(ErrorCode.RESOURCE_EXHAUSTED, "too many connections; see listen.max-connections");
             }
+        } else {
+            registry.takeSurplus().ifPresent(ServerLink::closeIfSilent);
         }
+    }
+
+    /** Without a refusal, which is final: a client that was only slow reconnects. Any thread. */
+    private void closeIfSilent() {
+        onLoop(() -> {
+            if (state == State.STRANGER) {
+                String reason = "it is the oldest of more than " + ClientRegistry.MAX_SILENT_LINKS
+                        + " connections that have not begun to log in";
+                counters.refusals.refused(link().peer(), CloseReason.Kind.HANDSHAKE_TIMEOUT, reason);
+                link().close(reason);
+            }
+        });
     }
 
     @Override
@@ -205,6 +219,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             refuseNow(ErrorCode.PROTOCOL, "duplicate Hello frame");
             return;
         }
+        registry.onHello(this);
         OptionalInt version = ProtocolVersion.choose(hello.minVersion(), hello.maxVersion());
         if (version.isEmpty()) {
             refuseNow(

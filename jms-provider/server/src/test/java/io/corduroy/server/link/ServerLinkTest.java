@@ -53,6 +53,10 @@ class ServerLinkTest {
 
     @BeforeEach
     void open() throws IOException {
+        open(4);
+    }
+
+    private void open(int maxConnections) throws IOException {
         ProtocolCodec codec = ProtocolCodec.ofServer(MAX_FRAME);
         LinkContext context = new LinkContext(
                 3,
@@ -70,7 +74,7 @@ class ServerLinkTest {
                 100,
                 100,
                 5_000);
-        door = new FrontDoor(context, 4);
+        door = new FrontDoor(context, maxConnections);
         listener = new TcpTransport<Frame>(codec, OPTIONS)
                 .listen(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), door::acceptTcp);
         inVm = new InVmTransport<>(codec, OPTIONS);
@@ -98,6 +102,27 @@ class ServerLinkTest {
         assertThat(client.expect(Attached.class).requestId()).isEqualTo(9);
         assertThat(two.next()).isEqualTo("connect raw-1");
         assertThat(one.isSilent()).isTrue();
+    }
+
+    @Test
+    void tooManySilentConnectionsCloseTheOldestOfThem() throws Exception {
+        listener.close();
+        open(2 * ClientRegistry.MAX_SILENT_LINKS);
+        RawClient client = overTcp();
+        client.say(RawClient.hello(1, ""));
+        client.expect(Welcome.class);
+        RawClient oldest = overTcp();
+        while (door.connections() < 2) {
+            Thread.onSpinWait();
+        }
+
+        for (int i = 0; i < ClientRegistry.MAX_SILENT_LINKS; i++) {
+            inVm();
+        }
+
+        oldest.expectEndWithoutRefusal();
+        client.say(new Attach(1, 1));
+        client.expect(Attached.class);
     }
 
     @Test
