@@ -1,5 +1,6 @@
 package io.corduroy.scale.isolation;
 
+import io.corduroy.client.CorduroyConnectionFactory;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import jakarta.jms.Message;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * An ordinary application: sends a persistent message to its own queue, receives it, and repeats. It fails when a send
  * is refused or a message is lost, repeated or out of order.
  */
-final class Bystander implements AutoCloseable {
+final class Bystander {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long PATIENCE_MS = 120_000;
 
@@ -28,27 +29,25 @@ final class Bystander implements AutoCloseable {
      */
     record Worst(long delayNs, long loopCpuNs) {}
 
-    private final Connection connection;
     private final Session session;
     private final MessageProducer producer;
     private final MessageConsumer consumer;
     private final LoopClock loops;
     private final Thread thread = new Thread(this::run, "bystander");
-    private volatile boolean closed;
 
     // Guarded by this.
     private long roundTrips;
     private Worst worst = new Worst(0, 0);
     private @Nullable Throwable failure;
 
-    Bystander(Target target) throws JMSException, IOException {
-        connection = target.factory().createConnection();
+    Bystander(String url, long serverPid) throws JMSException, IOException {
+        Connection connection = new CorduroyConnectionFactory(url).createConnection();
         session = connection.createSession(Session.AUTO_ACKNOWLEDGE);
         Queue queue = session.createQueue("bystander");
         producer = session.createProducer(queue);
         consumer = session.createConsumer(queue);
         connection.start();
-        loops = new LoopClock(target.process().pid());
+        loops = new LoopClock(serverPid);
         thread.setDaemon(true);
         thread.start();
     }
@@ -69,7 +68,7 @@ final class Bystander implements AutoCloseable {
 
     private void run() {
         try {
-            for (long number = 0; !closed; number++) {
+            for (long number = 0; ; number++) {
                 roundTrip(number);
                 LockSupport.parkNanos(PAUSE_NS);
             }
@@ -97,11 +96,5 @@ final class Bystander implements AutoCloseable {
             worst = new Worst(Math.max(worst.delayNs(), delayNs), Math.max(worst.loopCpuNs(), cpuNs));
             notifyAll();
         }
-    }
-
-    @Override
-    public void close() throws JMSException {
-        closed = true;
-        connection.close();
     }
 }

@@ -2,7 +2,6 @@ package io.corduroy.scale.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import jakarta.jms.JMSException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,7 @@ final class Trials implements AutoCloseable {
     /** What an input reported, and what it did to the bystander. */
     record Result(String outcome, Bystander.Worst worst) {}
 
-    private record Running(Target target, Bystander bystander) {}
+    private record Running(Target target, BystanderProcess bystander) {}
 
     private final int warmUpRoundTrips;
     private @Nullable Running running;
@@ -52,14 +51,14 @@ final class Trials implements AutoCloseable {
         return result;
     }
 
-    private Running serverFor(CostlyInput input) throws IOException, JMSException, InterruptedException {
+    private Running serverFor(CostlyInput input) throws IOException {
         if (running != null && running.target().settings().equals(input.settings())) {
             return running;
         }
         close();
         Path parent = Path.of(System.getProperty("scale.dir", "target"));
         Target target = new Target(Files.createTempDirectory(parent, "isolation-"), input.settings());
-        running = new Running(target, new Bystander(target));
+        running = new Running(target, new BystanderProcess(target));
         running.bystander().await(warmUpRoundTrips);
         return running;
     }
@@ -71,19 +70,8 @@ final class Trials implements AutoCloseable {
         if (last == null) {
             return;
         }
-        // Without a server, closing a connection waits for its timeout.
-        Thread closing = new Thread(() -> closeQuietly(last.bystander()), "close-bystander");
-        closing.setDaemon(true);
-        closing.start();
+        last.bystander().close();
         last.target().close();
-    }
-
-    private static void closeQuietly(Bystander bystander) {
-        try {
-            bystander.close();
-        } catch (JMSException e) {
-            // Its server is being killed.
-        }
     }
 
     @Override
