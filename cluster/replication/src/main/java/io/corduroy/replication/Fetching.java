@@ -83,7 +83,10 @@ final class Fetching {
                 }
             };
         } catch (IOException e) {
-            return () -> fail(e);
+            return () -> {
+                fail(e);
+                dropped = true;
+            };
         }
     }
 
@@ -227,10 +230,8 @@ final class Fetching {
         if (!stopped) {
             stopped = true;
             ReceivedCopy partial = received;
-            if (partial != null) {
+            if (partial != null) { // otherwise begin() cleans up
                 outbox.run(() -> drop(partial));
-            } else {
-                dropped = failed; // otherwise begin() is still running and will drop it
             }
         }
     }

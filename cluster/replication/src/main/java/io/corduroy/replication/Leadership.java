@@ -190,7 +190,8 @@ final class Leadership {
                     Peer peer = peers.get(node);
                     return peer == null || commitPosition == 0
                             ? 0
-                            : Math.max(offers.sentPercent(node), (int) (100.0 * peer.matchPosition / commitPosition));
+                            : Math.max(offers.sentPercent(node), (int)
+                                    Math.min(100, 100.0 * peer.matchPosition / commitPosition));
                 })
                 .min()
                 .orElse(100);
