@@ -249,6 +249,7 @@ public final class LogInspector {
                     }
                     progress.at(doneBytes + position - base, totalBytes);
                 } catch (BadBatch e) {
+                    e.refuseLater(name, position);
                     openEnds.add(new Problem(Severity.TORN_TAIL, name, position, e.found, e.expected));
                     position = nextReadable(scanner, position + 1);
                     if (position < 0) {

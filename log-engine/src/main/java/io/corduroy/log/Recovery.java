@@ -67,7 +67,7 @@ final class Recovery {
     OpenedLog run() throws IOException {
         try {
             return recover();
-        } catch (CorruptLogException e) {
+        } catch (IOException e) {
             for (Segment segment : files.values()) {
                 segment.file.close();
             }

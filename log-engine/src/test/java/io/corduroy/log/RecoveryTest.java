@@ -93,6 +93,8 @@ class RecoveryTest {
                 .isInstanceOf(LaterFormatException.class)
                 .hasMessageContaining("position " + later + ": found batch format version 2, expected version 1")
                 .hasMessageContaining("start that version");
+        assertThatThrownBy(() -> new LogInspector(disk.storage()).verify(LogInspector.Progress.NONE))
+                .isInstanceOf(LaterFormatException.class);
         assertThat(disk.bytes(FIRST_SEGMENT)).isEqualTo(before);
     }
 
