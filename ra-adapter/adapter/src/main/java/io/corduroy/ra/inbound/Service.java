@@ -5,6 +5,7 @@ import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.CorduroyQueue;
 import io.corduroy.client.CorduroyTopic;
 import io.corduroy.client.CorduroyXAConnectionFactory;
+import io.corduroy.client.url.UrlOption;
 import io.corduroy.ra.BrokerAccess;
 import io.corduroy.ra.outbound.PooledConnectionFactory;
 import jakarta.jms.ConnectionConsumer;
@@ -14,9 +15,11 @@ import jakarta.jms.Topic;
 import jakarta.jms.XAConnection;
 import jakarta.resource.ResourceException;
 import jakarta.resource.spi.endpoint.MessageEndpointFactory;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +27,7 @@ import org.slf4j.LoggerFactory;
 record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer consumer) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Service.class);
+    private static final Set<String> IDENTITY = Set.of("user", "password", "clientID");
 
     /**
      * Connects and starts delivery.
@@ -82,12 +86,28 @@ record Service(XAConnection connection, EndpointPool pool, ConnectionConsumer co
             return spec.access().or(pooled.access()).factory();
         }
         if (found instanceof CorduroyConnectionFactory plain) {
-            return spec.access()
-                    .or(new BrokerAccess(plain.getUrl(), null, null, null))
-                    .factory();
+            return factoryLike(plain, spec.access());
         }
         throw new NamingException(
                 "connectionFactoryLookup: " + jndiName + " is not a Corduroy connection factory: " + found);
+    }
+
+    /** Takes the factory's options, except for a client identifier from a setter, which would rename the subscription. */
+    static CorduroyXAConnectionFactory factoryLike(CorduroyConnectionFactory plain, BrokerAccess own) {
+        CorduroyXAConnectionFactory factory = own.or(
+                        new BrokerAccess(plain.getUrl(), optionOf(plain, "user"), optionOf(plain, "password"), null))
+                .factory();
+        if (own.url() == null) {
+            UrlOption.all().stream()
+                    .map(UrlOption::name)
+                    .filter(name -> plain.hasOption(name) && !IDENTITY.contains(name))
+                    .forEach(name -> factory.setOption(name, plain.getOption(name)));
+        }
+        return factory;
+    }
+
+    private static @Nullable String optionOf(CorduroyConnectionFactory factory, String name) {
+        return factory.hasOption(name) ? factory.getOption(name) : null;
     }
 
     private static ConnectionConsumer consume(
