@@ -38,7 +38,7 @@ public final class DiskLimit {
     private static final int ROUNDS = 7;
     private static final int HEAD_BYTES = 12;
     private static final int PAYLOAD_BYTES = 1_024;
-    private static final int ZEROS_BYTES = 1 << 20;
+    private static final int ZEROS_BYTES = 64 << 10; // as in the log: the size affects later fsyncs
     private static final long FILE_BYTES = 64L << 20;
 
     private final Path directory;
