@@ -18,10 +18,11 @@ import org.apache.activemq.artemis.core.server.JournalType;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 
 /**
- * Apache Artemis with the settings that its own {@code create} command would choose: the journal's buffer waits as long as this
- * disk takes for a synchronous write of a block.
+ * Starts Apache Artemis with the settings that its {@code create} command would choose: the journal buffer timeout is
+ * this disk's time for a synchronous block write.
  *
- * <p>Arguments: directory, port, NIO or ASYNCIO, FSYNC or OS; and for one of a pair PRIMARY or BACKUP and the other one's port.
+ * <p>Arguments: directory, port, NIO or ASYNCIO, FSYNC or OS; for a replicated pair also PRIMARY or BACKUP and the
+ * other server's port.
  */
 public final class ArtemisServer {
 
@@ -36,7 +37,7 @@ public final class ArtemisServer {
         Path directory = Path.of(args[0]);
         JournalType journal = JournalType.valueOf(args[2]);
         if (journal == JournalType.ASYNCIO && !AIOSequentialFileFactory.isSupported()) {
-            // Artemis itself would take NIO without a word.
+            // Artemis would silently fall back to NIO.
             throw new IOException(
                     "libaio cannot be loaded: install it (libaio1 or libaio on most systems), on Linux x86-64");
         }
@@ -77,7 +78,7 @@ public final class ArtemisServer {
                 + timeoutNs);
     }
 
-    /** As its manual has it for replication ("High Availability and Failover"), without the votes that a third server could cast. */
+    /** Configures replication as in its manual ("High Availability and Failover"), without quorum voting. */
     private static void pair(Configuration config, String role, String port, String otherPort) throws Exception {
         config.addConnectorConfiguration("own", "tcp://127.0.0.1:" + port)
                 .addConnectorConfiguration("other", "tcp://127.0.0.1:" + otherPort)
@@ -91,7 +92,7 @@ public final class ArtemisServer {
                                 : new ReplicaPolicyConfiguration());
     }
 
-    /** The shortest of some tries. */
+    /** The time of one synchronous block write, from the fastest of several tries. */
     private static int syncedWriteNs(Path directory) throws IOException {
         Path file = Files.createDirectories(directory).resolve("probe");
         long bestNs = Long.MAX_VALUE;

@@ -10,7 +10,7 @@ import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.ActiveMQMessageProducer;
 import org.apache.activemq.AsyncCallback;
 
-/** Its client as it is; only that it refuses a {@link CompletionListener} and has a callback of its own instead. */
+/** The ActiveMQ Classic client, which rejects a {@link CompletionListener} and has its own callback instead. */
 public final class ClassicProvider extends JmsProvider {
 
     /** Connects to a URL. */

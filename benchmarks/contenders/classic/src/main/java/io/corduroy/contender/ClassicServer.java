@@ -6,8 +6,8 @@ import org.apache.activemq.store.kahadb.KahaDBPersistenceAdapter;
 import org.apache.activemq.store.kahadb.disk.journal.Journal.JournalDiskSyncStrategy;
 
 /**
- * ActiveMQ Classic with the settings of the {@code activemq.xml} that it is distributed with, and of KahaDB only what durability asks for.
- * Not taken over: the limit that throws away messages of slow subscribers to topics, since a run with losses is no result.
+ * Starts ActiveMQ Classic with the settings of its distributed {@code activemq.xml}, changing only KahaDB's durability.
+ * The limit that discards messages of slow topic subscribers is omitted, since a run with losses is invalid.
  *
  * <p>Arguments: directory, port, FSYNC or OS.
  */

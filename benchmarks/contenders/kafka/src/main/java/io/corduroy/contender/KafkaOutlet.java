@@ -11,8 +11,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * A producer with {@code acks=all} and, which is the default, idempotence. Who waits for each record has nothing to gather: {@code linger.ms=0}; otherwise
- * the default.
+ * A producer with {@code acks=all} and the default idempotence. It uses {@code linger.ms=0} if it waits for each
+ * record.
  */
 final class KafkaOutlet implements Provider.Outlet {
 
@@ -67,7 +67,7 @@ final class KafkaOutlet implements Provider.Outlet {
                 if (uncommitted++ == 0) {
                     producer.beginTransaction();
                 }
-                var unused = producer.send(made); // the commit fails with it
+                var unused = producer.send(made); // a failure fails the commit
                 if (uncommitted == workload.window()) {
                     uncommitted = 0;
                     producer.commitTransaction();

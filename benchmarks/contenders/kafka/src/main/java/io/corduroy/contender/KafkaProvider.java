@@ -15,8 +15,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /**
- * Apache Kafka through its own client: a queue is a topic of one partition that a share group consumes, a subscription to a topic is a
- * consumer group of its own.
+ * Apache Kafka through its own client. A queue is a single-partition topic with a share group, and each topic
+ * subscription is a consumer group.
  */
 public final class KafkaProvider implements Provider {
 
@@ -25,7 +25,7 @@ public final class KafkaProvider implements Provider {
     private final String servers;
 
     /**
-     * For a node.
+     * Connects to a broker.
      *
      * @param servers {@code host:port}
      */
@@ -49,7 +49,7 @@ public final class KafkaProvider implements Provider {
         return new HashMap<>(Map.of("bootstrap.servers", servers));
     }
 
-    /** Topics as far as they are missing; the share group gets what was sent before it came, as queues give it. */
+    /** Creates missing topics. The share group starts at the earliest offset, like a queue consumer. */
     private void create(Workload workload) throws Exception {
         try (Admin admin = Admin.create(settings())) {
             List<NewTopic> topics = IntStream.range(0, workload.destinations())

@@ -10,8 +10,8 @@ import kafka.tools.StorageTool;
 import org.apache.kafka.common.Uuid;
 
 /**
- * One node of Apache Kafka that is its own controller, as its {@code config/server.properties} has it. For {@code fsync} every record is flushed,
- * the internal topics' too: with a single node there is no other copy.
+ * Starts one Kafka node as broker and controller, as in its {@code config/server.properties}. With FSYNC it flushes
+ * every record, including those of internal topics, because there is no other replica.
  *
  * <p>Arguments: directory, port, FSYNC or OS.
  */

@@ -3,7 +3,7 @@ package io.corduroy.contender;
 import io.corduroy.load.JmsProvider;
 import jakarta.jms.ConnectionFactory;
 
-/** Its client, with no other settings than where the broker is. */
+/** The OpenMQ client with default settings. */
 public final class OpenMqProvider extends JmsProvider {
 
     /** Connects to a URL, such as {@code mqtcp://127.0.0.1:7676/jms}. */

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The broker of Eclipse OpenMQ as its script {@code imqbrokerd} starts it. Limits of a destination, which by default refuse messages when 100,000 wait, are
- * lifted.
+ * Starts the Eclipse OpenMQ broker as its {@code imqbrokerd} script does, without the default limit of 100,000 messages
+ * per destination.
  *
  * <p>Arguments: directory, port, FSYNC or OS.
  */
