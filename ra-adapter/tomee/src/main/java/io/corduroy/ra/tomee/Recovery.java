@@ -20,17 +20,19 @@ import org.apache.openejb.loader.SystemInstance;
 import org.apache.openejb.observer.Observes;
 
 /**
- * Lets TomEE end what a crash of it has left prepared, as a {@code Service} of its {@code tomee.xml}. TomEE writes the log that is needed for
- * that, and its transaction manager knows how; but nothing in TomEE tells it of the resources that it has to ask.
+ * Enables XA recovery in TomEE, as a {@code Service} in {@code tomee.xml}. TomEE writes a transaction log and its
+ * transaction manager can recover, but TomEE never registers the resources with it.
  */
 public final class Recovery implements InboundRecovery {
 
-    /** As TomEE makes it, before everything else. */
+    /** Called by TomEE before it creates any resource. */
     public Recovery() {
         SystemInstance.get().setComponent(InboundRecovery.class, this);
     }
 
-    /** Asks the broker of a connection factory, which the log knows by its id, or a database, whose pool must have its id as JdbcUrl. */
+    /**
+     * Recovers a connection factory, which the log names by its id, or a database, whose pool needs its id as JdbcUrl.
+     */
     public void onResource(@Observes ResourceCreated event) {
         Object resource = event.getResource();
         if (resource instanceof ConnectorReference connector
@@ -41,13 +43,13 @@ public final class Recovery implements InboundRecovery {
         }
     }
 
-    /** Asks the broker of a message-driven bean, which the log knows by the bean's container. */
+    /** Recovers the broker of a message-driven bean, which the log names by the bean's container. */
     @Override
     public void recover(ResourceAdapter adapter, ActivationSpec spec, String container) {
         ask(new Inbound(container, adapter, spec));
     }
 
-    /** At once, and again later if that fails; transactions of this run are left alone. */
+    /** Recovers now, and retries on failure. Transactions of the current run are not touched. */
     private static void ask(NamedXAResourceFactory resource) {
         TransactionManager transactions = SystemInstance.get().getComponent(TransactionManager.class);
         ((RecoverableTransactionManager) transactions).registerNamedXAResourceFactory(resource);
@@ -77,7 +79,7 @@ public final class Recovery implements InboundRecovery {
         }
 
         @Override
-        public void returnNamedXAResource(NamedXAResource resource) {} // the adapter's
+        public void returnNamedXAResource(NamedXAResource resource) {} // the adapter owns it
     }
 
     private record Database(String name, XADataSource source) implements NamedXAResourceFactory {
@@ -100,7 +102,7 @@ public final class Recovery implements InboundRecovery {
             try {
                 ((Connected) resource).connection.close();
             } catch (SQLException e) {
-                // it has done what it had to do
+                // recovery is already done
             }
         }
     }

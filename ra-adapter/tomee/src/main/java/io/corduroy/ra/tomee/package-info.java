@@ -1,2 +1,2 @@
-/** What TomEE lacks to end transactions that a crash of it has left prepared. */
+/** XA recovery support for TomEE. */
 package io.corduroy.ra.tomee;
