@@ -372,6 +372,9 @@ public final class Node implements AutoCloseable {
         }
         startListeners();
         partitions.forEach(partition -> partition.setServing(true));
+        if (kafkaAddress().isPresent()) {
+            groupLags.sample(0); // the first run loads many classes on an event loop, which would delay clients later
+        }
         return this;
     }
 

@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -22,7 +21,7 @@ public final class WorkScheduler {
     long retainedBytes;
     boolean stopped;
 
-    private final Executor whenApplied;
+    private final Consumer<Runnable> whenApplied;
     private final Set<WorkQueue> busy = new LinkedHashSet<>();
 
     /** Ready, or waiting for the log. */
@@ -37,7 +36,7 @@ public final class WorkScheduler {
      * @param memoryBytes the partition's share of the heap
      * @param whenApplied runs a task when everything appended so far is applied
      */
-    public WorkScheduler(int sliceSize, long memoryBytes, Executor whenApplied) {
+    public WorkScheduler(int sliceSize, long memoryBytes, Consumer<Runnable> whenApplied) {
         this.sliceSize = sliceSize;
         this.left = sliceSize;
         this.maxRetainedBytes = memoryBytes / 16;
@@ -52,14 +51,14 @@ public final class WorkScheduler {
     void onBusy(WorkQueue queue) {
         busy.add(queue);
         if (scheduled.add(queue)) {
-            whenApplied.execute(() -> ready.add(queue));
+            whenApplied.accept(() -> ready.add(queue));
         }
     }
 
     void onIdle(WorkQueue queue, List<SubscriptionDelivery> paused) {
         busy.remove(queue);
         if (!paused.isEmpty()) {
-            whenApplied.execute(() -> paused.forEach(SubscriptionDelivery::resume));
+            whenApplied.accept(() -> paused.forEach(SubscriptionDelivery::resume));
         }
     }
 
