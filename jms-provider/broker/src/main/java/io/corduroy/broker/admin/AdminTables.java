@@ -14,6 +14,7 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSetting;
+import io.corduroy.protocol.frame.Row;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

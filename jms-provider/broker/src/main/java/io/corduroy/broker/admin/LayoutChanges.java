@@ -15,6 +15,7 @@ import io.corduroy.protocol.DestinationSetting;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.ProtocolVersion;
 import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Collections;
 import java.util.HashSet;

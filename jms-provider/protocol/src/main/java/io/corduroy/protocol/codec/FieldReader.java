@@ -11,6 +11,7 @@ import io.corduroy.protocol.MetadataImage;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.Spread;
 import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.Row;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.message.MalformedMessageException;
 import io.corduroy.protocol.message.TextEncoding;
@@ -20,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -278,8 +280,9 @@ final class FieldReader {
         }
         int rowCount = columnCount == 0 ? number("rows", 0) : count("rows", columnCount);
         List<Map<String, String>> rows = new ArrayList<>(rowCount);
+        Row.Columns shared = new Row.Columns(columns);
         for (int i = 0; i < rowCount; i++) {
-            rows.add(row(columns));
+            rows.add(row(columns, shared, i == 0 ? Map.of() : rows.get(i - 1)));
         }
         return Collections.unmodifiableList(rows);
     }
@@ -304,15 +307,27 @@ final class FieldReader {
         return new LaneRange(lane, first, last);
     }
 
-    private Map<String, String> row(Set<String> columns) throws MalformedFrameException {
-        Map<String, String> row = new LinkedHashMap<>();
+    /** A cell that equals the one above shares its string. */
+    private Map<String, String> row(Set<String> columns, Row.Columns shared, Map<String, String> above)
+            throws MalformedFrameException {
+        Row row = new Row(shared);
+        Set<String> absent = new HashSet<>();
         for (String column : columns) {
             int lengthPlusOne = number(column, in.limit());
-            if (lengthPlusOne > 0) {
-                row.put(column, text(column, lengthPlusOne - 1));
+            if (lengthPlusOne == 0) {
+                absent.add(column);
+            } else {
+                String text = text(column, lengthPlusOne - 1);
+                String previous = above.getOrDefault(column, "");
+                row.set(column, text.equals(previous) ? previous : text);
             }
         }
-        return Collections.unmodifiableMap(row);
+        if (absent.isEmpty()) {
+            return row;
+        }
+        Map<String, String> partial = new LinkedHashMap<>(row);
+        partial.keySet().removeAll(absent);
+        return Collections.unmodifiableMap(partial);
     }
 
     private String text(String field, int lengthBytes) throws MalformedFrameException {

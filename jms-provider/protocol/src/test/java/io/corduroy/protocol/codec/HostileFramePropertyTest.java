@@ -64,6 +64,7 @@ class HostileFramePropertyTest {
             ByteBuffer encoded = BytesOutput.encode(codec, frame);
             byte[] bytes = new byte[encoded.remaining()];
             encoded.get(bytes);
+            readOrRefuse(codec, ByteBuffer.wrap(bytes)); // loading classes allocates too
             for (int at = 1; at < bytes.length; at++) {
                 ByteBuffer huge = ByteBuffer.allocate(bytes.length + 5);
                 huge.put(bytes, 0, at).put(new byte[] {-1, -1, -1, -1, 7});
