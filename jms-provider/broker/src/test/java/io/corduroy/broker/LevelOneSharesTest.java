@@ -3,6 +3,7 @@ package io.corduroy.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.port.Forwarder;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.DestinationSettings;
 import io.corduroy.protocol.InvalidArgumentException;
@@ -30,6 +31,11 @@ class LevelOneSharesTest {
         @Override
         public void call(int number, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
             throw new AssertionError("level 1 records no operations");
+        }
+
+        @Override
+        public void unsubscribe(AdminRequest deletion, int number, String ticket, Consumer<Reply> whenEnded) {
+            throw new AssertionError("no subscription");
         }
 
         @Override

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.corduroy.broker.port.Forwarder;
 import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.operation.OperationCall;
@@ -25,6 +27,7 @@ class OperationStepsTest {
     private static final Map<String, String> ORDERS = Map.of("name", TestClient.ORDERS.name());
 
     private final ArrayDeque<Call> calls = new ArrayDeque<>();
+    private final ArrayDeque<Map.Entry<String, Consumer<Forwarder.Reply>>> unsubscriptions = new ArrayDeque<>();
     private TestPartition partition = TestPartition.atLevel(ClusterLevel.L3);
     private TestClient service = new TestClient(partition);
     private TestClient application = service;
@@ -42,6 +45,11 @@ class OperationStepsTest {
         @Override
         public boolean canConfirmOn(int number) {
             return true;
+        }
+
+        @Override
+        public void unsubscribe(AdminRequest deletion, int number, String ticket, Consumer<Reply> whenEnded) {
+            unsubscriptions.add(Map.entry(ticket, whenEnded));
         }
 
         @Override
@@ -231,6 +239,51 @@ class OperationStepsTest {
 
         assertThat(service.take(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.TRANSACTION_UNKNOWN);
         assertThat(calls).isEmpty();
+    }
+
+    /** Returns the arguments that prepare this partition's step. */
+    private Map<String, String> unsubscribeFromAStream() {
+        Map<String, String> step = new HashMap<>(Map.of("topic", "events", "subscription", "audit", "shared", "true"));
+        service.done(service.admin(
+                "topic.create", Map.of("name", "events", "stream", "true", "partitions", "2", "layout", "1,1")));
+        service.done(service.admin("subscription.create", step));
+        application.tell(new ClientFrame.Unsubscribe(
+                1,
+                application.nextRequest(),
+                new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "audit", false),
+                true));
+        partition.settle();
+        step.putAll(STEP);
+        step.put(OperationCall.HOME, "2");
+        step.put(OperationCall.TICKET, unsubscriptions.element().getKey());
+        return step;
+    }
+
+    private void failUnsubscription(ErrorCode code) {
+        unsubscriptions.remove().getValue().accept(Forwarder.Reply.failed(code, "failed"));
+        partition.turn();
+        partition.settle();
+    }
+
+    @Test
+    void anUnsubscribeThatAFormerLeaderBeganIsNotPrepared() {
+        Map<String, String> step = unsubscribeFromAStream();
+        restart();
+
+        assertThat(service.failed(service.admin("subscription.delete", step)).text())
+                .contains("out of date");
+        assertThat(partition.engine.state().operations().prepared()).isEmpty();
+    }
+
+    @Test
+    void anUnsubscribeIsNotRefusedWhileItsStepMayStillBeCommitted() {
+        service.ask(service.admin("subscription.delete", unsubscribeFromAStream()), ServerFrame.Rows.class);
+
+        while (!unsubscriptions.isEmpty()) {
+            failUnsubscription(ErrorCode.IN_USE);
+        }
+
+        assertThat(application.take(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.INTERNAL);
     }
 
     @Test

@@ -21,12 +21,23 @@ public final class Operations {
     private final Effects shell;
     private final OperationCoordinator coordinator;
     private final OperationSteps steps;
+    private final Unsubscriptions unsubscriptions;
 
     Operations(int partition, PartitionState state, Journal journal, Effects shell, StepVerbs verbs) {
         this.journal = journal;
         this.shell = shell;
         this.coordinator = new OperationCoordinator(partition, state, journal, shell);
         this.steps = new OperationSteps(partition, state, journal, shell, verbs);
+        this.unsubscriptions = new Unsubscriptions(partition, state, journal, shell);
+    }
+
+    /**
+     * Deletes a subscription that has several shares by an operation.
+     *
+     * @param deleteHere responds to the frame if it concerns only this partition
+     */
+    public void onUnsubscribe(AttachedClient client, ClientFrame.Unsubscribe command, Runnable deleteHere) {
+        unsubscriptions.onUnsubscribe(client, command, deleteHere);
     }
 
     /** Responds to a frame if it belongs to an operation; returns whether it does. */
@@ -64,6 +75,10 @@ public final class Operations {
         PreparedStep.Key key = new PreparedStep.Key(id, Integer.parseInt(take(arguments, OperationCall.STEP, "0")));
         if (call.isEmpty()) {
             int home = Integer.parseInt(take(arguments, OperationCall.HOME, ""));
+            String ticket = take(arguments, OperationCall.TICKET, "");
+            if (!ticket.isEmpty()) {
+                unsubscriptions.requireAwaited(ticket);
+            }
             steps.prepare(key, home, command.verb(), arguments, link, requestId);
             return;
         }

@@ -188,7 +188,9 @@ final class SubscriptionVerbs {
         int consumers = dispatcher.of(found).consumers().openCount();
         if (consumers > 0 && !asked.request().flag(AdminArgument.FORCE)) {
             throw new Refused(
-                    ErrorCode.IN_USE, "subscription \"" + found.spec().name() + "\" has " + consumers + " consumers");
+                    ErrorCode.IN_USE,
+                    "subscription \"" + found.spec().name() + "\" has " + consumers + " active consumers on "
+                            + found.destination().name());
         }
     }
 

@@ -423,7 +423,8 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
 
     @Override
     public void onUnsubscribe(ClientFrame.Unsubscribe command) {
-        subscriptions.onUnsubscribe(client(), command);
+        AttachedClient client = client();
+        administration.operations().onUnsubscribe(client, command, () -> subscriptions.onUnsubscribe(client, command));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.corduroy.broker.port;
 
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.operation.OperationCall;
@@ -37,6 +38,15 @@ public interface Forwarder {
 
     /** Makes one call of an operation to a partition, which may be the caller. */
     void call(int partition, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded);
+
+    /**
+     * Deletes a durable subscription on all shares, if the first share that has it is on the partition. Fails with {@link
+     * ErrorCode#SUBSCRIPTION_UNKNOWN} if it is elsewhere, and with {@link ErrorCode#DESTINATION_UNKNOWN} if no operation can
+     * reach the partition's share.
+     *
+     * @param ticket comes back as {@link OperationCall#TICKET} with the partition's own steps
+     */
+    void unsubscribe(AdminRequest deletion, int partition, String ticket, Consumer<Reply> whenEnded);
 
     /** Creates the missing shares of a destination. */
     void openShares(DestinationName name, Consumer<Reply> whenEnded);

@@ -24,11 +24,21 @@ final class FirstSuccess implements Completion<Nothing> {
 
     @Override
     public void onFailed(Failure failure) {
-        boolean saysMore = failure.code() != ErrorCode.SUBSCRIPTION_UNKNOWN;
-        if (worst.isEmpty() || saysMore) {
-            worst = Optional.of(failure);
+        // A partition responds with INTERNAL when it does not know the outcome.
+        Failure meant = failure.kind() == Failure.Kind.REFUSED && failure.code() == ErrorCode.INTERNAL
+                ? Failure.outcomeUnknown(failure.text())
+                : failure;
+        if (worst.isEmpty() || weightOf(meant) > weightOf(worst.get())) {
+            worst = Optional.of(meant);
         }
         answered();
+    }
+
+    private static int weightOf(Failure failure) {
+        if (failure.kind() != Failure.Kind.REFUSED) {
+            return 2;
+        }
+        return failure.code() == ErrorCode.SUBSCRIPTION_UNKNOWN ? 0 : 1;
     }
 
     private void answered() {
@@ -36,12 +46,14 @@ final class FirstSuccess implements Completion<Nothing> {
         if (open > 0) {
             return;
         }
-        if (succeeded
-                && worst.filter(failure -> failure.code() != ErrorCode.SUBSCRIPTION_UNKNOWN)
-                        .isEmpty()) {
+        Failure failure = worst.orElse(null);
+        if (failure == null || (succeeded && failure.code() == ErrorCode.SUBSCRIPTION_UNKNOWN)) {
             whole.onDone(Nothing.NOTHING);
+        } else if (succeeded && failure.kind() == Failure.Kind.REFUSED) {
+            whole.onFailed(Failure.outcomeUnknown(
+                    "the subscription may be deleted on some partitions only; unsubscribe again: " + failure.text()));
         } else {
-            worst.ifPresent(whole::onFailed);
+            whole.onFailed(failure);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.corduroy.client.engine;
 
 import io.corduroy.client.engine.Request.Repetition;
+import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.MetadataImage.PartitionInfo;
 import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.protocol.frame.ClientFrame;
@@ -22,8 +23,27 @@ final class Subscriptions {
         List<PartitionInfo> partitions = registry.image().partitions();
         FirstSuccess answers = new FirstSuccess(partitions.size(), completion);
         for (PartitionInfo info : partitions) {
-            unsubscribe(info.partition(), subscription, true, "", answers);
+            unsubscribeOn(info.partition(), subscription, answers);
         }
+    }
+
+    /** A repeated request that finds no subscription counts as done: the one whose response was lost may have deleted it. */
+    private void unsubscribeOn(int partition, SubscriptionSpec subscription, Completion<Nothing> completion) {
+        int[] sent = {0};
+        openings.submit(
+                partition,
+                Repetition.REPEATED,
+                id -> {
+                    sent[0]++;
+                    return new ClientFrame.Unsubscribe(partition, id, subscription, true);
+                },
+                Completion.of(completion::onDone, failure -> {
+                    if (sent[0] > 1 && failure.code() == ErrorCode.SUBSCRIPTION_UNKNOWN) {
+                        completion.onDone(Nothing.NOTHING);
+                    } else {
+                        completion.onFailed(failure);
+                    }
+                }));
     }
 
     /** A durable or shared subscription has its name alone, whatever partitions topics lie on. */
@@ -38,20 +58,16 @@ final class Subscriptions {
         }
         NameClaim claim = new NameClaim(others.size(), completion);
         for (int other : others) {
-            unsubscribe(other, spec.subscription(), false, spec.destination().name(), claim);
+            openings.submit(
+                    other,
+                    Repetition.REPEATED_UNLESS_FORGOTTEN,
+                    id -> new ClientFrame.Unsubscribe(
+                            other,
+                            id,
+                            spec.subscription(),
+                            false,
+                            spec.destination().name()),
+                    claim);
         }
-    }
-
-    private void unsubscribe(
-            int partition,
-            SubscriptionSpec subscription,
-            boolean anyKind,
-            String keptTopic,
-            Completion<Nothing> completion) {
-        openings.submit(
-                partition,
-                Repetition.REPEATED_UNLESS_FORGOTTEN,
-                id -> new ClientFrame.Unsubscribe(partition, id, subscription, anyKind, keptTopic),
-                completion);
     }
 }

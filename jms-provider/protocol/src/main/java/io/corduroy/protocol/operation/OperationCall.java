@@ -34,6 +34,9 @@ public enum OperationCall {
     /** The partition that decides. */
     public static final String HOME = PREFIX + "home";
 
+    /** Prepares a step only while the participant's client waits for the {@code Unsubscribe} that has this ticket. */
+    public static final String TICKET = PREFIX + "ticket";
+
     /** Operations with the same lock run one after the other, unless it is empty. */
     public static final String LOCK = PREFIX + "lock";
 

@@ -166,6 +166,11 @@ public final class InternalClients implements Forwarder {
     }
 
     @Override
+    public void unsubscribe(AdminRequest deletion, int partition, String ticket, Consumer<Reply> whenEnded) {
+        run(operation -> operation.unsubscribe(deletion, partition, ticket), replying(whenEnded));
+    }
+
+    @Override
     public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
         run(operation -> operation.openShares(name), replying(whenEnded));
     }

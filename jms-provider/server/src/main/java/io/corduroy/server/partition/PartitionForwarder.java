@@ -1,6 +1,7 @@
 package io.corduroy.server.partition;
 
 import io.corduroy.broker.port.Forwarder;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.operation.OperationCall;
 import java.util.Map;
@@ -33,6 +34,12 @@ record PartitionForwarder(CompletionStage<Forwarder> node, Consumer<Runnable> on
     public void call(int partition, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded) {
         node.thenAccept(started ->
                 started.call(partition, call, arguments, reply -> onPartition.accept(() -> whenEnded.accept(reply))));
+    }
+
+    @Override
+    public void unsubscribe(AdminRequest deletion, int partition, String ticket, Consumer<Reply> whenEnded) {
+        node.thenAccept(started -> started.unsubscribe(
+                deletion, partition, ticket, reply -> onPartition.accept(() -> whenEnded.accept(reply))));
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.corduroy.simulation.cluster;
 
+import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.SubscriptionSpec;
 import io.corduroy.simulation.history.Outcome;
 import io.corduroy.simulation.script.Publisher;
 import io.corduroy.simulation.script.ScriptedConnection;
@@ -40,7 +43,8 @@ final class OperationCase {
         MOVE,
         FORK,
         SUBSCRIBE,
-        UNSUBSCRIBE
+        UNSUBSCRIBE,
+        UNSUBSCRIBE_AS_CLIENT
     }
 
     OperationCase(OperationWorkload workload, String name) {
@@ -92,6 +96,9 @@ final class OperationCase {
                         AdminVerb.SUBSCRIPTION_CREATE,
                         subscription,
                         () -> operate(AdminVerb.SUBSCRIPTION_DELETE, subscription, subscribed, NOTHING)));
+            case UNSUBSCRIBE_AS_CLIENT ->
+                createStream(() ->
+                        workload.create(AdminVerb.SUBSCRIPTION_CREATE, subscription, () -> unsubscribe(subscribed)));
         }
     }
 
@@ -149,6 +156,29 @@ final class OperationCase {
             allow(outcome != Outcome.VOID, after);
             ended.run();
         });
+    }
+
+    /** A subscription that exists must not be reported as unknown, and it has no consumer, so nothing may refuse. */
+    private void unsubscribe(String subscribed) {
+        ScriptedConnection connection = publisher().connection;
+        Consumer<Boolean> end = done -> {
+            allow(!done, subscribed);
+            allow(true, NOTHING);
+            connection.after(0, ended);
+        };
+        if (workload.chance.oneIn(2)) {
+            workload.stage.world.after(workload.chance.delayUs(100_000), workload.stage.world::inviteFault);
+        }
+        connection.after(
+                0,
+                () -> connection.engine.unsubscribe(
+                        new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", name, false),
+                        Completion.of(done -> end.accept(true), failure -> {
+                            if (failure.kind() == Failure.Kind.REFUSED) {
+                                throw new AssertionError("unsubscribe from " + queue.name() + ": " + failure);
+                            }
+                            end.accept(false);
+                        })));
     }
 
     /** The deletion is not forced, so a confirmed message remains: in this queue, or in one that the send creates again. */
@@ -209,7 +239,7 @@ final class OperationCase {
             then.accept(state.toString());
             return;
         }
-        boolean ofStream = kind == Kind.SUBSCRIBE || kind == Kind.UNSUBSCRIBE;
+        boolean ofStream = kind == Kind.SUBSCRIBE || kind == Kind.UNSUBSCRIBE || kind == Kind.UNSUBSCRIBE_AS_CLIENT;
         ScriptedConnection connection = publisher().connection;
         connection.engine.admin(
                 partitions.remove(0),

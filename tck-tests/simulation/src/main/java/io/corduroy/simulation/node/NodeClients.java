@@ -100,6 +100,11 @@ final class NodeClients implements Forwarder {
     }
 
     @Override
+    public void unsubscribe(AdminRequest deletion, int partition, String ticket, Consumer<Reply> whenEnded) {
+        operate(operation -> operation.unsubscribe(deletion, partition, ticket), replying(whenEnded));
+    }
+
+    @Override
     public void openShares(DestinationName name, Consumer<Reply> whenEnded) {
         operate(operation -> operation.openShares(name), replying(whenEnded));
     }

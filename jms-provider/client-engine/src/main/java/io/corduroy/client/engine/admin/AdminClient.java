@@ -98,7 +98,7 @@ public final class AdminClient {
                                 // changed.
                                 case UNSUPPORTED_VERSION, MESSAGE_TOO_LARGE ->
                                     new AdminOperation(engine, false, completion).execute(request);
-                                default -> completion.onFailed(ofService(failure));
+                                default -> completion.onFailed(ofService(Steps.interrupted(request, failure)));
                             }
                         }));
     }

@@ -155,9 +155,11 @@ public final class AdminOperation {
             unrecorded.run();
             return;
         }
+        // Prepared steps do not exclude each other, so forks to one name take turns at the home of that name.
+        boolean forks = request.verb() == AdminVerb.QUEUE_FORK;
         atomically(
-                name,
-                false,
+                forks ? queue(request.required(AdminArgument.FORK_NAME)) : name,
+                forks,
                 attempt -> attempt.steps()
                         .statHome(
                                 name,
@@ -168,6 +170,11 @@ public final class AdminOperation {
                                                 attempt.steps().completion())
                                         .start(source, attempt)),
                 unrecorded);
+    }
+
+    /** Deletes a durable subscription on all shares, if its first share is on the partition that asks. */
+    public void unsubscribe(AdminRequest deletion, int partition, String ticket) {
+        new Unsubscription(steps, deletion, partition, ticket).start();
     }
 
     /** Creates the missing shares of a destination. */
@@ -323,7 +330,7 @@ public final class AdminOperation {
     }
 
     private void remove(AdminRequest request, DestinationName queue, List<Share> shares) {
-        Runnable unrecorded = () -> removeInTurn(steps.changing(), request, shares, 0);
+        Runnable unrecorded = () -> removeInTurn(steps.removing(request), request, shares, 0);
         if (shares.size() < 2) {
             unrecorded.run();
             return;

@@ -89,7 +89,7 @@ final class Retry {
                         then.run();
                     } else {
                         boolean moved = !dryRun && SpreadRows.sum(result, AdminColumn.AFFECTED) > 0;
-                        completion.onFailed(moved ? Steps.partlyDone(failure) : failure);
+                        completion.onFailed(Steps.interrupted(request, moved ? Steps.partlyDone(failure) : failure));
                     }
                 }));
         if (dryRun) {

@@ -4,6 +4,7 @@ import io.corduroy.client.engine.ClientEngine;
 import io.corduroy.client.engine.Completion;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.DestinationName;
 import io.corduroy.protocol.ErrorCode;
@@ -26,6 +27,10 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
             AdminVerb.TOPIC_STAT,
             AdminVerb.SUBSCRIPTION_STAT,
             AdminVerb.SUBSCRIPTION_LIST);
+    private static final Set<AdminVerb> REMOVALS =
+            Set.of(AdminVerb.MESSAGE_PURGE, AdminVerb.MESSAGE_MOVE, AdminVerb.MESSAGE_RETRY);
+    private static final String REPEATABLE =
+            "the command may be partly done and can be repeated, but a limit then counts from zero";
 
     static Map<String, String> named(DestinationName name) {
         return Map.of(AdminArgument.NAME.key(), name.name());
@@ -57,6 +62,25 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
     /** The same for a change that is not atomic: once a request has changed something, no failure is a refusal. */
     Steps changing() {
         return new Steps(engine, new Changes(completion));
+    }
+
+    /** The same for a purge or move, which can also stop partway within one request. */
+    Steps removing(AdminRequest request) {
+        return new Steps(
+                        engine,
+                        Completion.of(this::finish, failure -> completion.onFailed(interrupted(request, failure))))
+                .changing();
+    }
+
+    /** Says what an unknown outcome means if the request is a purge, move or retry. */
+    static Failure interrupted(AdminRequest request, Failure cause) {
+        if (cause.kind() == Failure.Kind.REFUSED
+                || !REMOVALS.contains(request.verb())
+                || request.flag(AdminArgument.DRY_RUN)
+                || cause.text().contains(REPEATABLE)) {
+            return cause;
+        }
+        return new Failure(cause.kind(), cause.code(), cause.text() + "; " + REPEATABLE, cause.cause());
     }
 
     private static final class Changes implements Completion<List<Map<String, String>>> {

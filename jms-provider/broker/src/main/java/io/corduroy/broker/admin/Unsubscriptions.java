@@ -1,0 +1,149 @@
+package io.corduroy.broker.admin;
+
+import io.corduroy.broker.attachment.AttachedClient;
+import io.corduroy.broker.destination.Placement;
+import io.corduroy.broker.journal.Journal;
+import io.corduroy.broker.port.Effects;
+import io.corduroy.broker.port.Forwarder;
+import io.corduroy.broker.record.ClusterLevel;
+import io.corduroy.broker.state.Destination;
+import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
+import io.corduroy.protocol.AdminArgument;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ShareLayout;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.routing.TopicPattern;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Turns the {@code Unsubscribe} of a subscription with several shares into a recorded operation. A client sends the frame to
+ * every partition. The one with the subscription's first share deletes all shares, and the others report nothing to delete.
+ */
+final class Unsubscriptions {
+    private static final int MAX_PENDING = 1_024;
+    private static final int MAX_ATTEMPTS = 3;
+
+    private final int partition;
+    private final PartitionState state;
+    private final Journal journal;
+    private final Effects shell;
+
+    /** By ticket. */
+    private final Map<String, Pending> pending = new HashMap<>();
+
+    private long tickets;
+
+    private record Pending(
+            AttachedClient client,
+            AttachedClient.LinkSide link,
+            long requestId,
+            Subscription subscription,
+            Runnable deleteHere) {
+        boolean isAwaited() {
+            return link.isOpen() && client.link == link;
+        }
+    }
+
+    Unsubscriptions(int partition, PartitionState state, Journal journal, Effects shell) {
+        this.partition = partition;
+        this.state = state;
+        this.journal = journal;
+        this.shell = shell;
+    }
+
+    void onUnsubscribe(AttachedClient client, ClientFrame.Unsubscribe command, Runnable deleteHere) {
+        Subscription found = state.subscription(command.subscription());
+        if (found == null || !found.isDurable() || !needsOperation(client, command, found.destination())) {
+            deleteHere.run();
+            return;
+        }
+        Pending request = new Pending(client, client.link, command.requestId(), found, deleteHere);
+        if (pending.size() < MAX_PENDING) {
+            start(request, 1);
+        } else {
+            failAsUnknown(request, "partition " + partition + " is deleting " + MAX_PENDING + " subscriptions");
+        }
+    }
+
+    /** A frame for only one kind claims the name for another topic, and is not sent to every partition. */
+    private boolean needsOperation(AttachedClient client, ClientFrame.Unsubscribe command, Destination topic) {
+        return command.anyKind()
+                && command.keptTopic().isEmpty()
+                && !client.instance.isInternal()
+                && journal.level() >= ClusterLevel.L3
+                && shell.forwarder().isPresent()
+                && Placement.versionProblem(topic, client.link.protocolVersion())
+                        .isEmpty()
+                && (TopicPattern.isWildcardTopic(topic.name())
+                        ? shell.partitionCount() > 1
+                        : ShareLayout.partitionsIn(topic.settings().layout()).size() > 1);
+    }
+
+    private void start(Pending request, int attempt) {
+        String ticket = state.epoch() + "-" + ++tickets;
+        pending.put(ticket, request);
+        shell.forwarder().orElseThrow().unsubscribe(deletionOf(request.subscription()), partition, ticket, reply -> {
+            pending.remove(ticket);
+            if (request.isAwaited()) {
+                onReply(request, attempt, reply);
+            }
+        });
+    }
+
+    private static AdminRequest deletionOf(Subscription subscription) {
+        SubscriptionSpec spec = subscription.spec();
+        return new AdminRequest(
+                AdminVerb.SUBSCRIPTION_DELETE,
+                Map.of(
+                        AdminArgument.TOPIC.key(),
+                                subscription.destination().name().name(),
+                        AdminArgument.SUBSCRIPTION.key(), spec.name(),
+                        AdminArgument.CLIENT_ID.key(), spec.clientId(),
+                        AdminArgument.SHARED.key(), String.valueOf(spec.kind().isShared())));
+    }
+
+    private void onReply(Pending request, int attempt, Forwarder.Reply reply) {
+        ErrorCode code = reply.failure().orElse(null);
+        if (code == null || request.subscription().isDeleted()) {
+            request.link().done(request.requestId());
+        } else if (code == ErrorCode.DESTINATION_UNKNOWN) {
+            request.deleteHere().run();
+        } else if (code == ErrorCode.SUBSCRIPTION_UNKNOWN
+                || (code == ErrorCode.IN_USE && !isPrepared(request.subscription()))) {
+            request.link().failed(request.requestId(), code, reply.text());
+        } else if (attempt < MAX_ATTEMPTS) {
+            start(request, attempt + 1);
+        } else {
+            failAsUnknown(request, reply.text());
+        }
+    }
+
+    /** Whether an earlier attempt may still delete it. */
+    private boolean isPrepared(Subscription subscription) {
+        return state.operations().preparedOn(subscription.destination().name()).stream()
+                .anyMatch(step -> step.blocksConsumer(subscription.spec()));
+    }
+
+    /** Never a refusal: another partition or an earlier attempt may succeed. */
+    private static void failAsUnknown(Pending request, String why) {
+        request.link()
+                .failed(
+                        request.requestId(),
+                        ErrorCode.INTERNAL,
+                        "the subscription is deleted on all partitions or on none; unsubscribe again to be sure: "
+                                + why);
+    }
+
+    /** A late operation must not go on: its client may have been refused elsewhere, or have subscribed again. */
+    void requireAwaited(String ticket) throws Refused {
+        Pending request = pending.get(ticket);
+        if (request == null || !request.isAwaited() || request.subscription().isDeleted()) {
+            throw new Refused(ErrorCode.SUBSCRIPTION_CONFLICT, "the request to unsubscribe is out of date");
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package io.corduroy.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.corduroy.client.engine.Completion;
+import io.corduroy.protocol.AdminRequest;
+import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.ClientInstanceId;
+import io.corduroy.protocol.DestinationName;
+import io.corduroy.protocol.ErrorCode;
+import io.corduroy.protocol.ProtocolVersion;
+import io.corduroy.protocol.SubscriptionSpec;
+import io.corduroy.protocol.frame.ClientFrame;
+import io.corduroy.protocol.frame.ServerFrame;
+import io.corduroy.protocol.routing.TopicPattern;
+import io.corduroy.server.admin.AdminAuthorizer;
+import io.corduroy.server.admin.AdministrationBean;
+import io.corduroy.server.admin.AdministrationMXBean;
+import io.corduroy.server.config.NodeConfig;
+import io.corduroy.server.config.Settings;
+import io.corduroy.server.link.RawClient;
+import io.corduroy.transport.Loops;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Operations on several partitions, with clients that stop half way or compete. */
+@Timeout(60)
+class SpanningOperationsTest {
+    private static final int PARTITIONS = 3;
+    private static final String STREAM = "events";
+    private static final String WILDCARD = TopicPattern.PREFIX + "prices.*";
+    private static final SubscriptionSpec AUDIT =
+            new SubscriptionSpec(SubscriptionSpec.Kind.SHARED_DURABLE, "", "audit", false);
+
+    private final Loops loops = Loops.start("client", 1);
+    private int instances;
+    private Node node;
+    private AdministrationMXBean jmx;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = Node.startWithClock(
+                NodeConfig.defaults().with(Settings.NODE_PARTITIONS, PARTITIONS), System::currentTimeMillis);
+        jmx = new AdministrationBean(node.administration());
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+        loops.close();
+    }
+
+    private RawClient attachedTo(int partition) throws InterruptedException {
+        RawClient client = new RawClient(handler -> node.connect(loops.all().get(0), handler));
+        client.say(new ClientFrame.Hello(
+                1, ProtocolVersion.V2, new ClientInstanceId(7, ++instances), "", "", "", 0, true, "test"));
+        client.expect(ServerFrame.Welcome.class);
+        client.say(new ClientFrame.Attach(partition, 1));
+        client.expect(ServerFrame.Attached.class);
+        return client;
+    }
+
+    private void subscribe(String topic) {
+        jmx.execute("topic.create", "name=" + STREAM + "&stream=true&layout=1,2,3&partitions=3");
+        jmx.execute("subscription.create", "topic=" + topic + "&subscription=audit&shared=true");
+    }
+
+    /** Returns whether the partition reports success. */
+    private boolean unsubscribeOn(int partition) throws InterruptedException {
+        RawClient client = attachedTo(partition);
+        client.say(new ClientFrame.Unsubscribe(partition, 2, AUDIT, true));
+        return client.expect(ServerFrame.class) instanceof ServerFrame.Done;
+    }
+
+    private int subscribedShares() throws InterruptedException {
+        int shares = 0;
+        for (int partition = 1; partition <= PARTITIONS; partition++) {
+            RawClient client = attachedTo(partition);
+            client.say(new ClientFrame.Admin(partition, 2, "subscription.list", Map.of()));
+            shares += client.expect(ServerFrame.Rows.class).rows().size();
+        }
+        return shares;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {STREAM, WILDCARD})
+    void anUnsubscribeThatReachesOnlySomePartitionsDeletesAllSharesOrNone(String topic) throws Exception {
+        subscribe(topic);
+        boolean done = false;
+
+        for (int partition = PARTITIONS; partition > 0; partition--) {
+            done |= unsubscribeOn(partition);
+            assertThat(subscribedShares()).isEqualTo(done ? 0 : PARTITIONS);
+        }
+
+        assertThat(done).isTrue();
+    }
+
+    @Test
+    void aConsumerOnOneShareKeepsTheSubscriptionOnAll() throws Exception {
+        subscribe(STREAM);
+        RawClient consumer = attachedTo(3);
+        consumer.say(new ClientFrame.OpenDestination(
+                3, 2, new DestinationName(DestinationName.Kind.TOPIC, STREAM).withShare(2), false, Map.of()));
+        int share = consumer.expect(ServerFrame.DestinationOpened.class).destinationId();
+        consumer.say(new ClientFrame.OpenConsumer(
+                3, 3, 1, 1, share, AUDIT, "", 1, ClientFrame.OpenConsumer.Mode.SHARED, List.of(), Map.of()));
+        consumer.expect(ServerFrame.Done.class);
+        RawClient client = attachedTo(1);
+
+        client.say(new ClientFrame.Unsubscribe(1, 2, AUDIT, true));
+
+        assertThat(client.expect(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.IN_USE);
+        assertThat(unsubscribeOn(2)).isFalse();
+        assertThat(subscribedShares()).isEqualTo(PARTITIONS);
+    }
+
+    @Test
+    void whatAnInterruptedDeletionHasLeftCanBeUnsubscribed() throws Exception {
+        subscribe(STREAM);
+        RawClient replacing = attachedTo(1);
+        replacing.say(new ClientFrame.Unsubscribe(1, 2, AUDIT, false, "other"));
+        replacing.expect(ServerFrame.Done.class);
+
+        assertThat(unsubscribeOn(2)).isTrue();
+        assertThat(subscribedShares()).isZero();
+    }
+
+    @Test
+    void ofSimultaneousForksToOneNameOnlyOneSucceeds() {
+        List<String> sources = List.of("a", "b", "c", "d");
+        sources.forEach(name -> jmx.execute("queue.create", "name=" + name + "&partitions=3"));
+        List<CompletableFuture<String>> responses = new ArrayList<>();
+
+        for (String source : sources) {
+            CompletableFuture<String> response = new CompletableFuture<>();
+            responses.add(response);
+            node.administration()
+                    .execute(
+                            new AdminAuthorizer.Caller(AdminAuthorizer.Source.JMX, "", ""),
+                            new AdminRequest(AdminVerb.QUEUE_FORK, Map.of("name", source, "new", "copy")),
+                            Completion.of(
+                                    rows -> response.complete("done"),
+                                    failure -> response.complete(failure.code().name())));
+        }
+
+        assertThat(responses.stream().map(CompletableFuture::join))
+                .containsExactlyInAnyOrder(
+                        "done", "DESTINATION_CONFLICT", "DESTINATION_CONFLICT", "DESTINATION_CONFLICT");
+    }
+}
