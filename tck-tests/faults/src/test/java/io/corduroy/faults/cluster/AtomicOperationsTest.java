@@ -2,11 +2,11 @@ package io.corduroy.faults.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.corduroy.client.AdminConnection;
 import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.faults.cluster.OperationCases.Case;
 import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.ErrorCode;
+import io.corduroy.transport.LocalPorts;
 import jakarta.jms.Connection;
 import jakarta.jms.JMSException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 @Tag("full")
 class AtomicOperationsTest {
     private static final Logger LOG = LoggerFactory.getLogger(AtomicOperationsTest.class);
-    private static final int OPERATIONS = Integer.getInteger("operations", 16);
+    private static final int OPERATIONS = Integer.getInteger("operations", 24);
     private static final int PER_FAULT = Math.min(OPERATIONS, 2 * OperationCases.KINDS.size());
     private static final int NODES = 3;
     private static final int PAUSE_MS = 6_000;
@@ -53,6 +53,7 @@ class AtomicOperationsTest {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final long seed = Long.getLong("seed", System.nanoTime());
     private final Random random = new Random(seed);
+    private final List<String> kafkaAddresses = new ArrayList<>();
     private int named;
 
     private enum Response {
@@ -64,7 +65,8 @@ class AtomicOperationsTest {
     private record Outcome(Case of, Response response, String text, boolean metFault) {
         boolean allows(String seen) {
             return (response != Response.DONE && seen.equals(of.before()))
-                    || (response != Response.REFUSED && seen.equals(of.after()));
+                    || (response != Response.REFUSED && seen.equals(of.after()))
+                    || (text.contains("may be partly done") && of.between().test(seen));
         }
     }
 
@@ -77,12 +79,17 @@ class AtomicOperationsTest {
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void eachIsDoneWholeOrNotAtAll() throws Exception {
         Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "operations-");
+        for (int node = 1; node <= NODES; node++) {
+            kafkaAddresses.add("127.0.0.1:" + LocalPorts.reserve());
+        }
         try (Servers servers = Servers.onLoopback(
                 directory,
                 NODES,
                 List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"),
-                "node.partitions=6",
-                "log.segment-size=8MiB")) {
+                node -> List.of(
+                        "node.partitions=6",
+                        "log.segment-size=8MiB",
+                        "kafka.address=" + kafkaAddresses.get(node - 1)))) {
             servers.start();
             List<Outcome> outcomes = new ArrayList<>();
             for (int round = 0;
@@ -107,7 +114,10 @@ class AtomicOperationsTest {
                     wrong.size(),
                     outcomes.stream()
                             .filter(Outcome::metFault)
-                            .collect(Collectors.groupingBy(Outcome::response, TreeMap::new, Collectors.counting())));
+                            .collect(Collectors.groupingBy(
+                                    each -> each.of().operation() + " " + each.response(),
+                                    TreeMap::new,
+                                    Collectors.counting())));
             assertThat(wrong).as("seed %d, logs in %s", seed, directory).isEmpty();
         }
     }
@@ -119,7 +129,7 @@ class AtomicOperationsTest {
         for (int i = 0; i < PER_FAULT; i++) {
             Connection connection = connect(servers.urls().get(random.nextInt(NODES)));
             OperationCases.Kind kind = OperationCases.KINDS.get(named % OperationCases.KINDS.size());
-            OperationCases cases = new OperationCases(connection, "case-" + ++named);
+            OperationCases cases = new OperationCases(connection, String.join(",", kafkaAddresses), "case-" + ++named);
             connections.add(connection);
             setUps.add(threads.submit(() -> kind.setUp(cases)));
         }
@@ -150,10 +160,10 @@ class AtomicOperationsTest {
             Connection connection, Case of, CountDownLatch answered, AtomicInteger faults) {
         return () -> {
             try {
-                ((AdminConnection) connection).administer(of.verb(), of.arguments());
+                of.request().send();
                 return new Outcome(of, Response.DONE, "", faults.get() > 0);
             } catch (JMSException e) {
-                LOG.info("{} {}: {} {}", of.verb().key(), of.name(), e.getErrorCode(), e.getMessage());
+                LOG.info("{} {}: {} {}", of.operation(), of.name(), e.getErrorCode(), e.getMessage());
                 Response response = REFUSALS.contains(e.getErrorCode()) ? Response.REFUSED : Response.UNKNOWN;
                 return new Outcome(of, response, String.valueOf(e.getMessage()), true);
             } finally {
@@ -171,7 +181,7 @@ class AtomicOperationsTest {
             while (true) {
                 String seen;
                 try {
-                    seen = of.look().at(new OperationCases(connection, of.name()));
+                    seen = of.look().at(new OperationCases(connection, "", of.name()));
                 } catch (JMSException e) {
                     seen = e.toString();
                 }
@@ -181,7 +191,7 @@ class AtomicOperationsTest {
                 if (outcome.response() != Response.UNKNOWN || System.nanoTime() > deadlineNs) {
                     return "%s %s was %s (%s): saw %s; before %s, after %s"
                             .formatted(
-                                    of.verb().key(),
+                                    of.operation(),
                                     of.name(),
                                     outcome.response(),
                                     outcome.text(),

@@ -2,6 +2,7 @@ package io.corduroy.faults.cluster;
 
 import io.corduroy.client.AdminConnection;
 import io.corduroy.protocol.AdminVerb;
+import io.corduroy.protocol.Origin;
 import jakarta.jms.Connection;
 import jakarta.jms.Destination;
 import jakarta.jms.JMSException;
@@ -9,13 +10,20 @@ import jakarta.jms.Message;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.NewPartitions;
 
 /** Operations that span partitions, each with what an application sees before and after it. */
 final class OperationCases {
     private static final int MESSAGES = 24;
+    /** Several steps of a move, and several batches of a transfer. */
+    private static final int BACKLOG = 1_500;
+
     private static final int LIMIT = 10;
     private static final String SHARES = "6";
     private static final String ALL = String.valueOf(MESSAGES);
@@ -24,7 +32,7 @@ final class OperationCases {
 
     /** Prepares the destinations of a case. */
     interface Kind {
-        Case setUp(OperationCases on) throws JMSException;
+        Case setUp(OperationCases on) throws Exception;
     }
 
     /** Looks at the destinations of a case, without changing them for the next look. */
@@ -32,7 +40,20 @@ final class OperationCases {
         String at(OperationCases on) throws JMSException;
     }
 
-    record Case(String name, AdminVerb verb, Map<String, String> arguments, String before, String after, Look look) {}
+    /** Sends the request under test. A refusal is an exception with an error code other than {@code INTERNAL}. */
+    interface Request {
+        void send() throws JMSException, InterruptedException;
+    }
+
+    /** @param between the states in which an operation that is not atomic may stop */
+    record Case(
+            String name,
+            String operation,
+            Request request,
+            String before,
+            String after,
+            Predicate<String> between,
+            Look look) {}
 
     static final List<Kind> KINDS = List.of(
             OperationCases::deleteStream,
@@ -50,26 +71,57 @@ final class OperationCases {
             OperationCases::widen,
             OperationCases::createQueue,
             OperationCases::repartition,
-            OperationCases::deleteRetainingQueue);
+            OperationCases::deleteRetainingQueue,
+            on -> on.unsubscribe(false),
+            on -> on.unsubscribe(true),
+            on -> on.moveFromOnePartition(AdminVerb.MESSAGE_MOVE),
+            on -> on.moveFromOnePartition(AdminVerb.MESSAGE_RETRY),
+            OperationCases::deleteKafkaTopic,
+            OperationCases::createKafkaPartitions,
+            OperationCases::deleteKafkaTopic,
+            OperationCases::createKafkaPartitions);
 
     private final Connection connection;
+    private final String kafka;
     private final String name;
 
-    OperationCases(Connection connection, String name) {
+    OperationCases(Connection connection, String kafka, String name) {
         this.connection = connection;
+        this.kafka = kafka;
         this.name = name;
     }
 
     private Case deleteStream() throws JMSException {
         createStream(SHARES);
         send(false);
-        return of(
-                AdminVerb.TOPIC_DELETE,
-                Map.of(),
-                ALL,
-                MISSING,
-                on -> on.ifListed(
-                        AdminVerb.TOPIC_LIST, name, present -> on.sum(AdminVerb.STREAM_OFFSETS, "end-offset")));
+        return of(AdminVerb.TOPIC_DELETE, Map.of(), ALL, MISSING, OperationCases::records);
+    }
+
+    private Case deleteKafkaTopic() throws Exception {
+        createStream(SHARES);
+        send(false);
+        Request request = new KafkaOperator(
+                kafka, admin -> admin.deleteTopics(List.of(name)).all());
+        return atomic("DeleteTopics", request, ALL, MISSING, OperationCases::records);
+    }
+
+    private Case createKafkaPartitions() throws Exception {
+        createStream("3");
+        send(false);
+        Request request = new KafkaOperator(
+                kafka,
+                admin -> admin.createPartitions(Map.of(name, NewPartitions.increaseTo(Integer.parseInt(SHARES))))
+                        .all());
+        return atomic(
+                "CreatePartitions",
+                request,
+                "3 " + ALL,
+                SHARES + " " + ALL,
+                on -> on.sum(AdminVerb.TOPIC_STAT, "partitions") + " " + on.records());
+    }
+
+    private String records() throws JMSException {
+        return ifListed(AdminVerb.TOPIC_LIST, name, present -> sum(AdminVerb.STREAM_OFFSETS, "end-offset"));
     }
 
     private Case deleteQueue() throws JMSException {
@@ -101,8 +153,7 @@ final class OperationCases {
         fillQueue(Map.of());
         String target = name + ".target";
         run(AdminVerb.QUEUE_CREATE, Map.of("name", target, "partitions", "2"));
-        return new Case(
-                name,
+        return command(
                 AdminVerb.MESSAGE_MOVE,
                 Map.of("from", name, "to", target),
                 ALL + "+0",
@@ -124,8 +175,7 @@ final class OperationCases {
 
     private Case createSubscription() throws JMSException {
         createStream(SHARES);
-        return new Case(
-                name,
+        return command(
                 AdminVerb.SUBSCRIPTION_CREATE,
                 subscription(),
                 "0",
@@ -138,11 +188,58 @@ final class OperationCases {
         createStream(SHARES);
         run(AdminVerb.SUBSCRIPTION_CREATE, subscription());
         send(false);
-        return new Case(name, AdminVerb.SUBSCRIPTION_DELETE, subscription(), ALL, "0", on -> {
-            try (Session session = on.connection.createSession(Session.CLIENT_ACKNOWLEDGE)) {
-                return receive(session.createSharedDurableConsumer(session.createTopic(name), name));
+        return command(AdminVerb.SUBSCRIPTION_DELETE, subscription(), ALL, "0", on -> on.subscribe(name));
+    }
+
+    private Case unsubscribe(boolean wildcard) throws JMSException {
+        OperationCases stream = new OperationCases(connection, kafka, name + ".stream");
+        String topic = wildcard ? name + ".*" : stream.name;
+        stream.createStream(SHARES);
+        subscribe(topic);
+        stream.send(false);
+        Session session = connection.createSession();
+        return atomic("unsubscribe", () -> session.unsubscribe(name), ALL, "0", on -> on.subscribe(topic));
+    }
+
+    /** Returns how many messages the subscription has. */
+    private String subscribe(String topic) throws JMSException {
+        try (Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE)) {
+            return String.valueOf(receive(session.createSharedDurableConsumer(session.createTopic(topic), name))
+                    .size());
+        }
+    }
+
+    /** These may stop partway, but each message is then in exactly one of the queues. */
+    private Case moveFromOnePartition(AdminVerb verb) throws JMSException {
+        String target = name + ".target";
+        for (String queue : List.of(name, target)) {
+            run(AdminVerb.QUEUE_CREATE, Map.of("name", queue, "max-deliveries", "unlimited", "redelivery-delay", "0"));
+        }
+        try (Session session = connection.createSession(Session.SESSION_TRANSACTED)) {
+            MessageProducer producer = session.createProducer(session.createQueue(name));
+            for (int i = 0; i < BACKLOG; i++) {
+                Message message = session.createMessage();
+                message.setStringProperty(Origin.DESTINATION_PROPERTY, "queue://" + target);
+                producer.send(message);
             }
-        });
+            session.commit();
+        }
+        Map<String, String> arguments =
+                verb == AdminVerb.MESSAGE_MOVE ? Map.of("from", name, "to", target) : named(Map.of());
+        String whole = " of " + BACKLOG + ", " + BACKLOG + " distinct";
+        return new Case(
+                name,
+                verb.key() + " from one partition",
+                () -> run(verb, arguments),
+                0 + whole,
+                BACKLOG + whole,
+                seen -> seen.endsWith(whole),
+                on -> {
+                    List<String> ids = on.messagesOf(target);
+                    int moved = ids.size();
+                    ids.addAll(on.messagesOf(name));
+                    return moved + " of " + ids.size() + ", " + Set.copyOf(ids).size() + " distinct";
+                });
     }
 
     private Case widen() throws JMSException {
@@ -169,7 +266,15 @@ final class OperationCases {
     }
 
     private Case of(AdminVerb verb, Map<String, String> arguments, String before, String after, Look look) {
-        return new Case(name, verb, named(arguments), before, after, look);
+        return command(verb, named(arguments), before, after, look);
+    }
+
+    private Case command(AdminVerb verb, Map<String, String> arguments, String before, String after, Look look) {
+        return atomic(verb.key(), () -> run(verb, arguments), before, after, look);
+    }
+
+    private Case atomic(String operation, Request request, String before, String after, Look look) {
+        return new Case(name, operation, request, before, after, seen -> false, look);
     }
 
     private Map<String, String> named(Map<String, String> arguments) {
@@ -240,19 +345,25 @@ final class OperationCases {
 
     /** How many messages a consumer gets. */
     private String depth(String queue) throws JMSException {
-        return ifListed(AdminVerb.QUEUE_LIST, queue, present -> {
-            try (Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE)) {
-                return receive(session.createConsumer(session.createQueue(queue)));
-            }
-        });
+        return ifListed(
+                AdminVerb.QUEUE_LIST,
+                queue,
+                present -> String.valueOf(messagesOf(queue).size()));
+    }
+
+    private List<String> messagesOf(String queue) throws JMSException {
+        try (Session session = connection.createSession(Session.CLIENT_ACKNOWLEDGE)) {
+            return receive(session.createConsumer(session.createQueue(queue)));
+        }
     }
 
     /** The last call asks every partition, so the count does not depend on speed. */
-    private static String receive(MessageConsumer consumer) throws JMSException {
-        int count = 0;
-        while (consumer.receive(RECEIVE_MS) != null || consumer.receiveNoWait() != null) {
-            count++;
+    private static List<String> receive(MessageConsumer consumer) throws JMSException {
+        List<String> ids = new ArrayList<>();
+        Message next;
+        while ((next = consumer.receive(RECEIVE_MS)) != null || (next = consumer.receiveNoWait()) != null) {
+            ids.add(next.getJMSMessageID());
         }
-        return String.valueOf(count);
+        return ids;
     }
 }

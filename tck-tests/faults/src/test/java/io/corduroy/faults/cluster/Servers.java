@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,11 +39,11 @@ public final class Servers implements AutoCloseable {
 
     /** Prepares them, without starting any. */
     public Servers(List<Place> places, List<String> jvmOptions, List<String> settings) {
-        this(places, places.size(), jvmOptions, settings);
+        this(places, places.size(), jvmOptions, node -> settings);
     }
 
     /** @param founders so many begin the cluster; the others know the first of them, and nobody knows the others */
-    private Servers(List<Place> places, int founders, List<String> jvmOptions, List<String> settings) {
+    private Servers(List<Place> places, int founders, List<String> jvmOptions, IntFunction<List<String>> settings) {
         startedAt = new long[places.size()];
         List<String> addresses = new ArrayList<>();
         for (Place place : places) {
@@ -55,7 +56,7 @@ public final class Servers implements AutoCloseable {
             List<String> options = new ArrayList<>();
             options.addAll(List.of("--set", "node.id=" + (nodes.size() + 1)));
             options.addAll(List.of("--set", "cluster.nodes=" + String.join(",", known)));
-            settings.forEach(setting -> options.addAll(List.of("--set", setting)));
+            settings.apply(nodes.size() + 1).forEach(setting -> options.addAll(List.of("--set", setting)));
             nodes.add(new BrokerProcess(
                     place.enter, place.host + ":" + place.clientPort, place.data, jvmOptions, options));
         }
@@ -78,8 +79,19 @@ public final class Servers implements AutoCloseable {
      */
     public static Servers onLoopback(
             Path directory, int founders, int later, List<String> jvmOptions, String... settings) throws IOException {
+        return new Servers(
+                loopbackPlaces(directory, founders + later), founders, jvmOptions, node -> List.of(settings));
+    }
+
+    /** Prepares some on this host, with the settings of each by its number. */
+    static Servers onLoopback(Path directory, int count, List<String> jvmOptions, IntFunction<List<String>> settings)
+            throws IOException {
+        return new Servers(loopbackPlaces(directory, count), count, jvmOptions, settings);
+    }
+
+    private static List<Place> loopbackPlaces(Path directory, int count) throws IOException {
         List<Place> places = new ArrayList<>();
-        for (int node = 1; node <= founders + later; node++) {
+        for (int node = 1; node <= count; node++) {
             places.add(new Place(
                     List.of(),
                     "127.0.0.1",
@@ -87,7 +99,7 @@ public final class Servers implements AutoCloseable {
                     LocalPorts.reserve(2),
                     directory.resolve("node-" + node)));
         }
-        return new Servers(places, founders, jvmOptions, List.of(settings));
+        return places;
     }
 
     /** What clients connect to who want to reach all nodes. */
