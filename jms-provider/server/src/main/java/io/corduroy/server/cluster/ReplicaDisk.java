@@ -6,6 +6,7 @@ import io.corduroy.log.storage.DiskFullException;
 import io.corduroy.log.storage.Storage;
 import io.corduroy.replication.Promise;
 import io.corduroy.server.partition.DiskThreads;
+import io.corduroy.server.partition.ReadMemory;
 import io.corduroy.transport.Loop;
 import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
@@ -87,10 +88,21 @@ final class ReplicaDisk {
     /** Runs a read, then passes the caller an action that gives the result to the log. */
     void read(PartitionLog log, ReadTask task, Consumer<Damage> damaged, Consumer<Runnable> then) {
         disks.read().submit(() -> {
+            ReadMemory.Lease lease = disks.readMemory().leaseForReplication();
             try {
-                ReadTask.Result result = task.run();
-                onLoop(() -> then.accept(() -> log.onRead(result)));
+                ReadTask.Result result = task.run(lease::reserve);
+                onLoop(() -> {
+                    try {
+                        then.accept(() -> log.onRead(result));
+                    } finally {
+                        lease.release();
+                    }
+                });
+            } catch (RuntimeException | Error e) {
+                lease.release();
+                throw e;
             } catch (IOException e) {
+                lease.release();
                 LOG.debug("partition {}: a read for a follower failed; the log may have been truncated", partition, e);
                 onLoop(() -> then.accept(() -> {
                     log.onReadFailed(task);

@@ -5,14 +5,15 @@ import java.util.Set;
 
 /**
  * The heap that log reads take from their start until their partition has handled the result. A reader thread waits while
- * the limit is reached. The oldest read never waits, so reads cannot deadlock and exceed the limit by one read at most.
- * Any thread.
+ * the limit is reached. Neither the oldest read for a follower nor the oldest other read ever waits, so reads cannot deadlock,
+ * consumers cannot starve replication, and the limit is exceeded by two reads at most. Any thread.
  */
 public final class ReadMemory {
     private final long limitBytes;
 
     // Guarded by this
-    private final Set<Lease> oldestFirst = new LinkedHashSet<>();
+    private final Set<Lease> ofConsumers = new LinkedHashSet<>();
+    private final Set<Lease> ofFollowers = new LinkedHashSet<>();
     private long usedBytes;
     private boolean closed;
 
@@ -21,8 +22,22 @@ public final class ReadMemory {
     }
 
     /** Call it on the thread that runs the read: a read that still waits for a thread must not become the oldest. */
-    synchronized Lease lease() {
-        Lease lease = new Lease();
+    Lease lease() {
+        return lease(ofConsumers);
+    }
+
+    /** As {@link #lease()}, for a read whose batches go to a follower. */
+    public Lease leaseForReplication() {
+        return lease(ofFollowers);
+    }
+
+    /** What the reads in progress have reserved. */
+    public synchronized long usedBytes() {
+        return usedBytes;
+    }
+
+    private synchronized Lease lease(Set<Lease> oldestFirst) {
+        Lease lease = new Lease(oldestFirst);
         oldestFirst.add(lease);
         return lease;
     }
@@ -37,7 +52,7 @@ public final class ReadMemory {
         boolean interrupted = false;
         while (!closed
                 && bytes > limitBytes - usedBytes
-                && !oldestFirst.iterator().next().equals(lease)) {
+                && !lease.oldestFirst.iterator().next().equals(lease)) {
             try {
                 wait();
             } catch (InterruptedException e) {
@@ -52,22 +67,28 @@ public final class ReadMemory {
     }
 
     private synchronized void release(Lease lease) {
-        if (oldestFirst.remove(lease)) {
+        if (lease.oldestFirst.remove(lease)) {
             usedBytes -= lease.heldBytes;
             notifyAll();
         }
     }
 
     /** The memory of one read. */
-    final class Lease {
+    public final class Lease {
+        private final Set<Lease> oldestFirst;
         private long heldBytes;
 
+        private Lease(Set<Lease> oldestFirst) {
+            this.oldestFirst = oldestFirst;
+        }
+
         /** Blocks until the read may allocate this much more. */
-        void reserve(long bytes) {
+        public void reserve(long bytes) {
             ReadMemory.this.reserve(this, bytes);
         }
 
-        void release() {
+        /** Can be repeated. */
+        public void release() {
             ReadMemory.this.release(this);
         }
     }

@@ -2,25 +2,51 @@ package io.corduroy.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.corduroy.log.Durability;
+import io.corduroy.log.LogConfig;
+import io.corduroy.log.OpenedLog;
+import io.corduroy.log.PartitionLog;
 import io.corduroy.log.sim.SimulatedDisk;
 import io.corduroy.replication.Promise;
 import io.corduroy.server.cluster.OwnReplicasTest.AtOnce;
 import io.corduroy.server.cluster.OwnReplicasTest.StillLoop;
 import io.corduroy.server.partition.DiskThreads;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class ReplicaDiskTest {
     private final SimulatedDisk simulated = new SimulatedDisk(1);
     private final StillLoop loop = new StillLoop();
-    private final ReplicaDisk disk = new ReplicaDisk(
-            1, simulated.storage(), () -> 7, new DiskThreads(new AtOnce(), new AtOnce(), new AtOnce()), loop);
+    private final DiskThreads threads = new DiskThreads(new AtOnce(), new AtOnce(), new AtOnce());
+    private final ReplicaDisk disk = new ReplicaDisk(1, simulated.storage(), () -> 7, threads, loop);
     private final List<String> told = new ArrayList<>();
 
     private void save(long epoch) {
         disk.save(new Promise(7, epoch, 9), () -> told.add("saved " + epoch), e -> told.add("failed " + epoch));
+    }
+
+    @Test
+    void aReadForAFollowerHoldsMemoryUntilItsResultIsHandled() throws IOException {
+        OpenedLog opened = PartitionLog.open(
+                new SimulatedDisk(2).storage(), LogConfig.durable().withSegmentBytes(16 << 20, 16 << 20));
+        opened.replay(batch -> {});
+        PartitionLog log = opened.log();
+        log.beginEpoch(1);
+        log.append(0, ByteBuffer.allocate(100), Durability.FORCED);
+        log.onFlushed(Objects.requireNonNull(log.takeFlush()).run());
+        List<Long> held = new ArrayList<>();
+
+        disk.read(log, log.read(0, 1), damage -> {}, outcome -> {
+            outcome.run();
+            held.add(threads.readMemory().usedBytes());
+        });
+
+        assertThat(held).singleElement().matches(bytes -> bytes > 0);
+        assertThat(threads.readMemory().usedBytes()).isZero();
     }
 
     /** Nobody would start the node again because its disk was full when somebody else was elected. */

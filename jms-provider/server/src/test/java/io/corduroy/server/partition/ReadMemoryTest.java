@@ -49,6 +49,19 @@ class ReadMemoryTest {
     }
 
     @Test
+    void oneReadForAFollowerNeverWaitsForThoseOfConsumers() throws InterruptedException {
+        memory.lease().reserve(100);
+        ReadMemory.Lease first = memory.leaseForReplication();
+
+        assertThat(reserve(first, 10).isAlive()).isFalse();
+        Thread second = reserve(memory.leaseForReplication(), 10);
+        assertThat(second.getState()).isEqualTo(Thread.State.WAITING);
+
+        first.release();
+        second.join();
+    }
+
+    @Test
     void closingEndsTheWait() throws InterruptedException {
         memory.lease().reserve(100);
         Thread waiting = reserve(memory.lease(), 1);
