@@ -438,12 +438,21 @@ public final class PartitionLog {
 
     /** Releases one live record of the batch. */
     public void removeLive(long batchPosition) {
-        Segment segment = segmentOf(batchPosition);
-        if (segment.live == 0) {
+        removeLive(batchPosition, batchPosition, 1);
+    }
+
+    /** Releases so many records between two batches at once; returns false, and releases none, unless one segment has both. */
+    public boolean removeLive(long lowestPosition, long highestPosition, long count) {
+        Segment segment = lowestPosition == highestPosition ? segmentOf(lowestPosition) : segments.find(lowestPosition);
+        if (segment == null || highestPosition >= segment.end) {
+            return false;
+        }
+        if (segment.live < count) {
             throw new IllegalStateException(
                     "more records of segment " + segment.base + " were released than were live");
         }
-        segment.live--;
+        segment.live -= count;
+        return true;
     }
 
     private Segment segmentOf(long batchPosition) {

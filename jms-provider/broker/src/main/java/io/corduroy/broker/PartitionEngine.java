@@ -757,6 +757,11 @@ public final class PartitionEngine {
         public void removeLive(long batchPosition) {
             log.removeLive(batchPosition);
         }
+
+        @Override
+        public boolean removeLive(long lowestPosition, long highestPosition, long count) {
+            return log.removeLive(lowestPosition, highestPosition, count);
+        }
     }
 
     /** On the leader of partition 1: how many partitions have the state that an added one needs before it becomes active. */

@@ -13,6 +13,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import io.corduroy.protocol.operation.OperationCall;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -284,6 +285,34 @@ class OperationStepsTest {
         }
 
         assertThat(application.take(ServerFrame.Failed.class).code()).isEqualTo(ErrorCode.INTERNAL);
+    }
+
+    @Test
+    void aDeepBacklogOfADeletedSubscriptionIsReleasedInSlicesAlsoAcrossARestart() {
+        Map<String, String> step = new HashMap<>(Map.of("topic", "prices", "subscription", "audit", "shared", "true"));
+        int topic = application.open(new DestinationName(DestinationName.Kind.TOPIC, "prices"));
+        service.done(service.admin("subscription.create", step));
+        partition.checking = false;
+        application.send(
+                application.producer(1), topic, Collections.nCopies(20_000, "").toArray(String[]::new));
+        step.putAll(STEP);
+        step.put(OperationCall.HOME, "2");
+        service.ask(service.admin("subscription.delete", step), ServerFrame.Rows.class);
+
+        service.tell(service.admin(OperationCall.COMMIT.key(), STEP));
+        while (partition.liveRecords() == 20_000) {
+            partition.turn();
+            if (partition.waitingTasks() > 0) {
+                partition.runOneTask();
+            }
+        }
+        assertThat(partition.liveRecords()).isGreaterThan(10_000);
+        partition.crash(calls::clear);
+        connect();
+        tell(OperationCall.COMMIT, STEP);
+
+        assertThat(partition.liveRecords()).isZero();
+        assertThat(service.rows("subscription.list", Map.of())).isEmpty();
     }
 
     @Test

@@ -82,18 +82,27 @@ final class MessageVerbs {
     }
 
     MessageRemoval purge(Asked asked, MessageRemoval.Outcome outcome) throws Refused {
-        return removal(
-                asked, destinations.destination(asked, AdminArgument.NAME), outcome, new MessageRemoval.Removal() {
-                    @Override
-                    public void remove(Subscription subscription, List<LaneRange> ranges) {
-                        journal.append(ranges, part -> journal.write.acknowledged(subscription.id(), 0, part));
-                    }
+        return purge(
+                asked,
+                destinations
+                        .destination(asked, AdminArgument.NAME)
+                        .subscriptions()
+                        .get(0),
+                outcome);
+    }
 
-                    @Override
-                    public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
-                        ranges.forEach(range -> state.volatileChanges().acknowledge(subscription, range));
-                    }
-                });
+    MessageRemoval purge(Asked asked, Subscription from, MessageRemoval.Outcome outcome) throws Refused {
+        return removal(asked, from, outcome, new MessageRemoval.Removal() {
+            @Override
+            public void remove(Subscription subscription, List<LaneRange> ranges) {
+                journal.append(ranges, part -> journal.write.acknowledged(subscription.id(), 0, part));
+            }
+
+            @Override
+            public void removeVolatile(Subscription subscription, List<LaneRange> ranges) {
+                ranges.forEach(range -> state.volatileChanges().acknowledge(subscription, range));
+            }
+        });
     }
 
     MessageRemoval move(Asked asked, AdminArgument source, AdminArgument goal) throws Refused {
@@ -116,7 +125,7 @@ final class MessageVerbs {
 
         return removal(
                 asked,
-                from,
+                from.subscriptions().get(0),
                 count -> outboxes.whenForwarded(
                         to,
                         stuck -> stuck.ifPresentOrElse(
@@ -175,17 +184,9 @@ final class MessageVerbs {
     }
 
     private MessageRemoval removal(
-            Asked asked, Destination from, MessageRemoval.Outcome applied, MessageRemoval.Removal removal)
+            Asked asked, Subscription from, MessageRemoval.Outcome applied, MessageRemoval.Removal removal)
             throws Refused {
         MessageRemoval.Outcome outcome = count -> journal.whenApplied(() -> applied.onRemoved(count));
-        return new MessageRemoval(
-                from.subscriptions().get(0),
-                asked.selector(),
-                asked.limit(),
-                port,
-                dispatcher,
-                chores,
-                removal,
-                outcome);
+        return new MessageRemoval(from, asked.selector(), asked.limit(), port, dispatcher, chores, removal, outcome);
     }
 }

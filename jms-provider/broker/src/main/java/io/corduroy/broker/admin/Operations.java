@@ -32,9 +32,9 @@ public final class Operations {
     }
 
     /**
-     * Deletes a subscription that has several shares by an operation.
+     * Deletes a subscription that has several shares or a deep backlog by an operation.
      *
-     * @param deleteHere responds to the frame if it concerns only this partition
+     * @param deleteHere responds to the frame if it needs no operation
      */
     public void onUnsubscribe(AttachedClient client, ClientFrame.Unsubscribe command, Runnable deleteHere) {
         unsubscriptions.onUnsubscribe(client, command, deleteHere);

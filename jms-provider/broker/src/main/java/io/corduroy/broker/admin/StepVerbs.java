@@ -3,6 +3,7 @@ package io.corduroy.broker.admin;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.port.Effects;
 import io.corduroy.broker.state.PartitionState;
+import io.corduroy.broker.state.Subscription;
 import io.corduroy.protocol.AdminArgument;
 import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
@@ -34,6 +35,8 @@ record StepVerbs(
 
     /** The epoch of those sequences: the transient lanes begin anew with each leader. */
     private static final String EPOCH = "step.epoch";
+
+    private static final int RELEASED_AT_ONCE = 8_192;
 
     /** Carries out an ordinary request. */
     @FunctionalInterface
@@ -114,7 +117,8 @@ record StepVerbs(
     void commit(Asked asked, Map<String, String> findings) throws Refused, InvalidArgumentException {
         switch (asked.verb()) {
             case QUEUE_CREATE -> createWithShares(asked);
-            case QUEUE_DELETE, TOPIC_DELETE, SUBSCRIPTION_DELETE -> executor.execute(with(asked, AdminArgument.FORCE));
+            case QUEUE_DELETE, TOPIC_DELETE -> executor.execute(with(asked, AdminArgument.FORCE));
+            case SUBSCRIPTION_DELETE -> deleteSubscription(asked);
             case SUBSCRIPTION_CREATE -> {
                 if (subscriptions.exists(asked)) {
                     asked.answer(List.of());
@@ -126,6 +130,25 @@ record StepVerbs(
                 chores.add(removal(asked).below(endsIn(findings)));
             default -> executor.execute(asked);
         }
+    }
+
+    /** Others may need the same entries, so each has to be visited. For a deep backlog, a purge does that in slices. */
+    private void deleteSubscription(Asked asked) throws Refused {
+        Subscription subscription = subscriptions.subscription(asked);
+        Runnable delete = () -> {
+            journal.append(journal.write.subscriptionDeleted(subscription.id()));
+            journal.doneWhenApplied(asked.link(), asked.requestId());
+        };
+        if (isDeep(subscription)) {
+            chores.add(messages.purge(asked, subscription, count -> delete.run()));
+        } else {
+            delete.run();
+        }
+    }
+
+    /** Whether a backlog is too deep to be released in one turn. */
+    static boolean isDeep(Subscription subscription) {
+        return subscription.depth() > RELEASED_AT_ONCE;
     }
 
     private long[] endsIn(Map<String, String> findings) {

@@ -21,7 +21,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Turns the {@code Unsubscribe} of a subscription with several shares into a recorded operation. A client sends the frame to
+ * Turns the {@code Unsubscribe} of a subscription with several shares or a deep backlog into a recorded operation. A client sends the frame to
  * every partition. The one with the subscription's first share deletes all shares, and the others report nothing to delete.
  */
 final class Unsubscriptions {
@@ -58,7 +58,7 @@ final class Unsubscriptions {
 
     void onUnsubscribe(AttachedClient client, ClientFrame.Unsubscribe command, Runnable deleteHere) {
         Subscription found = state.subscription(command.subscription());
-        if (found == null || !found.isDurable() || !needsOperation(client, command, found.destination())) {
+        if (found == null || !found.isDurable() || !needsOperation(client, command, found)) {
             deleteHere.run();
             return;
         }
@@ -71,7 +71,11 @@ final class Unsubscriptions {
     }
 
     /** A frame for only one kind claims the name for another topic, and is not sent to every partition. */
-    private boolean needsOperation(AttachedClient client, ClientFrame.Unsubscribe command, Destination topic) {
+    private boolean needsOperation(AttachedClient client, ClientFrame.Unsubscribe command, Subscription subscription) {
+        Destination topic = subscription.destination();
+        boolean hasShares = TopicPattern.isWildcardTopic(topic.name())
+                ? shell.partitionCount() > 1
+                : ShareLayout.partitionsIn(topic.settings().layout()).size() > 1;
         return command.anyKind()
                 && command.keptTopic().isEmpty()
                 && !client.instance.isInternal()
@@ -79,9 +83,7 @@ final class Unsubscriptions {
                 && shell.forwarder().isPresent()
                 && Placement.versionProblem(topic, client.link.protocolVersion())
                         .isEmpty()
-                && (TopicPattern.isWildcardTopic(topic.name())
-                        ? shell.partitionCount() > 1
-                        : ShareLayout.partitionsIn(topic.settings().layout()).size() > 1);
+                && (hasShares || StepVerbs.isDeep(subscription));
     }
 
     private void start(Pending request, int attempt) {

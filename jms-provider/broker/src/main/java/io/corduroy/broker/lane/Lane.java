@@ -161,6 +161,14 @@ public final class Lane {
         return position;
     }
 
+    /** Forgets all entries without reading a page; every subscription must {@link LaneProgress#onLaneCleared follow}. */
+    public void clear() {
+        chunks.clear();
+        liveCount = 0;
+        restoreRetained(0, 0, 0);
+        retainedFrom = retainedFrom == NEVER ? NEVER : nextSequence;
+    }
+
     // Retaining
 
     /** The subscription of a slot needs a retained entry again. */

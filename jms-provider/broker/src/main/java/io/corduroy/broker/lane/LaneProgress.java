@@ -1,5 +1,7 @@
 package io.corduroy.broker.lane;
 
+import java.util.stream.LongStream;
+
 /**
  * How far one subscription is in one lane. What is acknowledged is durable; what is taken (in flight, or held back for
  * another reason) is volatile.
@@ -371,6 +373,25 @@ public final class LaneProgress {
     /** The first sequence that the subscription is concerned with. */
     public long startSequence() {
         return startSequence;
+    }
+
+    /** The taken entries, in order. Reads no page, because a chunk with one stays in memory. */
+    public long[] takenSequences() {
+        LongStream.Builder found = LongStream.builder();
+        lane.chunks.forEach(each -> {
+            if (each instanceof Chunk chunk && chunk.hasTaken()) {
+                LongStream.range(chunk.firstSequence, chunk.firstSequence + chunk.count)
+                        .filter(this::isTaken)
+                        .forEach(found);
+            }
+        });
+        return found.build().toArray();
+    }
+
+    /** The lane has forgotten all its entries. */
+    public void onLaneCleared() {
+        pendingCount = 0;
+        takenCount = 0;
     }
 
     /** The subscription is deleted: forgets its bits; the entries must have been acknowledged. */

@@ -161,6 +161,13 @@ final class Destinations {
         }
         destination.markDeleted();
         topicHistory.onDeleted(destination.name());
+        for (int number = 0; number < LaneRange.LANES; number++) {
+            Lane lane = destination.laneIfPresent(number);
+            // Dropping a lane visits all large messages of the partition, which a short one is not worth.
+            if (lane != null && lane.liveCount() > laneMemory.entriesPerChunk()) {
+                lanes.drop(destination, number, lane);
+            }
+        }
         retention.onDeleted(destination);
         lanes.routes.onDeleted(destination);
         schedules.removeAll(destination);

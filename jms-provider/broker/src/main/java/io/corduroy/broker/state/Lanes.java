@@ -335,6 +335,24 @@ final class Lanes {
         return left == 0;
     }
 
+    /**
+     * Empties a lane of a destination that is being deleted, page by page instead of entry by entry. Only the taken entries
+     * are acknowledged singly, because their holders must hear of it.
+     */
+    void drop(Destination destination, int number, Lane lane) {
+        for (Subscription each : destination.subscriptions()) {
+            LaneProgress progress = progress(each, number);
+            if (progress.takenCount() > 0) {
+                for (long sequence : progress.takenSequences()) {
+                    acknowledge(each, progress, number, sequence);
+                }
+            }
+        }
+        records(number).removeEntries(lane, destination.id(), number);
+        lane.clear();
+        destination.subscriptions().forEach(each -> progress(each, number).onLaneCleared());
+    }
+
     /** Everything is acknowledged, for the subscription ends. */
     void releaseAll(Subscription subscription) {
         for (int lane = 0; lane < LaneRange.LANES; lane++) {

@@ -226,6 +226,17 @@ public final class LargeMessages {
         }
     }
 
+    /** Like {@link #onEntryGone} for every entry of a lane. */
+    void onLaneGone(int destination, int lane) {
+        List<Reference> references = new ArrayList<>();
+        all.forEach(ofProducer -> ofProducer.forEach(message -> references.addAll(message.references)));
+        for (Reference each : references) {
+            if (each.entries.removeIf(entry -> entry.destination() == destination && entry.lane() == lane)) {
+                removeIfUnused(each);
+            }
+        }
+    }
+
     /** What refers to a record refers to a copy of it from now on. */
     void onRelocated(long oldPosition, int oldRecordIndex, long position, int recordIndex) {
         Reference reference = find(oldPosition, oldRecordIndex);

@@ -7,4 +7,12 @@ public interface Liveness {
 
     /** One record is not needed any more. */
     void removeLive(long batchPosition);
+
+    /** Releases so many records between two batches, inclusive; returns false if they must be released batch by batch. */
+    default boolean removeLive(long lowestPosition, long highestPosition, long count) {
+        for (long left = count; left > 0 && lowestPosition == highestPosition; left--) {
+            removeLive(lowestPosition);
+        }
+        return lowestPosition == highestPosition;
+    }
 }

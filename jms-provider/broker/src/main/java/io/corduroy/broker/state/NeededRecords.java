@@ -1,6 +1,7 @@
 package io.corduroy.broker.state;
 
 import io.corduroy.broker.index.RemovedEntries;
+import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.RelocatedRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,12 @@ final class NeededRecords {
             removed.add(RelocatedRecord.address(position, recordIndex), destination, lane, sequence);
         }
         liveness.removeLive(position);
+    }
+
+    /** No entry of a lane needs its record any more. They are not remembered for traces. */
+    void removeEntries(Lane entries, int destination, int lane) {
+        large.onLaneGone(destination, lane);
+        entries.visitNeeds(liveness::removeLive);
     }
 
     /** The entry needs a copy of it instead. */

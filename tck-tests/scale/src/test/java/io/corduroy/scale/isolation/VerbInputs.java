@@ -80,11 +80,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** The administrative verbs, each as a frame and as an HTTP route. */
 final class VerbInputs implements Catalogue {
@@ -168,6 +173,7 @@ final class VerbInputs implements Catalogue {
                         STREAM_LAG,
                         TOPIC_STAT,
                         TOPIC_DELETE),
+                input("deep backlogs", VerbInputs::deepBacklogs, SUBSCRIPTION_DELETE, TOPIC_DELETE),
                 input(
                                 "many destinations",
                                 VerbInputs::manyDestinations,
@@ -385,6 +391,32 @@ final class VerbInputs implements Catalogue {
             assertThat(calls.flood(2, TOPIC_DELETE, "name", "popular", "force", "true"))
                     .isPositive();
         }
+    }
+
+    /** The first two subscriptions share their backlog with others, and the last one goes with its topic. */
+    private static void deepBacklogs(Target target, AdminCalls calls) throws Exception {
+        int messages = Target.size(10_000, 3_000_000);
+        calls.must(TOPIC_CREATE, "name", "deep", "stream", "true");
+        for (String name : List.of("first", "second", "third")) {
+            calls.must(SUBSCRIPTION_CREATE, "topic", "deep", "subscription", name, "shared", "true");
+        }
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", "127.0.0.1:" + target.kafkaAddress().getPort());
+        try (Producer<byte[], byte[]> producer =
+                new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            ProducerRecord<byte[], byte[]> empty = new ProducerRecord<>("deep", new byte[0]);
+            for (int i = 0; i < messages; i++) {
+                Future<?> unused = producer.send(empty); // the depth is checked below
+            }
+        }
+        calls.must(SUBSCRIPTION_DELETE, "topic", "deep", "subscription", "first", "shared", "true");
+        try (JMSContext jms = target.factory().createContext()) {
+            jms.unsubscribe("second");
+        }
+        assertThat(calls.must(SUBSCRIPTION_LIST, "topic", "deep"))
+                .singleElement()
+                .satisfies(row -> assertThat(row).containsEntry("messages", String.valueOf(messages)));
+        calls.must(TOPIC_DELETE, "name", "deep", "force", "true");
     }
 
     /** Subscribing is quicker than the verb, which reads the topic's statistics each time. */

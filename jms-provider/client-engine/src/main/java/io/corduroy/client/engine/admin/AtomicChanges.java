@@ -134,12 +134,9 @@ record AtomicChanges(Attempt attempt, AdminRequest request, AdminOperation.Timer
         });
     }
 
+    /** Even a single share takes a step, because a step releases a deep backlog in slices. */
     void deleteSubscription(DestinationName name) {
         attempt.steps().statHome(name, topic -> {
-            if (topic.others().isEmpty()) {
-                new SubscriptionShares(attempt.once(), request).statOrDelete(topic);
-                return;
-            }
             attempt.prepare(onEach(topic.shares(), request.arguments()), prepared -> {
                 if (prepared.missing().size() == topic.layout().size()) {
                     attempt.steps().completion().onFailed(prepared.missing().get(0));
