@@ -3,7 +3,7 @@ package io.corduroy.client.engine;
 import io.corduroy.protocol.ErrorCode;
 import java.util.Optional;
 
-/** The answers of all partitions about a subscription: at least one must have it, and none that has it may refuse. */
+/** Combines all partitions' responses about a subscription: one must have it, and none that has it may reject. */
 final class FirstSuccess implements Completion<Nothing> {
 
     private final Completion<Nothing> whole;

@@ -8,7 +8,7 @@ import io.corduroy.protocol.frame.ClientFrame;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Deletes durable subscriptions, and keeps names of subscriptions their own over all partitions. */
+/** Deletes durable subscriptions, and keeps subscription names unique across partitions. */
 final class Subscriptions {
 
     private final Registry registry;
@@ -46,7 +46,7 @@ final class Subscriptions {
                 }));
     }
 
-    /** A durable or shared subscription has its name alone, whatever partitions topics lie on. */
+    /** Frees the name of a durable or shared subscription on all other partitions. */
     void claimName(ConsumerSpec spec, int partition, Completion<Nothing> completion) {
         List<Integer> others = new ArrayList<>(registry.partitions());
         others.remove((Integer) partition);

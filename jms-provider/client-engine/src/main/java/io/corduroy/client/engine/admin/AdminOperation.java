@@ -57,7 +57,9 @@ public final class AdminOperation {
         return this;
     }
 
-    /** Whether partitions must be able to tell the steps of a request from those of other requests. */
+    /**
+     * Whether a request needs a dedicated client, so that partitions can tell its steps from those of other requests.
+     */
     public static boolean needsOwnClient(AdminRequest request) {
         return switch (request.verb()) {
             case QUEUE_ALTER, TOPIC_ALTER ->

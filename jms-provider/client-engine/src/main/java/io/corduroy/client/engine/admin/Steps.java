@@ -59,7 +59,7 @@ record Steps(ClientEngine engine, Completion<List<Map<String, String>>> completi
         engine.admin(share.partition(), verb.key(), share.addressed(arguments), Completion.of(done, otherwise));
     }
 
-    /** The same for a change that is not atomic: once a request has changed something, no failure is a refusal. */
+    /** Steps for a non-atomic change: after the first successful write, a failure has an unknown outcome. */
     Steps changing() {
         return new Steps(engine, new Changes(completion));
     }
