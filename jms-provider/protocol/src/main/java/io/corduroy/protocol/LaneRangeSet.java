@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** A set of messages of one destination's lanes, kept as ranges: small while what is in it lies together. */
+/** A set of messages of one destination, stored as ranges per lane. Compact while the sequences are contiguous. */
 public class LaneRangeSet {
 
     private final @Nullable Lane[] lanes = new @Nullable Lane[LaneRange.LANES];
@@ -16,39 +16,33 @@ public class LaneRangeSet {
     /** An empty set. */
     public LaneRangeSet() {}
 
-    /** How many messages. */
+    /** The number of messages. */
     public long count() {
         return count;
     }
 
-    /** Whether there is none. */
     public boolean isEmpty() {
         return count == 0;
     }
 
-    /** Whether a message is in it. */
     public boolean contains(int lane, long sequence) {
         Lane found = lanes[lane];
         return found != null && found.contains(sequence, sequence);
     }
 
-    /** Whether all messages of a range are in it. */
     public boolean containsAll(LaneRange range) {
         Lane found = lanes[range.lane()];
         return found != null && found.contains(range.firstSequence(), range.lastSequence());
     }
 
-    /** Adds a message. */
     public void add(int lane, long sequence) {
         add(lane, sequence, sequence);
     }
 
-    /** Adds messages. */
     public void add(LaneRange range) {
         add(range.lane(), range.firstSequence(), range.lastSequence());
     }
 
-    /** Adds messages. */
     public void addAll(List<LaneRange> ranges) {
         ranges.forEach(this::add);
     }
@@ -59,12 +53,11 @@ public class LaneRangeSet {
         return found == null || found.size == 0 ? 0 : found.last(found.size - 1) + 1;
     }
 
-    /** Removes those of these messages that are in it. */
     public void remove(LaneRange range) {
         remove(range.lane(), range.firstSequence(), range.lastSequence());
     }
 
-    /** Removes those of a lane's messages from the first to the last sequence that are in it. */
+    /** Removes a lane's messages from the first to the last sequence, inclusive. */
     public void remove(int lane, long firstSequence, long lastSequence) {
         Lane found = lanes[lane];
         if (found != null) {
@@ -72,12 +65,10 @@ public class LaneRangeSet {
         }
     }
 
-    /** Removes those of these messages that are in it. */
     public void removeAll(List<LaneRange> ranges) {
         ranges.forEach(this::remove);
     }
 
-    /** Removes all. */
     public void clear() {
         Arrays.fill(lanes, null);
         count = 0;
@@ -145,7 +136,7 @@ public class LaneRangeSet {
         return found == null || at == found.size ? -1 : Math.max(fromSequence, found.first(at));
     }
 
-    /** Those of its messages that lie in a range, in order. */
+    /** The parts of this set within a range, in order. */
     public List<LaneRange> within(LaneRange range) {
         List<LaneRange> found = new ArrayList<>(1);
         Lane lane = lanes[range.lane()];
@@ -184,7 +175,7 @@ public class LaneRangeSet {
         private long[] last = new long[FIRST_CAPACITY];
         private int size;
 
-        /** So many unused slots lie before the range with the index {@link #gapAt}. */
+        /** The number of unused slots before the range with the index {@link #gapAt}. */
         private int gap;
 
         private int gapAt;
@@ -219,7 +210,7 @@ public class LaneRangeSet {
             return at < size && first(at) <= from;
         }
 
-        /** Returns how many are new. */
+        /** Returns the number of added messages. */
         long add(long from, long to) {
             if (size > 0 && last(size - 1) + 1 == from) { // the usual case: the next one
                 last[slot(size - 1)] = to;
@@ -241,7 +232,7 @@ public class LaneRangeSet {
             return mergedTo - mergedFrom + 1 - had;
         }
 
-        /** Returns how many are gone. */
+        /** Returns the number of removed messages. */
         long remove(long from, long to) {
             int begin = firstEndingAtOrAfter(from);
             int end = begin;
@@ -290,7 +281,9 @@ public class LaneRangeSet {
             return low;
         }
 
-        /** Puts {@code with} ranges, which the caller sets, in the place of begin (inside) to end (outside). */
+        /**
+         * Replaces the ranges from begin (inclusive) to end (exclusive) by {@code with} slots, which the caller sets.
+         */
         private void replace(int begin, int end, int with) {
             int growth = with - (end - begin);
             if (growth == 0) {

@@ -7,9 +7,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads back what {@link ValueWriter} wrote, from left to right. Every length is compared with what is left before
- * anything is allocated; whatever is wrong ends in a {@link MalformedMessageException}. The buffer's position is left
- * alone. One thread at a time.
+ * Decodes the output of {@link ValueWriter}. Lengths are checked before allocation, and invalid input throws
+ * {@link MalformedMessageException}. The buffer's position is unchanged. Not thread-safe.
  */
 public final class ValueReader {
 
@@ -103,7 +102,7 @@ public final class ValueReader {
         };
     }
 
-    /** Passes over a value without decoding it. */
+    /** Skips a value without decoding it. */
     private void skip(ValueType type) {
         switch (type) {
             case NULL, FALSE, TRUE -> {}
@@ -115,7 +114,7 @@ public final class ValueReader {
         }
     }
 
-    /** Passes over named values until the one of that name; its value follows with {@link #nextValue}. */
+    /** Skips to the value with a name, which {@link #nextValue} then reads. */
     boolean findNamed(String name) {
         while (at < end) {
             long head = readVarint();
