@@ -49,7 +49,7 @@ class ReplicaDiskTest {
         assertThat(threads.readMemory().usedBytes()).isZero();
     }
 
-    /** Nobody would start the node again because its disk was full when somebody else was elected. */
+    /** A full disk during an election must not require a restart. */
     @Test
     void savesTheNewestPromiseWhenAFullDiskHasRoomAgain() throws IOException {
         disk.promise();

@@ -122,7 +122,7 @@ class AtomicOperationsTest {
         }
     }
 
-    /** Each node takes a third of the requests, and the fault comes when the first few have been answered. */
+    /** Each node takes a third of the requests, and the fault follows the first few responses. */
     private List<Outcome> runWithFault(Servers servers, boolean pause) throws Exception {
         List<Future<Case>> setUps = new ArrayList<>();
         List<Connection> connections = new ArrayList<>();

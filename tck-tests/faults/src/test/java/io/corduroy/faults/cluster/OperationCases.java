@@ -314,7 +314,7 @@ final class OperationCases {
         }
     }
 
-    /** The groups spread the messages over the shares. */
+    /** The groups distribute the messages over the shares. */
     private void send(boolean queue) throws JMSException {
         try (Session session = connection.createSession(Session.SESSION_TRANSACTED)) {
             Destination destination = queue ? session.createQueue(name) : session.createTopic(name);

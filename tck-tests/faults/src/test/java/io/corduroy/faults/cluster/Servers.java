@@ -42,7 +42,9 @@ public final class Servers implements AutoCloseable {
         this(places, places.size(), jvmOptions, node -> settings);
     }
 
-    /** @param founders so many begin the cluster; the others know the first of them, and nobody knows the others */
+    /**
+     * @param founders the number of founding nodes; the others know the first founder and are known to no node
+     */
     private Servers(List<Place> places, int founders, List<String> jvmOptions, IntFunction<List<String>> settings) {
         startedAt = new long[places.size()];
         List<String> addresses = new ArrayList<>();
@@ -177,7 +179,7 @@ public final class Servers implements AutoCloseable {
     }
 
     /**
-     * Whether each node has all others in view. There is nobody to ask yet, so it is read from their logs.
+     * Whether each node has all others in view. Read from their logs, since they accept no client yet.
      *
      * @throws IOException if one has ended
      */

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One operation on a destination of its own, and the states that its response allows. */
+/** One operation on its own destination, and the states that its response allows. */
 final class OperationCase {
     private static final int SHARES = 4;
     private static final int MESSAGES = 8;
@@ -181,7 +181,10 @@ final class OperationCase {
                         })));
     }
 
-    /** The deletion is not forced, so a confirmed message remains: in this queue, or in one that the send creates again. */
+    /**
+     * The deletion has no force flag, so a confirmed message remains: in this queue, or in one that the send creates
+     * again.
+     */
     private void deleteWhileSending() {
         Map<String, Outcome> outcomes = new TreeMap<>();
         Runnable onOutcome = () -> {
@@ -215,7 +218,7 @@ final class OperationCase {
         }
     }
 
-    /** Looks until it sees an allowed state. A run in which that does not happen never comes to rest. */
+    /** Polls until it sees an allowed state. Otherwise the run never becomes idle, and fails. */
     void judge(Runnable whenRight) {
         ScriptedConnection connection = publisher().connection;
         Runnable again = () -> connection.after(LOOK_AGAIN_US, () -> judge(whenRight));
