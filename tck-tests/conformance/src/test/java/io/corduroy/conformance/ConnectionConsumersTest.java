@@ -5,6 +5,7 @@ import static io.corduroy.conformance.Broker.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.corduroy.client.CorduroyConnectionFactory;
 import io.corduroy.conformance.Broker.Reach;
 import io.corduroy.conformance.container.AppServer;
 import jakarta.jms.Connection;
@@ -76,6 +77,22 @@ class ConnectionConsumersTest {
             texts.add(received.poll(10, TimeUnit.SECONDS));
         }
         return texts;
+    }
+
+    @Test
+    void aPrefetchOfZeroInTheDestinationNameStillDelivers() throws Exception {
+        CorduroyConnectionFactory routing = new CorduroyConnectionFactory(broker.factory.getUrl());
+        routing.setOption("routing", "true");
+        try (Connection routed = routing.createConnection()) {
+            server = new AppServer(
+                    routed, 1, Session.SESSION_TRANSACTED, (session, message) -> remember(message), Session::commit);
+            Broker.send(sender, queue, "a");
+            routed.start();
+
+            routed.createConnectionConsumer(sender.createQueue("orders?consumer.prefetchSize=0"), null, server, 1);
+
+            assertThat(receive(1)).containsExactly("a");
+        }
     }
 
     // Groups

@@ -43,9 +43,9 @@ final class ConnectionConsumers {
         }
         int consumerId = connection.nextConsumerId();
         int sessionId = connection.nextSessionId();
-        CorduroyConnectionConsumer consumer = new CorduroyConnectionConsumer(
-                connection, core, options, destination, pool, maxMessages, consumerId, sessionId);
         ConsumerSpec spec = target.spec(consumerId, sessionId, options);
+        CorduroyConnectionConsumer consumer =
+                new CorduroyConnectionConsumer(connection, core, options, destination, pool, maxMessages, spec);
         core.register(consumerId, consumer);
         byId.put(consumerId, consumer);
         core.post(engine -> engine.openSession(sessionId));

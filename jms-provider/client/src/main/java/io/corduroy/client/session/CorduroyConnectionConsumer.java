@@ -3,6 +3,7 @@ package io.corduroy.client.session;
 import io.corduroy.client.CorduroyDestination;
 import io.corduroy.client.config.ClientOptions;
 import io.corduroy.client.engine.Completion;
+import io.corduroy.client.engine.ConsumerSpec;
 import io.corduroy.client.engine.Delivery;
 import io.corduroy.client.engine.Failure;
 import io.corduroy.client.error.JmsExceptions;
@@ -80,16 +81,15 @@ final class CorduroyConnectionConsumer implements ConnectionConsumer, DeliveryTa
             CorduroyDestination destination,
             ServerSessionPool pool,
             int maxMessages,
-            int id,
-            int sessionId) {
+            ConsumerSpec spec) {
         this.connection = connection;
         this.core = core;
         this.destination = destination;
         this.pool = pool;
         this.maxMessages = maxMessages;
-        this.id = id;
-        this.sessionId = sessionId;
-        this.prefetch = options.prefetch();
+        this.id = spec.consumerId();
+        this.sessionId = spec.sessionId();
+        this.prefetch = spec.prefetch();
         this.closeTimeoutMs = options.closeTimeoutMs();
     }
 

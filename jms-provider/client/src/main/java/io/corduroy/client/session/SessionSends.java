@@ -538,7 +538,7 @@ public final class SessionSends {
     /** Waits until every send has been confirmed or has failed, or the time is over. */
     void awaitConfirmations(long timeoutMs) {
         if (!window.awaitEmpty(timeoutMs)) {
-            LOG.warn("messages were still unconfirmed when their session was closed");
+            LOG.warn("messages were still unconfirmed when their producer or session was closed");
         }
     }
 
