@@ -3,7 +3,6 @@ package io.corduroy.broker.admin;
 import io.corduroy.protocol.frame.RowPages;
 import io.corduroy.protocol.routing.NamePattern;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +21,7 @@ final class Listing<T> implements IncrementalTasks.Chore {
     private static final int STEP_WORK = 1 << 18;
 
     private static final int ITEM_WORK = 64;
-    private static final int COMPARISON_WORK = 32;
+    private static final int COMPARISON_WORK = 64;
     private static final int ROW_WORK = 1_024;
 
     private final Asked asked;
@@ -30,10 +29,12 @@ final class Listing<T> implements IncrementalTasks.Chore {
     private final NamePattern pattern;
     private final Predicate<T> withinLimit;
     private final List<T> items = new ArrayList<>();
-    private final PriorityQueue<Integer> matches;
+    private final PriorityQueue<Match> matches = new PriorityQueue<>(this::compare);
     private final RowPages.Table table;
     private int next;
     private long work;
+
+    private record Match(String group, int rank, String name, int index) {}
 
     /** The items of one kind of list. */
     interface Source<T> {
@@ -43,9 +44,13 @@ final class Listing<T> implements IncrementalTasks.Chore {
         /** What the pattern applies to. */
         String name(T item);
 
-        /** Items that are equal in it stay in the order in which they are offered. */
-        default Comparator<T> order() {
-            return Comparator.comparing(this::name);
+        /** Rows are sorted by group, rank and name, and then stay in the order in which they are offered. */
+        default String group(T item) {
+            return "";
+        }
+
+        default int rank(T item) {
+            return 0;
         }
 
         /** Items with equal identities count as one toward the limit. */
@@ -68,12 +73,6 @@ final class Listing<T> implements IncrementalTasks.Chore {
         this.pattern = asked.pattern();
         this.withinLimit = asked.withinLimit(source::identity);
         this.table = asked.pages().newTable();
-        Comparator<T> order = source.order();
-        this.matches = new PriorityQueue<>((one, other) -> {
-            work += COMPARISON_WORK + source.name(items.get(one)).length() / 8; // strings are compared by words
-            int result = order.compare(items.get(one), items.get(other));
-            return result != 0 ? result : one.compareTo(other);
-        });
         source.forEach(items::add);
     }
 
@@ -82,20 +81,30 @@ final class Listing<T> implements IncrementalTasks.Chore {
     public boolean step() {
         work = 0;
         for (; next < items.size() && work < STEP_WORK; next++) {
-            String name = source.name(items.get(next));
+            T item = items.get(next);
+            String name = source.name(item);
             work += ITEM_WORK + 2L * name.length();
             if (pattern.matches(name)) {
-                matches.add(next);
+                matches.add(new Match(source.group(item), source.rank(item), name, next));
             }
         }
         while (!matches.isEmpty() && work < STEP_WORK) {
-            addRow(items.get(matches.remove()));
+            addRow(items.get(matches.remove().index));
         }
         if (next < items.size() || !matches.isEmpty()) {
             return true;
         }
         asked.answer(table);
         return false;
+    }
+
+    private int compare(Match one, Match other) {
+        work += COMPARISON_WORK + (one.group.length() + one.name.length()) / 8; // strings are compared by words
+        int order = one.group.equals(other.group)
+                ? Integer.compare(one.rank, other.rank)
+                : one.group.compareTo(other.group);
+        order = order != 0 ? order : one.name.compareTo(other.name);
+        return order != 0 ? order : Integer.compare(one.index, other.index);
     }
 
     private void addRow(T item) {

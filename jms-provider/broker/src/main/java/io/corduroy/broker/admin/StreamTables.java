@@ -10,7 +10,6 @@ import io.corduroy.protocol.AdminVerb;
 import io.corduroy.protocol.InvalidArgumentException;
 import io.corduroy.protocol.stream.StreamStart;
 import io.corduroy.protocol.stream.Streams;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +41,8 @@ final class StreamTables {
             }
 
             @Override
-            public Comparator<Subscription> order() {
-                return Comparator.comparingInt(Subscription::id);
+            public int rank(Subscription item) {
+                return item.id();
             }
 
             @Override

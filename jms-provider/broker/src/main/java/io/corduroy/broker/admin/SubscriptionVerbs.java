@@ -13,7 +13,6 @@ import io.corduroy.protocol.AdminColumn;
 import io.corduroy.protocol.AdminRequest;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.SubscriptionSpec;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,10 +60,8 @@ final class SubscriptionVerbs {
             }
 
             @Override
-            public Comparator<Subscription> order() {
-                return Comparator.comparing(
-                                (Subscription each) -> each.destination().name().name())
-                        .thenComparing(this::name);
+            public String group(Subscription item) {
+                return item.destination().name().name();
             }
 
             @Override
