@@ -70,6 +70,22 @@ class CostlySelectorTest {
     }
 
     @Test
+    void theSearchForAPropertyAmongManyYields() {
+        MessageFields fields = new MessageFields().text("crowded");
+        IntStream.range(0, 28_000).forEach(i -> fields.property("p" + i, true));
+        fields.property("keep", true);
+        int queue = client.open(TestClient.ORDERS);
+        client.tell(client.draft(client.producer(1), queue, "").message(fields).frame());
+        partition.settle();
+        client.received.clear();
+
+        client.tell(client.admin("message.purge", Map.of("name", "orders", "selector", "a OR b OR keep")));
+
+        assertThat(turns()).isPositive();
+        assertThat(client.take(ServerFrame.Rows.class).rows().get(0)).containsEntry("affected", "1");
+    }
+
+    @Test
     void purgeAndMoveYield() {
         fill(TestClient.ORDERS);
         client.open(new DestinationName(DestinationName.Kind.QUEUE, "other"));

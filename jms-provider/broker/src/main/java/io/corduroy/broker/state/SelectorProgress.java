@@ -1,5 +1,6 @@
 package io.corduroy.broker.state;
 
+import io.corduroy.protocol.message.PropertySearch;
 import io.corduroy.selector.Evaluation;
 import io.corduroy.selector.Selector;
 import java.util.HashMap;
@@ -9,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** Evaluates selectors for one scan. A costly evaluation takes several steps, and starts over if the scan moves to another message. */
 public final class SelectorProgress {
     private static final long UNINTERRUPTED_COST = SelectorBudget.PER_STEP / 8;
+    private static final int SEARCH_COST_PER_BYTE = 16;
+    private static final int SEARCH_BYTES = (int) SelectorBudget.PER_STEP / SEARCH_COST_PER_BYTE;
+
+    /** The properties that a selector names are found first, and then it is evaluated. */
+    private record Started(PropertySearch search, Evaluation evaluation) {}
 
     /** The state of a selector on a message. */
     public enum Verdict {
@@ -18,7 +24,7 @@ public final class SelectorProgress {
         UNDECIDED
     }
 
-    private @Nullable Map<Selector, Evaluation> evaluations; // for look-ups only
+    private @Nullable Map<Selector, Started> evaluations; // for look-ups only
     private long messageKey;
 
     /** For a scan that has not started. */
@@ -50,11 +56,19 @@ public final class SelectorProgress {
             evaluations = new HashMap<>();
             messageKey = Subscription.key(lane, sequence);
         }
-        Evaluation evaluation = evaluations.computeIfAbsent(selector, Selector::begin);
+        Started started = evaluations.computeIfAbsent(
+                selector, same -> new Started(new PropertySearch(selector.identifiers()), selector.begin()));
+        if (!view.search(started.search, SEARCH_BYTES)) {
+            budget.charge((long) SEARCH_COST_PER_BYTE * SEARCH_BYTES);
+            return Verdict.UNDECIDED;
+        }
+        Evaluation evaluation = started.evaluation;
         if (!evaluation.isDone()) {
-            // Each slice decodes the header anew, so it may also do as much other work.
+            // Each slice decodes the values anew, so it may also do as much other work.
             long work = Math.max(SelectorBudget.PER_STEP, 2L * headerBytes);
-            budget.charge(8L * headerBytes + selector.cost(0) + evaluation.advance(view.decodedFor(selector), work));
+            budget.charge(8L * headerBytes
+                    + selector.cost(0)
+                    + evaluation.advance(view.decodedFor(selector, started.search), work));
         }
         if (!evaluation.isDone()) {
             return Verdict.UNDECIDED;

@@ -4,6 +4,7 @@ import io.corduroy.broker.record.MessageRecord;
 import io.corduroy.protocol.Origin;
 import io.corduroy.protocol.message.EncodedMessage;
 import io.corduroy.protocol.message.MalformedMessageException;
+import io.corduroy.protocol.message.PropertySearch;
 import io.corduroy.selector.MessageView;
 import io.corduroy.selector.Selector;
 import java.util.HashMap;
@@ -57,7 +58,20 @@ public final class SelectorView implements MessageView {
 
     /** The values that a selector names, decoded in one pass, so that each look-up takes constant time. */
     public MessageView decodedFor(Selector selector) {
-        Map<String, @Nullable Object> properties = encoded.properties(selector.identifiers());
+        return decoded(selector, encoded.properties(selector.identifiers()));
+    }
+
+    /** Continues the search for a selector's properties over about so many bytes; returns whether it has ended. */
+    boolean search(PropertySearch search, int maxBytes) {
+        return encoded.search(search, maxBytes);
+    }
+
+    /** As {@link #decodedFor(Selector)}, after such a search. */
+    MessageView decodedFor(Selector selector, PropertySearch search) {
+        return decoded(selector, encoded.properties(search));
+    }
+
+    private MessageView decoded(Selector selector, Map<String, @Nullable Object> properties) {
         Map<String, @Nullable Object> values = new HashMap<>();
         selector.identifiers().forEach(identifier -> values.put(identifier, value(identifier, properties::get)));
         return values::get;

@@ -195,13 +195,30 @@ public final class EncodedMessage {
 
     /** The values of some properties, found in one pass. One that cannot be read is null or missing. */
     public Map<String, @Nullable Object> properties(Set<String> identifiers) {
-        Map<String, @Nullable Object> found = new HashMap<>();
+        PropertySearch search = new PropertySearch(identifiers);
+        search(search, Integer.MAX_VALUE);
+        return properties(search);
+    }
+
+    /** Continues a search over about so many bytes of properties; returns whether it has ended. */
+    public boolean search(PropertySearch search, int maxBytes) {
         try {
-            if (seekProperties()) {
-                reader.collectNamed(identifiers, found);
+            if (!search.done && seekProperties()) {
+                reader.search(search, maxBytes);
+                return search.done;
             }
         } catch (MalformedMessageException e) {
             // Those before the malformed bytes count, as they do for a single look-up.
+        }
+        search.done = true;
+        return true;
+    }
+
+    /** The values that a search of this message has found. One that cannot be read is null. */
+    public Map<String, @Nullable Object> properties(PropertySearch search) {
+        Map<String, @Nullable Object> found = new HashMap<>();
+        if (!search.offsets.isEmpty() && seekProperties()) {
+            search.offsets.forEach((name, offset) -> found.put(name, reader.propertyValueAt(offset)));
         }
         return found;
     }

@@ -1,9 +1,6 @@
 package io.corduroy.protocol.message;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,56 +128,44 @@ public final class ValueReader {
         return false;
     }
 
-    /** Reads the first value of each of some names, in one pass. As with {@link #findNamed}, other values are not decoded. */
-    void collectNamed(Set<String> names, Map<String, @Nullable Object> found) {
-        int[] hashes = hashesOf(names);
-        while (at < end && found.size() < names.size()) {
+    /** At the first property: continues a search over about so many bytes. As with {@link #findNamed}, no value is decoded. */
+    void search(PropertySearch search, int bytes) {
+        int first = at;
+        skipBytes(search.nextOffset, "block of properties");
+        int limit = at + Math.min(bytes, end - at);
+        while (at < limit && search.offsets.size() < search.names.size()) {
+            int offset = at - first;
             long head = readVarint();
             int length = checkLength(head >>> ValueType.BITS, "name");
-            int nameAt = at;
-            at += length;
-            int type = (int) head & ValueType.MASK;
-            if (Arrays.binarySearch(hashes, hash(buffer, nameAt, length)) >= 0) { // decoding each name costs far more
-                String name = TextEncoding.decodeLeniently(buffer, nameAt, length);
-                if (names.contains(name) && !found.containsKey(name)) {
-                    found.put(name, peekPropertyValue(type));
+            if (search.mayBeWanted(buffer, at, length)) {
+                String name = TextEncoding.decodeLeniently(buffer, at, length);
+                if (search.names.contains(name)) {
+                    search.offsets.putIfAbsent(name, offset);
                 }
             }
-            skip(ValueType.of(type));
+            at += length;
+            skip(ValueType.of((int) head & ValueType.MASK));
         }
+        search.nextOffset = at - first;
+        search.done = at >= end || search.offsets.size() == search.names.size();
     }
 
-    /** Null if it is malformed; later properties may still have values. */
-    private @Nullable Object peekPropertyValue(int type) {
-        int valueAt = at;
+    /** At the first property, where it stays: the value of the one at an offset; null if it is malformed. */
+    @Nullable
+    Object propertyValueAt(int offset) {
+        int first = at;
         try {
-            namedType = type;
+            skipBytes(offset, "block of properties");
+            long head = readVarint();
+            skipBytes(checkLength(head >>> ValueType.BITS, "name"), "name");
+            namedType = (int) head & ValueType.MASK;
             return nextPropertyValue();
         } catch (MalformedMessageException e) {
             return null;
         } finally {
             namedType = NO_TYPE;
-            at = valueAt;
+            at = first;
         }
-    }
-
-    private static int[] hashesOf(Set<String> names) {
-        int[] hashes = new int[names.size()];
-        int count = 0;
-        for (String name : names) {
-            byte[] bytes = TextEncoding.encode(name);
-            hashes[count++] = hash(ByteBuffer.wrap(bytes), 0, bytes.length);
-        }
-        Arrays.sort(hashes);
-        return hashes;
-    }
-
-    private static int hash(ByteBuffer bytes, int offset, int length) {
-        int hash = 0;
-        for (int i = 0; i < length; i++) {
-            hash = 257 * hash + bytes.get(offset + i);
-        }
-        return hash;
     }
 
     /** The value of a property, whose name was just read. */

@@ -29,8 +29,22 @@ class PropertyLookupTest {
             Map<String, @Nullable Object> found = message.properties(names);
 
             names.forEach(name -> assertThat(found.get(name)).isEqualTo(single(message, name)));
+            assertThat(inSlices(bytes, names)).isEqualTo(found);
         }
         assertThat(EncodedMessage.of(intact).headerBytes()).isEqualTo(intact.remaining() - "body".length());
+    }
+
+    /** One property at a time, each on a copy of the message at another position. */
+    private static Map<String, @Nullable Object> inSlices(ByteBuffer bytes, Set<String> names) {
+        PropertySearch search = new PropertySearch(names);
+        for (int slice = 0; ; slice++) {
+            ByteBuffer copy = ByteBuffer.allocate(slice + bytes.remaining()).position(slice);
+            EncodedMessage message =
+                    EncodedMessage.of(copy.put(bytes.duplicate()).position(slice));
+            if (message.search(search, 1)) {
+                return message.properties(search);
+            }
+        }
     }
 
     private static @Nullable Object single(EncodedMessage message, String name) {
