@@ -75,7 +75,9 @@ final class AdminCall implements Callable<Integer> {
             String first = verb.columns().get(0);
             rows.sort(Comparator.comparing(row -> row.getOrDefault(first, "")));
             String limit = arguments.get(AdminArgument.LIMIT.key());
-            rows = limit == null ? rows : rows.subList(0, Math.min(rows.size(), Integer.parseInt(limit)));
+            rows = limit == null
+                    ? rows
+                    : rows.stream().limit(Long.parseLong(limit.strip())).toList();
         }
         print(rows);
         if (spec.commandLine().getParseResult().matchedOptionValue(ClusterCheck.OPTION, false)) {

@@ -133,7 +133,12 @@ public enum AdminArgument {
                         value,
                         "up to 100 letters, digits, dots, dashes and underscores, not starting with a dot");
             case NODES -> require(NODE_LIST.matcher(value).matches(), value, "up to 256 node IDs, separated by commas");
-            case COUNT -> require(SettingText.parseNumber(value).orElse(0) > 0, value, "a number from 1");
+            case COUNT -> {
+                long number = SettingText.parseNumber(value).orElse(0);
+                boolean isId = this == NODE || this == PARTITION;
+                boolean isInt = number <= Integer.MAX_VALUE && value.equals(value.strip());
+                require(number > 0 && (isInt || !isId), value, "a number from 1" + (isId ? " to 2147483647" : ""));
+            }
         }
     }
 

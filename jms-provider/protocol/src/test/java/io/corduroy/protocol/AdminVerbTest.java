@@ -24,6 +24,14 @@ class AdminVerbTest {
         assertThat(move.settings()).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"NODE", "PARTITION"})
+    void refusesAnIdThatIsNoInt(AdminArgument argument) {
+        for (String value : List.of("99999999999", "3 ")) {
+            assertThatThrownBy(() -> argument.check(value)).hasMessageContaining("allowed: a number from 1");
+        }
+    }
+
     @Test
     void leavesOutWhatIsOptional() throws InvalidArgumentException {
         AdminRequest delete = AdminVerb.QUEUE_DELETE.parse(Map.of("name", "orders"));
