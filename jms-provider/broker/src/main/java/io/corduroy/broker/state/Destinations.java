@@ -43,6 +43,21 @@ final class Destinations {
         static SubscriptionName of(SubscriptionSpec spec) {
             return new SubscriptionName(spec.kind().isDurable(), spec.clientId(), spec.name());
         }
+
+        // The generated methods are slow until they are compiled, and deleting a topic calls them for each
+        // subscription.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof SubscriptionName that
+                    && durable == that.durable
+                    && clientId.equals(that.clientId)
+                    && name.equals(that.name);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * Boolean.hashCode(durable) + clientId.hashCode()) + name.hashCode();
+        }
     }
 
     private UnfilteredWatcher unfilteredWatcher = UnfilteredWatcher.NONE;
