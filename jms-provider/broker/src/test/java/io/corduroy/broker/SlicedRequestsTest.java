@@ -241,6 +241,21 @@ class SlicedRequestsTest {
     }
 
     @Test
+    void aVeryLargeBatchIsAppliedBeforeTheNextOneIsAppended() {
+        StreamAppender appender = new StreamAppender(partition);
+        appender.client.tell(appender.batch(-1, -1, -1, TEXTS));
+        appender.client.tell(appender.batch(-1, -1, -1, TEXTS));
+
+        while (appender.client.all(ServerFrame.Appended.class).isEmpty()) {
+            applyOneSlice();
+        }
+
+        assertThat(appender.client.all(ServerFrame.Appended.class)).hasSize(1);
+        partition.settle();
+        assertThat(appender.readAll()).hasSize(2 * MESSAGES);
+    }
+
+    @Test
     void aPlannedStopCompletesTheRequestsInProgress() {
         client.tell(client.acknowledgment(1, 0, held));
 

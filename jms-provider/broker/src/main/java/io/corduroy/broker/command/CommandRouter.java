@@ -40,8 +40,8 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     /** Commands that may follow an Attach before its response; released clients send none. */
     private static final int MAX_DEFERRED = 8;
 
-    /** After a batch of more messages, the client waits until it is applied; otherwise one turn would apply several. */
-    private static final int MAX_PIPELINED_BATCH = 16_384;
+    /** After a batch of more slices, the client waits until it is applied; otherwise one turn would apply several. */
+    private static final int MAX_PIPELINED_SLICES = 8;
 
     private final int partition;
     private final PartitionSettings config;
@@ -434,10 +434,12 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
 
     @Override
     public void onAppend(ClientFrame.Append command) {
+        AttachedClient client = client();
         long before = journal.appendedRecords();
-        sends.onAppend(client(), command);
-        if (journal.appendedRecords() - before > MAX_PIPELINED_BATCH) {
-            client().work.yieldUntilApplied();
+        sends.onAppend(client, command);
+        long messages = journal.appendedRecords() - before - 1; // one record heads the batch
+        if (messages > (long) MAX_PIPELINED_SLICES * client.work.sliceSize()) {
+            client.work.yieldUntilApplied();
         }
     }
 
