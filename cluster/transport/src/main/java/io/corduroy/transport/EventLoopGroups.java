@@ -1,6 +1,5 @@
 package io.corduroy.transport;
 
-import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
@@ -49,20 +48,13 @@ final class EventLoopGroups {
 
         private static final long MAX_TASKS_MS = 1;
 
-        /** Sockets handled between two rounds of tasks: thousands may open or close at once. */
-        private static final int MAX_EVENTS = 128;
-
         private ShortTurns(int count, ThreadFactory threads, IoHandlerFactory handlers) {
             super(count, threads, handlers);
         }
 
         static EventLoopGroup start(Sockets sockets, int count, ThreadFactory threads) {
             return new ShortTurns(
-                    count,
-                    threads,
-                    sockets == Sockets.EPOLL
-                            ? EpollIoHandler.newFactory(MAX_EVENTS, DefaultSelectStrategyFactory.INSTANCE)
-                            : NioIoHandler.newFactory());
+                    count, threads, sockets == Sockets.EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
         }
 
         @Override
