@@ -14,10 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies of all partitions, whoever leads them, written while they work, each into a new directory that a server can be started on. It has everything that was confirmed before the backup
- * began, and nothing of what came after a certain moment.
+ * Writes online backups of all partitions, wherever they are led, each into a new directory that a server can start on.
+ * A backup has everything confirmed before it began, and nothing after one consistent cut. It omits non-persistent
+ * messages and the configuration.
  *
- * <p>One at a time. Messages that are lost at a restart are not in it, nor is the configuration.
+ * <p>Thread-safe; backups run one at a time.
  */
 public final class Backups {
     private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
@@ -29,34 +30,34 @@ public final class Backups {
 
     /** Where backups go. */
     public interface Place {
-        /** Opens the directory of one, and makes it if it is not there. */
+        /** Opens a backup's directory, creating it if missing. */
         Storage open(String label) throws IOException;
     }
 
-    /** What makes a directory a server's. */
+    /** Writes the identity file that makes a directory a data directory. */
     public interface Identity {
-        /** Writes it into a directory that has everything else. */
+        /** Writes the file into an otherwise complete backup. */
         void write(Storage directory) throws IOException;
 
-        /** The same for a backup with the given partitions. */
+        /** Writes the file for a backup with the given partitions. */
         default void write(Storage directory, PartitionCounts counts) throws IOException {
             write(directory);
         }
     }
 
     /**
-     * One that is complete.
+     * A completed backup.
      *
-     * @param location on which node, and in which directory
-     * @param endPositions where the copy of each partition ends, in the order of their numbers
+     * @param location its node and directory
+     * @param endPositions the end of each partition's copy, by partition number
      */
     record Written(String location, List<Long> endPositions) {}
 
     /**
-     * Prepares for them.
+     * Creates a backup writer.
      *
-     * @param node who writes them
-     * @param bytesPerSecond so much is copied at most, to leave something of disks and networks to others
+     * @param node this node's name, for the reported location
+     * @param bytesPerSecond copy rate limit, which protects other disk and network traffic
      */
     public Backups(String node, Place place, Identity identity, long bytesPerSecond) {
         this.node = node;
@@ -66,10 +67,11 @@ public final class Backups {
     }
 
     /**
-     * Writes one. Blocks for as long as it takes.
+     * Writes a backup. Blocks.
      *
-     * @param leaders who leads which partitions at the moment when it is asked
-     * @throws IOException if it cannot be written, or a partition is not to be had; what was written is no backup then, and can be deleted
+     * @param leaders supplies the current leaders and their partitions
+     * @throws IOException if a write fails or a partition is unavailable; the directory is then unusable and can be
+     *     deleted
      */
     synchronized Written write(
             String label, Supplier<Map<LogHolder, List<Integer>>> leaders, Supplier<PartitionCounts> counts)

@@ -6,14 +6,14 @@ import io.corduroy.server.login.Identity;
 import java.util.Set;
 
 /**
- * A client that was let in.
+ * An authenticated client.
  *
  * @param instance the JMS connection
  * @param clientId JMS client identifier, empty if none
- * @param user who it says it is, empty for anonymous
- * @param vouchedUser the same if it was checked, otherwise empty
- * @param userIdRequired whether its messages have to say so (JMSXUserID)
- * @param resumable whether it may come back after a loss of the link
+ * @param user the claimed user name, empty for anonymous
+ * @param vouchedUser the user name if verified, otherwise empty
+ * @param userIdRequired whether its messages must carry JMSXUserID
+ * @param resumable whether it may resume after losing the link
  * @param product its name and version, for logs
  * @param peer its address, for logs
  * @param protocolVersion negotiated for its link
@@ -35,7 +35,7 @@ public record ClientLogin(
         return new Identity(vouchedUser, groups);
     }
 
-    /** Of a client without groups. */
+    /** Creates a login without groups. */
     public ClientLogin(
             ClientInstanceId instance,
             String clientId,
@@ -59,7 +59,7 @@ public record ClientLogin(
                 Set.of());
     }
 
-    /** Of a client that speaks the newest protocol version. */
+    /** Creates a login with the newest protocol version. */
     public ClientLogin(
             ClientInstanceId instance,
             String clientId,

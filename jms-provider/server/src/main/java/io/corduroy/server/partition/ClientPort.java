@@ -3,27 +3,27 @@ package io.corduroy.server.partition;
 import io.corduroy.protocol.ErrorCode;
 import io.corduroy.protocol.frame.ServerFrame;
 
-/** A client as a partition sees it, from its Attach on; another one when it attaches again. All methods may be called from any thread and none blocks. */
+/** A partition's handle on an attached client; each Attach creates a new one. Thread-safe and non-blocking. */
 public interface ClientPort {
 
     /** Queues a frame; dropped when the client is gone. */
     void send(ServerFrame frame);
 
-    /** Whether the client takes more at the moment. Whoever gets false is told when that changes. */
+    /** Whether the client accepts more frames. After false, the partition is notified when that changes. */
     boolean isWritable();
 
-    /** The partition has no room for more commands of this client; several partitions may say so at once. */
+    /** Stops reading the client's commands; several partitions may pause the same client. */
     void pauseReading(int partition);
 
     /** Undoes {@link #pauseReading}. */
     void resumeReading(int partition);
 
     /**
-     * Tells the client why and has nothing to do with it any more. If that is for now, the client will attach again, here or elsewhere, and what it does with other
-     * partitions goes on; if it is for what the client has said, its link ends.
+     * Detaches the client with an error. After a transient error it attaches again, here or elsewhere, and its other
+     * partitions are unaffected; an error that the client caused closes its link.
      */
     void refuse(ErrorCode code, String reason);
 
-    /** The partition has done and answered everything that came before the client's {@code Bye}. */
+    /** The partition has executed and responded to everything before the client's {@code Bye}. */
     void onFarewell(int partition);
 }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** All destinations of a partition at a moment, the deepest first: a monitor cannot show ten thousand, but must show the one that grows. */
+/** A partition's destinations ranked by depth: monitoring cannot show ten thousand, but must show the growing ones. */
 final class DestinationRanking {
 
     private final PartitionEngine engine;
@@ -31,7 +31,7 @@ final class DestinationRanking {
     private long messages;
     private Rates rates = Rates.NONE;
 
-    /** The shares of one destination on this partition, which have one series. */
+    /** One destination's queue or stream partitions in this log partition, which form one metric series. */
     private record Ranked(List<Destination> shares, DestinationSnapshot snapshot) {}
 
     DestinationRanking(PartitionEngine engine, TrafficRates traffic, long nowMs) {
@@ -92,7 +92,7 @@ final class DestinationRanking {
                 : DispatchSnapshot.NONE;
     }
 
-    /** So many named subscriptions, by their depth. */
+    /** The deepest named subscriptions. */
     List<SubscriptionSnapshot> deepestSubscriptions(int count) {
         Stream<SubscriptionSnapshot> named = all.stream()
                 .flatMap(ranked ->
@@ -157,7 +157,7 @@ final class DestinationRanking {
         return rates;
     }
 
-    /** So many, by their depth and then by name, and the sum of the others if there are any. */
+    /** The deepest destinations, ties by name, followed by the sum of any others. */
     List<DestinationSnapshot> deepest(int count, TrafficCounters counters) {
         Comparator<DestinationSnapshot> order = Comparator.comparingLong(DestinationSnapshot::messages)
                 .reversed()

@@ -10,11 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Work that blocks on a disk, begun in order of arrival by one thread or several. They are never interrupted (an interrupt would
- * close the file channel for everybody) and end when the queue is closed and what was asked of it is done.
+ * A thread pool for blocking disk I/O that starts tasks in arrival order. Its threads are never interrupted, because
+ * that would close a shared file channel; they end once the queue is closed and drained. Thread-safe.
  *
- * <p>A task goes to the thread that was busy last, and a thread is started when all others are busy: what few can do is done by few, whose
- * buffers are still in the processor's caches.
+ * <p>A task goes to the most recently busy thread, whose buffers are still in the CPU cache. A new thread starts only
+ * when all are busy.
  */
 public final class DiskQueue implements DiskTasks {
 
@@ -35,12 +35,12 @@ public final class DiskQueue implements DiskTasks {
         this.maxThreads = maxThreads;
     }
 
-    /** One with one thread, so that tasks are done in order. */
+    /** Creates a single-threaded queue, which runs tasks in order. */
     public static DiskQueue start(String name) {
         return start(name, 1);
     }
 
-    /** One with at most so many threads; daemons, so that a process that ends without closing its node ends nevertheless. */
+    /** Creates a pool of daemon threads, so that an unclosed node does not keep the process alive. */
     public static DiskQueue start(String name, int maxThreads) {
         return new DiskQueue(name, maxThreads);
     }
@@ -49,11 +49,11 @@ public final class DiskQueue implements DiskTasks {
     public void submit(Runnable task) {
         Semaphore latest = enqueue(task);
         if (latest != null) {
-            latest.release(); // with the lock in hand the woken thread would run into it, and sleep again
+            latest.release(); // outside the lock, or the woken thread would block on it
         }
     }
 
-    /** Returns what the thread waits for that is to do it; null if none has to be woken. */
+    /** Returns the semaphore of the thread to wake, or null if none has to be woken. */
     private synchronized @Nullable Semaphore enqueue(Runnable task) {
         if (closed) {
             return null;
@@ -69,7 +69,7 @@ public final class DiskQueue implements DiskTasks {
         return latest;
     }
 
-    /** How many tasks wait. */
+    /** The number of queued tasks. */
     public synchronized int waiting() {
         return tasks.size();
     }
@@ -101,7 +101,7 @@ public final class DiskQueue implements DiskTasks {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            // Its owner now waits in vain, which stops one partition at worst; the others go on.
+            // At worst this stalls the task's partition; the others continue.
             LOG.error("a task of {} failed", name, e);
         }
     }
@@ -112,7 +112,7 @@ public final class DiskQueue implements DiskTasks {
         }
     }
 
-    /** Does what is queued, then ends; waits for that, at most ten seconds. */
+    /** Runs the queued tasks and stops; waits at most ten seconds. */
     @Override
     public void close() {
         synchronized (this) {

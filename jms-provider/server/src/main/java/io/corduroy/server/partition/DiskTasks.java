@@ -1,12 +1,12 @@
 package io.corduroy.server.partition;
 
-/** Takes work that blocks on a disk, and does it elsewhere, in order of arrival if it is one thread's. Any thread may call it. */
+/** An executor for blocking disk I/O; a single-threaded one keeps arrival order. Thread-safe. */
 public interface DiskTasks extends AutoCloseable {
 
     /** Queues a task, which reports its own failures. Dropped after {@link #close}. */
     void submit(Runnable task);
 
-    /** Does what is queued, then ends. */
+    /** Runs the queued tasks and stops. */
     @Override
     void close();
 }

@@ -1,9 +1,9 @@
 package io.corduroy.server.partition;
 
 /**
- * The threads of one data directory: one flushes (writes and forces, for all partitions, in order of arrival: they share the
- * disk anyway), some read backlogs (a disk serves many small reads at once faster than one after the other), one does what can
- * wait (checkpoints, deletion, files prepared ahead of use).
+ * The I/O threads of one data directory. One writes and fsyncs for all partitions in arrival order, since they share
+ * the disk. Several read backlogs, since a disk serves small reads faster in parallel. One does background work:
+ * checkpoints, deletion and preallocation.
  *
  * @param readMemory limits the heap of the partitions' reads
  */
@@ -12,12 +12,12 @@ public record DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background,
     private static final int READERS = 32;
     private static final int READ_HEAP_PART = 16;
 
-    /** Without a limit for reads, for tasks that run on the caller's thread and so must not wait. */
+    /** Sets no read memory limit, for tasks that run on the caller's thread and so must not wait. */
     public DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background) {
         this(flush, read, background, new ReadMemory(Long.MAX_VALUE));
     }
 
-    /** Starts them. */
+    /** Creates the thread pools. */
     public static DiskThreads start(String node) {
         return new DiskThreads(
                 DiskQueue.start(node + "-flush"),
@@ -27,14 +27,14 @@ public record DiskThreads(DiskTasks flush, DiskTasks read, DiskTasks background,
     }
 
     /**
-     * Does something when all is done that was asked for before, but for reads. It may take long, such as opening a log, or deleting one: only what can wait has to wait for it, and no flush of
-     * another partition.
+     * Runs a task after all earlier flush and background tasks. It runs on the background thread, so a slow task such
+     * as opening or deleting a log delays no flush.
      */
     public void whenDone(Runnable task) {
         background.submit(() -> flush.submit(() -> background.submit(task)));
     }
 
-    /** Does what is queued, then ends. */
+    /** Runs the queued tasks and stops. */
     @Override
     public void close() {
         readMemory.close();

@@ -13,32 +13,32 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a partition's engine wants done on the disk, by threads that may wait for it. What came of it is told in a turn of the partition; what an outcome throws
- * stops that. Owned by the partition's loop.
+ * Runs an engine's disk tasks and delivers their results in a turn of the partition. An exception from a result stops
+ * the partition. Owned by the partition's loop.
  */
 final class EngineDisk {
 
-    /** Something that an engine does. */
+    /** An action on the engine. */
     interface Step {
         void run(PartitionEngine running);
     }
 
-    /** The turns of the partition, for the engine that has asked: one that was opened after it, on the same disk, knows nothing of that. */
+    /** Runs steps on the engine that submitted a task; drops them if that engine has been replaced. */
     interface Turns {
-        /** Who asks now. */
+        /** The current engine. */
         @Nullable
         PartitionEngine asking();
 
-        /** In this turn. On the loop. */
+        /** Runs a step in this turn. On the loop. */
         void now(@Nullable PartitionEngine asking, Step step);
 
-        /** In a later one. Any thread. */
+        /** Runs a step in a later turn. Any thread. */
         void soon(@Nullable PartitionEngine asking, Step step);
 
-        /** In a later one, whoever asks then. */
+        /** Runs a task in a later turn, regardless of the engine. */
         void soon(Runnable task);
 
-        /** A flush is done. */
+        /** A flush has completed. */
         void onFlushed(PartitionEngine running, LogName name, FlushTask.Result result);
     }
 
@@ -123,7 +123,7 @@ final class EngineDisk {
         }
     }
 
-    // In the background
+    // Background tasks
 
     void maintain(LogName name, MaintenanceTask task) {
         inBackground(() -> {
@@ -158,7 +158,7 @@ final class EngineDisk {
         });
     }
 
-    /** No checkpoint is being written any more: it is done, or the engine that wanted it is gone. */
+    /** Ends the checkpoint in progress: it has completed, or its engine was dropped. */
     void endCheckpoint() {
         checkpointing = false;
         Runnable next = whenCheckpointed;
@@ -167,13 +167,13 @@ final class EngineDisk {
     }
 
     /**
-     * Writes down everything that is applied by now.
+     * Checkpoints everything applied so far.
      *
-     * @param begin lets the engine begin a checkpoint, if there is one
+     * @param begin starts a checkpoint, if there is an engine
      */
     void checkpointAll(Runnable begin, Runnable then) {
         if (checkpointing) {
-            whenCheckpointed = () -> checkpointAll(begin, then); // the one under way knows less than we do now
+            whenCheckpointed = () -> checkpointAll(begin, then); // the running one has older state
             return;
         }
         begin.run();

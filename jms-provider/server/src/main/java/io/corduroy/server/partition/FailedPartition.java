@@ -29,7 +29,7 @@ import io.corduroy.protocol.frame.ClientFrame.SendPiece;
 import io.corduroy.protocol.frame.ClientFrame.Unsubscribe;
 import io.corduroy.protocol.frame.ServerFrame;
 
-/** Answers every command to a partition that has stopped. */
+/** Rejects the commands to a failed partition. */
 final class FailedPartition implements CommandHandler {
 
     private static final String TEXT =
@@ -90,7 +90,7 @@ final class FailedPartition implements CommandHandler {
 
     @Override
     public void onCredit(Credit command) {
-        // Nothing will be delivered, which is what no answer says.
+        // Credit has no response.
     }
 
     @Override

@@ -4,9 +4,9 @@ import io.corduroy.log.FlushTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Where a flush is done: by the thread for it, so that the loop goes on while the disk is forced, or by the loop itself. That is a
- * write of a little that is not forced, which costs less than handing it over and back. A disk that nevertheless lets the loop wait
- * (the system holds up writers who are ahead of the disk) is not trusted for a while. On the loop's thread only.
+ * Chooses between the flush thread and the event loop for a flush. The loop does small writes without fsync, which cost
+ * less than the hand-off. If one is slow because the kernel throttles writers, all flushes go to the flush thread for a
+ * second. Owned by the loop.
  */
 final class FlushPlace {
     private static final int SMALL_BYTES = 128 << 10;
@@ -16,7 +16,7 @@ final class FlushPlace {
     private boolean mistrusted;
     private long mistrustedUntilNs;
 
-    /** Whether the loop does it. */
+    /** Whether to flush on the loop. */
     boolean isHere(FlushTask task, long nowNs) {
         if (mistrusted && nowNs - mistrustedUntilNs >= 0) {
             mistrusted = false;
@@ -24,7 +24,7 @@ final class FlushPlace {
         return !mistrusted && !task.forces() && task.lengthBytes() <= SMALL_BYTES;
     }
 
-    /** What came of it. */
+    /** Records the duration of a flush on the loop. */
     void onDoneHere(long tookNs, long nowNs) {
         if (tookNs > SLOW_NS) {
             mistrusted = true;

@@ -7,38 +7,37 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a node does for a backup of all partitions: it holds the logs of those that it leads, and reads them. Another node is asked in the same words as this one, and its answer may never come. Any thread.
- *
- * <p>A backup is known by a number that nobody else has.
+ * A node's part in a backup: it pins and reads the logs of the partitions it leads. The node may be local or remote, so
+ * a future may never complete. Each backup has a unique ID. Any thread.
  */
 public interface LogHolder {
-    /** As much as is read at once. */
+    /** The maximum size of one read. */
     int PIECE_BYTES = 256 << 10;
 
     /**
-     * Holds the logs of partitions as they are, and lets these say nothing to anybody from then on.
+     * Pins the partitions' logs at their current ends and holds back their output.
      *
-     * @return where each of them ends; fails if one is not led here, and then some may be held
+     * @return each log's end position; fails if this node does not lead one of them, in which case others may be pinned
      */
     CompletableFuture<Map<Integer, Long>> hold(long backup, List<Integer> partitions);
 
     /**
-     * Lets the partitions speak again.
+     * Resumes the partitions' output.
      *
-     * @return whether all of them have led and said nothing since they were held; if not, it was too long
+     * @return whether all of them remained leader and sent nothing since {@link #hold}; false if the hold timed out
      */
     CompletableFuture<Boolean> goOn(long backup);
 
-    /** The files that make up a log that is held. */
+    /** The files of a pinned log. */
     CompletableFuture<List<CopiedFile>> files(long backup, int partition);
 
     /**
-     * A piece of such a file.
+     * Reads a chunk of a file.
      *
-     * @param file index in the list
+     * @param file index in the list of files
      */
     CompletableFuture<ByteBuffer> read(long backup, int partition, int file, long offset, int lengthBytes);
 
-    /** The backup is complete, or given up: nothing has to be held for it. */
+    /** Unpins the logs of a completed or abandoned backup. */
     void release(long backup);
 }

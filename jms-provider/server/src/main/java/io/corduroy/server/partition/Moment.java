@@ -16,15 +16,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * One moment of all partitions, on whatever nodes they are led: each is held, and keeps to itself what it does after that until all are. So nothing that happens in one of them afterwards can be the reason for
- * what the copy of another one has, and transactions over several partitions are as whole as after a crash.
+ * A consistent cut across all partitions, wherever they are led. Each partition pins its log and holds back its output
+ * until all have done so. No copy can therefore contain the effect of an event that another copy lacks, and
+ * cross-partition transactions recover as after a crash.
  *
- * <p>All methods block; they are not for a loop.
+ * <p>All methods block; do not call them on an event loop.
  */
 final class Moment implements AutoCloseable {
     private static final int ATTEMPTS = 30;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** A node that does not answer is asked again. */
+    /** The response timeout, after which a request is retried. */
     private static final int ANSWER_MS = 5_000;
 
     private static final int QUESTIONS = 6;
@@ -38,10 +39,10 @@ final class Moment implements AutoCloseable {
     }
 
     /**
-     * Holds the logs of all partitions.
+     * Pins the logs of all partitions.
      *
-     * @param leaders who leads what, as far as is known when it is asked
-     * @throws IOException if that cannot be had; nothing is held then
+     * @param leaders supplies the currently known leaders and their partitions
+     * @throws IOException if no consistent cut was found; nothing is pinned then
      */
     static Moment hold(Supplier<Map<LogHolder, List<Integer>>> leaders) throws IOException {
         String obstacle = "";
@@ -72,7 +73,7 @@ final class Moment implements AutoCloseable {
         throw new IOException("cannot take a consistent snapshot of all partitions: " + obstacle);
     }
 
-    /** Returns whether there was a moment at which all were held and none had said anything since. */
+    /** Returns whether there was an instant at which all partitions were pinned and holding back their output. */
     private boolean holdAll() throws IOException, ExecutionException, TimeoutException {
         List<CompletableFuture<Map<Integer, Long>>> holding = new ArrayList<>();
         leaders.forEach((node, partitions) -> holding.add(node.hold(number, partitions)));
@@ -108,7 +109,7 @@ final class Moment implements AutoCloseable {
         return ask(() -> leader.files(number, partition));
     }
 
-    /** A piece of one of them. */
+    /** Reads a chunk of a log file. */
     ByteBuffer read(int partition, int file, long offset, int lengthBytes) throws IOException {
         LogHolder leader = leaderOf(partition);
         return ask(() -> leader.read(number, partition, file, offset, lengthBytes));
@@ -139,7 +140,7 @@ final class Moment implements AutoCloseable {
         }
     }
 
-    /** Lets go of everything. */
+    /** Unpins all logs. */
     @Override
     public void close() {
         leaders.keySet().forEach(node -> node.release(number));

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The partitions as they know each other: what one says is put into the other one's inbox, here or on the node that leads it. What is said to a
- * partition that has not started yet, or has stopped, is lost; the sender says it again. Any thread.
+ * Routes messages between partitions, on this node or to the addressee's leader. A message to a partition that is not
+ * running is dropped; the sender retries. Any thread.
  */
 public final class Neighbours {
     private final AtomicReferenceArray<PartitionRunner> byNumber;
@@ -33,20 +33,20 @@ public final class Neighbours {
 
     /** Reaches partitions that other nodes lead. */
     public interface Elsewhere {
-        /** Passes a message on; returns false if the partition is led here. */
+        /** Forwards a message; returns false if this node leads the partition. */
         boolean tell(int partition, PartitionMessage message);
 
-        /** The node that leads a partition, for a backup; empty if it is this one, or nobody. */
+        /** The remote leader of a partition, for a backup; empty if this node leads or no leader is known. */
         default Optional<LogHolder> leaderOf(int partition) {
             return Optional.empty();
         }
     }
 
     /**
-     * Nobody yet.
+     * Creates a router without partitions.
      *
      * @param partitions the original partition count
-     * @param backups writes what they have; empty without a disk
+     * @param backups the backup writer; empty without a disk
      */
     public Neighbours(int partitions, Optional<Backups> backups) {
         this.backups = backups;
@@ -55,12 +55,12 @@ public final class Neighbours {
         ownLogs = new OwnLogs(byNumber::get);
     }
 
-    /** This node is not alone. */
+    /** Sets the route to other cluster nodes. */
     public void speakTo(Elsewhere others) {
         elsewhere = others;
     }
 
-    /** Where a destination lives. */
+    /** The home partition of a destination. */
     int partitionOf(DestinationName destination) {
         return MetadataImage.partitionOf(destination, counts.hashModulus());
     }
@@ -90,7 +90,7 @@ public final class Neighbours {
         }
     }
 
-    /** A partition of this node is told something. */
+    /** Delivers a message to a local partition. */
     public void hear(int partition, PartitionMessage message) {
         PartitionRunner addressee = partition > 0 && partition < byNumber.length() ? byNumber.get(partition) : null;
         if (addressee != null) {
@@ -98,7 +98,7 @@ public final class Neighbours {
         }
     }
 
-    /** Writes what all of them have into a new directory. Blocks. */
+    /** Backs up all partitions into a new directory. Blocks. */
     Backups.Written backUp(String label) throws IOException {
         if (backups.isEmpty()) {
             throw new IOException("cannot back up an in-memory node: it has no data directory");

@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The logs that this node holds for backups, its own and those of other nodes. Any thread. */
+/** The logs that this node has pinned for local and remote backups. Any thread. */
 final class OwnLogs implements LogHolder {
-    /** Whoever has not asked for so long has died, and its backup with it. */
+    /** A backup without reads for this long is considered abandoned. */
     private static final long FORGOTTEN_S = 120;
 
     private final IntFunction<@Nullable PartitionRunner> partitions;
     private final Map<Long, Held> backups = new ConcurrentHashMap<>();
 
-    /** What is held for one backup. */
+    /** The pinned logs of one backup. */
     private static final class Held {
         final List<PartitionRunner> partitions = new ArrayList<>();
         final Map<Integer, LogCopy> copies = new ConcurrentHashMap<>();
@@ -33,7 +33,7 @@ final class OwnLogs implements LogHolder {
         T from(LogCopy copy) throws IOException;
     }
 
-    /** @param partitions by number; null if one is not at work */
+    /** @param partitions by number; null if one is not running */
     OwnLogs(IntFunction<@Nullable PartitionRunner> partitions) {
         this.partitions = partitions;
     }
@@ -135,7 +135,7 @@ final class OwnLogs implements LogHolder {
     public void release(long backup) {
         Held held = backups.remove(backup);
         if (held != null) {
-            // Behind what is still on its way to hold them.
+            // Queued behind any pending hold task.
             held.partitions.forEach(partition -> partition.loop().execute(() -> {
                 LogCopy copy = held.copies.remove(partition.number());
                 if (copy != null) {

@@ -4,7 +4,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.transport.Loop;
 
-/** A partition as links see it. Call its methods on its {@link #loop()} only. */
+/** A partition's interface to client links. Call its methods on its {@link #loop()} only. */
 public interface PartitionDoor {
 
     /** The number of the partition. */
@@ -13,7 +13,7 @@ public interface PartitionDoor {
     /** The loop that owns it. */
     Loop loop();
 
-    /** A client comes in; precedes everything else about it. */
+    /** Attaches a client; precedes all other calls for it. */
     void connect(ClientLogin client, ClientPort port);
 
     /**
@@ -23,13 +23,13 @@ public interface PartitionDoor {
      */
     void execute(ClientInstanceId client, ClientFrame.Command command);
 
-    /** The client takes frames again. */
+    /** The client's link is writable again. */
     void onWritable(ClientInstanceId client);
 
     /**
-     * A client has left.
+     * Detaches a client.
      *
-     * @param orderly it said Bye and will not return; {@link ClientPort#onFarewell} is called when all is done
+     * @param orderly it sent Bye and will not return; {@link ClientPort#onFarewell} follows once its commands are done
      */
     void disconnect(ClientInstanceId client, ClientPort port, boolean orderly);
 }

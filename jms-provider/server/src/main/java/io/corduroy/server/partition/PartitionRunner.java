@@ -43,11 +43,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One partition at work: gives its engine the loop, the clock, the disk's threads and the clients, and stops it, not the
- * process, when its disk or its own logic fails.
+ * Runs one partition: connects its engine to the event loop, clock, disk threads and clients. A disk failure or an
+ * internal error stops the partition, not the process. Owned by the loop, except where a method says otherwise.
  *
- * <p>A turn: whatever came in is given to the engine one by one; at the loop's end of the turn the engine seals, starts a flush
- * if none runs, applies and dispatches. So what arrives together is written together, without a timer.
+ * <p>In each turn of the loop the engine receives the inputs one by one. At the end of the turn it seals the batch,
+ * starts a flush if none is running, applies and dispatches. Inputs that arrive together are thus written together,
+ * without a timer.
  */
 public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
@@ -88,11 +89,11 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     private volatile long recoveryMs;
 
     /**
-     * A runner without an engine yet: the engine needs it first.
+     * Creates a runner without an engine, whose constructor needs the runner.
      *
      * @param number of the partition
      * @param loop owns the partition
-     * @param neighbours the other partitions of the node; once started it is one of them
+     * @param neighbours the router that it joins when started
      * @param clockMs wall clock
      */
     public PartitionRunner(int number, Loop loop, DiskThreads disks, Neighbours neighbours, LongSupplier clockMs) {
@@ -105,10 +106,10 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     }
 
     /**
-     * Begins, with an engine that has recovered. Any thread.
+     * Starts a standalone partition with a recovered engine. Any thread.
      *
-     * @param recoveredLog the engine's log, for its figures
-     * @return completed with the engine's identity when it is ready for clients; fails if it stops before
+     * @param recoveredLog the engine's log, for metrics
+     * @return completes when the partition is ready for clients; fails if it stops first
      */
     public CompletableFuture<PartitionIdentity> start(PartitionEngine recovered, PartitionLog recoveredLog) {
         CompletableFuture<PartitionIdentity> ready = new CompletableFuture<>();
@@ -128,23 +129,23 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         return ready;
     }
 
-    // With replicas on other nodes
+    // Replication
 
     /** The replica beside the engine; it decides whether this partition leads. Called on the loop. */
     public interface ReplicaSide {
-        /** The engine is about to do its turn: what is committed by now can be handed out in it. */
+        /** Called before the engine ends its turn, so that it can dispatch what is committed by now. */
         void onTurnEnding(PartitionEngine running);
 
-        /** The engine has done its turn. */
+        /** Called after the engine has ended its turn. */
         void onTurnEnd(PartitionEngine running);
 
-        /** The log has forced more, and the engine knows. */
+        /** Called after the engine has handled a flush of the durable log. */
         void onFlushed(PartitionEngine running);
 
-        /** Whether this node leads the partition and clients can be let in. */
+        /** Whether this node leads the partition and can accept clients. */
         boolean isServing();
 
-        /** Whether nobody else can have begun to lead it by now. */
+        /** Whether it is certain that no other node has become leader. */
         boolean mayHandOut();
 
         /** Offers a failure to the replica. If it returns true, it has dropped the engine and will open a new one. */
@@ -153,7 +154,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         }
     }
 
-    /** Begins, with an engine that follows. On the loop. */
+    /** Starts as a follower. On the loop. */
     public void follow(PartitionEngine following, PartitionLog openedLog, ReplicaSide side) {
         neighbours.enter(this);
         engine = following;
@@ -163,12 +164,12 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         askForEndOfTurn();
     }
 
-    /** Lets the replica do something with the engine; nothing happens while there is none, or after it has failed. On the loop. */
+    /** Runs a step on the engine, unless there is none or it has failed. On the loop. */
     public void let(Consumer<PartitionEngine> step) {
         guarded(step::accept);
     }
 
-    /** This node does not lead the partition any more: its clients look elsewhere, and the engine is of no use. On the loop. */
+    /** Steps down: drops the engine and rejects its clients with NOT_LEADER. On the loop. */
     public void abdicate(String why) {
         engine = null;
         log = null;
@@ -180,17 +181,17 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     }
 
     /**
-     * What the world calls a recovered partition by.
+     * Identifies a recovered partition.
      *
-     * @param epoch the reign that began
+     * @param epoch the new epoch
      * @param logId random identity of its log
      */
     public record PartitionIdentity(long epoch, long logId) {}
 
     /**
-     * Does and flushes everything that was asked for so far, and writes a checkpoint. Any thread.
+     * Completes and flushes all earlier commands, and writes a checkpoint. Any thread.
      *
-     * @return completed when that is on the disk, or the partition has stopped
+     * @return completes when the checkpoint is on disk or the partition has failed
      */
     public CompletableFuture<Void> stop() {
         CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -211,15 +212,15 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
     }
 
     /**
-     * Told when the partition stops by itself, for its disk failed or it found itself in an impossible state. Any thread.
+     * Reports that a disk failure or an internal error has stopped the partition. Any thread.
      *
-     * @return completed with the reason, never failed
+     * @return completes with the cause, never exceptionally
      */
     public CompletableFuture<Throwable> whenFailed() {
         return failed.copy();
     }
 
-    // What links say
+    // Input from links
 
     @Override
     public int number() {
@@ -267,7 +268,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         waiting.enter(client, port);
     }
 
-    /** Whether another node is known to lead: clients that wait are sent there. Any thread. */
+    /** Sets whether another node is known to lead; if so, waiting clients are redirected. Any thread. */
     public void onLeader(boolean isAnotherNode) {
         later(() -> {
             ledElsewhere = isAnotherNode;
@@ -277,7 +278,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         });
     }
 
-    /** This node leads, and serves whoever has come. On the loop. */
+    /** Attaches the waiting clients, now that this node leads. On the loop. */
     public void welcome() {
         for (WaitingRoom.Visitor visitor : waiting.letIn()) {
             connect(visitor.client(), visitor.port());
@@ -318,9 +319,9 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             return;
         }
         if (orderly) {
-            // Everything it said before has to be done and answered; only then its sessions end.
+            // Its sessions end only after the responses to all its earlier commands.
             whenAnswered((running, task) -> running.whenDone(client, task), () -> leave(client, port));
-        } else if (ports.remove(client, port)) { // if not, it is back by a newer link that has overtaken this
+        } else if (ports.remove(client, port)) { // otherwise it has already attached on a newer link
             guarded(running -> running.onDisconnected(client, false, clockMs.getAsLong()));
         }
     }
@@ -331,7 +332,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             return;
         }
         guarded(
-                running -> { // if the partition stops meanwhile, refusing the port says farewell
+                running -> { // if the partition stops meanwhile, refuse() completes the Bye
                     running.onDisconnected(client, true, clockMs.getAsLong());
                     running.whenGone(client, () -> {
                         ports.remove(client, port);
@@ -348,7 +349,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         }
     }
 
-    // What other partitions say
+    // Messages between partitions
 
     @Override
     public void toPartition(int partition, PartitionMessage message) {
@@ -400,12 +401,12 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         }
     }
 
-    /** Never within the call: also a partition on the same loop has its turn for it. */
+    /** Always deferred to a later turn, even if the sender is on the same loop. */
     void onPartitionMessage(PartitionMessage message) {
         tell(running -> running.onPartitionMessage(message, clockMs.getAsLong()));
     }
 
-    // What the engine wants done
+    // Requests from the engine
 
     @Override
     public void submitFlush(LogName name, FlushTask task) {
@@ -521,7 +522,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         }
     }
 
-    /** Holds the log as it is, for a copy, and keeps everything to itself until {@link #speak}. On the loop. */
+    /** Pins the log for a backup and holds back all output until {@link #speak}. On the loop. */
     LogCopy holdInSilence() throws IOException {
         LogCopy copy = log == null || !isInOffice() || silence.isOn() ? null : log.copy();
         if (copy == null) {
@@ -532,7 +533,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         return copy;
     }
 
-    /** Says what it has kept to itself since it was held; returns whether it has done so until now, and nobody else can have led. On the loop. */
+    /** Sends the held output. Returns whether the hold lasted until now and this node is still leader. On the loop. */
     boolean speak(LogCopy since) {
         return silence.end(since) && isInOffice();
     }
@@ -542,12 +543,12 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         return running != null && failure == null && running.isLeading() && (replica == null || replica.mayHandOut());
     }
 
-    /** Reads from the disk. */
+    /** The read threads. */
     DiskTasks readers() {
         return disks.read();
     }
 
-    /** A copy is made, or given up. On the loop. */
+    /** Unpins a completed or abandoned copy. On the loop. */
     void release(LogCopy copy) {
         if (log != null) {
             log.release(copy);
@@ -561,7 +562,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
 
     // Turns
 
-    /** Lets the engine do something and see the end of this turn; what it throws is an impossible state, which stops it. */
+    /** Runs a step on the engine and schedules the end of the turn. An exception stops the partition. */
     private void guarded(EngineDisk.Step step) {
         PartitionEngine running = engine;
         if (failure != null || running == null) {
@@ -605,7 +606,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         }
     }
 
-    /** When all that came so far is applied, and after the end of that turn, which sends the last confirmations. */
+    /** Runs a task once all earlier commands are applied and the end of that turn has sent their confirmations. */
     private void whenAnswered(BiConsumer<PartitionEngine, Runnable> whenDone, Runnable task) {
         atNextTurnEnd.add(running -> whenDone.accept(running, () -> atNextTurnEnd.add(later -> task.run())));
         askForEndOfTurn();
@@ -631,7 +632,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         }
     }
 
-    /** From another thread, or another partition, to the loop. */
+    /** Queues a step from another thread or partition. */
     private void tell(EngineDisk.Step step) {
         later(() -> guarded(step));
     }
@@ -643,7 +644,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
             LOG.debug(
                     "partition {}: event loop stopped; discarding a task result",
                     number,
-                    e); // as by a kill: recovery knows
+                    e); // as in a crash; recovery handles it
         }
     }
 
@@ -679,22 +680,22 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         }
     }
 
-    // Ends
+    // Failure and metrics
 
     /** Why the partition stopped, if it did. Any thread. */
     public Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }
 
-    /** How long recovery took, for the counters. */
+    /** Records the recovery time, for metrics. */
     public void onRecovered(long tookMs) {
         recoveryMs = tookMs;
     }
 
     /**
-     * Looks at the partition. Any thread; the looking is done on the loop.
+     * Samples the partition's metrics on its loop. Any thread.
      *
-     * @param maxDestinations so many have figures of their own
+     * @param maxDestinations how many destinations are reported individually
      */
     public CompletableFuture<PartitionSnapshot> snapshot(int maxDestinations) {
         CompletableFuture<PartitionSnapshot> taken = new CompletableFuture<>();
@@ -753,7 +754,7 @@ public final class PartitionRunner implements PartitionShell, PartitionDoor {
         if (timer != null) {
             timer.cancel();
         }
-        // Answers that were due will never come: the clients have to know, and they know how to ask again.
+        // Pending responses will never be sent, so detach the clients; they can retry.
         List.copyOf(ports.values())
                 .forEach(port -> port.refuse(
                         ErrorCode.PARTITION_FAILED,

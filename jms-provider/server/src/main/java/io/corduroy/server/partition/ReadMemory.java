@@ -31,7 +31,7 @@ public final class ReadMemory {
         return lease(ofFollowers);
     }
 
-    /** What the reads in progress have reserved. */
+    /** The bytes reserved by reads in progress. */
     public synchronized long usedBytes() {
         return usedBytes;
     }
@@ -87,7 +87,7 @@ public final class ReadMemory {
             ReadMemory.this.reserve(this, bytes);
         }
 
-        /** Can be repeated. */
+        /** Releases the memory. Idempotent. */
         public void release() {
             ReadMemory.this.release(this);
         }

@@ -6,11 +6,12 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a partition keeps to itself while the logs of all partitions are being held for a backup. It works on meanwhile; but whoever heard of it could act on another partition, whose copy
- * would then know the consequence of something that the first copy lacks. Owned by the partition's loop.
+ * Holds back a partition's output while all logs are being pinned for a backup. The partition keeps running, but a
+ * receiver of its output could act on another partition, whose copy would then contain an effect without its cause.
+ * Owned by the partition's loop.
  */
 final class Silence {
-    /** Nobody is kept waiting for longer. */
+    /** The longest time that output is held back. */
     private static final int PATIENCE_MS = 200;
 
     private final Queue<Runnable> unsaid = new ArrayDeque<>();
@@ -21,21 +22,21 @@ final class Silence {
     }
 
     /**
-     * From now on nothing is said; for a while, if nobody ends it.
+     * Holds back output until {@link #end} or the timeout.
      *
-     * @param why only who knows it ends this silence
+     * @param why the token that ends this hold
      */
     void begin(Object why, Loop loop) {
         reason = why;
         loop.schedule(PATIENCE_MS, () -> end(why));
     }
 
-    /** Keeps what is to be said. */
+    /** Queues an output action. */
     void keep(Runnable saying) {
         unsaid.add(saying);
     }
 
-    /** Says everything; returns whether this silence has lasted until now. */
+    /** Sends the held output; returns false if this hold has already ended. */
     boolean end(Object why) {
         if (reason != why) {
             return false;

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Message counters that never fall. The engine's own restart with each leadership and vanish with their destination, so these add
- * up the increases between samples. Only a leader counts, which makes the sum over all nodes correct.
+ * Monotonic message counters. The engine's counters restart with each leadership and vanish with their destination, so
+ * these add up the increases between samples. Only a leader counts, which makes the sum over all nodes correct.
  */
 final class TrafficCounters {
     private Map<DestinationName, Counter> byName = new HashMap<>();

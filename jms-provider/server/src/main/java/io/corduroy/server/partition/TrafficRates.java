@@ -4,7 +4,7 @@ import io.corduroy.broker.state.Destination;
 import io.corduroy.broker.state.NumberMap;
 import io.corduroy.server.metrics.Rates;
 
-/** How fast messages come and go, from what was counted at the last look. Used on the partition's loop. */
+/** Send and acknowledgment rates since the previous sample. Used on the partition's loop. */
 final class TrafficRates {
     private NumberMap<Counted> before = new NumberMap<>();
     private NumberMap<Counted> now = new NumberMap<>();
@@ -13,7 +13,7 @@ final class TrafficRates {
 
     private record Counted(long sent, long acknowledged) {}
 
-    /** A look begins. */
+    /** Starts a sample. */
     void begin(long atMs) {
         before = now;
         beforeMs = nowMs;
@@ -21,7 +21,7 @@ final class TrafficRates {
         nowMs = atMs;
     }
 
-    /** The rates of a destination, each once a look. */
+    /** The rates of a destination; call once per sample. */
     Rates of(Destination destination) {
         Counted count =
                 new Counted(destination.traffic().sent(), destination.traffic().acknowledged());

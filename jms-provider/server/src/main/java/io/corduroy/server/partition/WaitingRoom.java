@@ -10,28 +10,28 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Clients that have come for a partition while nobody is known to lead it: in a moment it is this node, or another one to which they can be sent. Sent away at once they would
- * come back at once.
+ * Parks clients while a partition has no known leader, until this node leads or can redirect them. Rejected clients
+ * would retry at once. Owned by the partition's loop.
  */
 final class WaitingRoom {
     private static final int MOST_COMMANDS = 8;
 
     private final Map<ClientInstanceId, Visitor> visitors = new LinkedHashMap<>();
 
-    /** Who waits, and what it has said already. */
+    /** A parked client and its commands so far. */
     record Visitor(ClientLogin client, ClientPort port, List<Command> commands) {}
 
     void enter(ClientLogin client, ClientPort port) {
         visitors.put(client.instance(), new Visitor(client, port, new ArrayList<>()));
     }
 
-    /** Keeps a command if the client waits; returns whether it does. */
+    /** Queues a command if the client is parked; returns whether it was. */
     boolean take(ClientInstanceId client, Command command) {
         Visitor visitor = visitors.get(client);
         if (visitor == null) {
             return false;
         }
-        if (visitor.commands().size() == MOST_COMMANDS) { // ours say nothing before they are answered
+        if (visitor.commands().size() == MOST_COMMANDS) { // Corduroy's clients wait for the response to Attach
             visitors.remove(client);
             visitor.port().refuse(ErrorCode.PROTOCOL, "too many requests before the response to Attach");
         } else {
@@ -40,7 +40,7 @@ final class WaitingRoom {
         return true;
     }
 
-    /** A client goes; returns whether it was here, with that link. */
+    /** Removes a client; returns whether it was parked with this port. */
     boolean leave(ClientInstanceId client, ClientPort port) {
         Visitor visitor = visitors.get(client);
         return visitor != null && visitor.port() == port && visitors.remove(client, visitor);
@@ -50,7 +50,7 @@ final class WaitingRoom {
         return visitors.isEmpty();
     }
 
-    /** Everybody can go in now. */
+    /** Removes and returns all parked clients. */
     List<Visitor> letIn() {
         List<Visitor> all = List.copyOf(visitors.values());
         visitors.clear();

@@ -1,5 +1,5 @@
 /**
- * Drives a partition's pure engine on its loop, and does for it on threads what it may not do itself.
+ * Runs a partition's engine on its event loop, and its disk I/O on other threads.
  *
  * <p>Internal; not a supported API.
  */
