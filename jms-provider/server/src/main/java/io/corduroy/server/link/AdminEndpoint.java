@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 
-/** Where links hand in administrative requests. Any thread. */
+/** Receives administrative requests from links. Any thread. */
 public interface AdminEndpoint {
     /** Whether a client may send a request straight to a partition, as clients of protocol version 1 do. */
     boolean permits(ClientLogin client, AdminRequest request);
@@ -26,7 +26,7 @@ public interface AdminEndpoint {
         return Optional.empty();
     }
 
-    /** Permits everything and answers requests about the cluster; clients send the others to the partitions. */
+    /** Permits everything and executes cluster requests; clients send other requests to the partitions. */
     static AdminEndpoint ofCluster(LinkContext.ClusterDoor cluster) {
         return new AdminEndpoint() {
             @Override

@@ -26,10 +26,10 @@ record AdminFrames(
         ClientLogin client,
         Link<Frame> link,
         Consumer<ServerFrame> responses) {
-    /** Answers a request, unless it is permitted and addressed to a partition; returns whether it is taken care of. */
+    /** Handles a request, unless it is permitted and addressed to a partition; returns whether it was handled. */
     boolean handle(ClientFrame.Admin asked) {
         if (asked.partition() != 0 && client.instance().isInternal()) {
-            return false; // a step of an operation that is authorized already; only these may address a share
+            return false; // part of an authorized operation; only these may address a queue or stream partition
         }
         Optional<QueryHandlers.Handler> query = endpoint.queryHandler(asked.verb());
         if (query.isPresent()) {

@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Who is connected: one link per client instance, one instance per client identifier (Jakarta Messaging 3.1, 6.1.2). Touched once
- * when a link comes and once when it goes, from any loop, hence its lock.
+ * The connected clients: one link per client instance, one instance per client identifier (Jakarta Messaging 3.1,
+ * 6.1.2). Synchronized, because links register and leave from any loop.
  */
 final class ClientRegistry {
 
-    /** A client says Hello as soon as it is connected, so only stalled or hostile peers add up to this. */
+    /** A client sends Hello as soon as it is connected, so only stalled or hostile peers add up to this. */
     static final int MAX_SILENT_LINKS = 1_024;
 
     private final int maxLinks;
@@ -25,7 +25,7 @@ final class ClientRegistry {
     private final Map<String, ClientInstanceId> byClientId = new HashMap<>();
     private final Set<ServerLink> links = new LinkedHashSet<>();
 
-    /** The links that have not said Hello, oldest first. */
+    /** The links that have not sent Hello, oldest first. */
     private final Set<ServerLink> silent = new LinkedHashSet<>();
 
     private boolean closed;
@@ -33,14 +33,14 @@ final class ClientRegistry {
     /** Counts and limits the connections of each user. */
     volatile NodeAccess access = new NodeAccess();
 
-    /** What the {@link Handover}s of all links have passed to other loops, and these have not executed yet. */
+    /** The bytes that all links' {@link Handover}s have queued on other loops. */
     final AtomicLong handedOverBytes = new AtomicLong();
 
-    /** What came of a wish to enter. */
+    /** The result of a registration. */
     enum Entry {
         ENTERED,
         CLIENT_ID_TAKEN,
-        /** Another link of the same instance has to go first; ask again when it has. */
+        /** Another link of the same instance has to close first; retry afterwards. */
         OLD_LINK_PRESENT,
         /** The instance is connected as another user. */
         FOREIGN_INSTANCE
@@ -60,7 +60,7 @@ final class ClientRegistry {
         return true;
     }
 
-    /** The oldest link that has not said Hello, if there are too many; the caller closes it. */
+    /** The oldest link that has not sent Hello, if there are too many; the caller closes it. */
     synchronized Optional<ServerLink> takeSurplus() {
         if (silent.size() <= MAX_SILENT_LINKS) {
             return Optional.empty();
@@ -90,7 +90,7 @@ final class ClientRegistry {
         return Optional.ofNullable(byInstance.get(instance));
     }
 
-    /** The link is gone and every partition has been told. */
+    /** Removes a link that has detached from all partitions. */
     synchronized void leave(ServerLink link) {
         links.remove(link);
         silent.remove(link);
@@ -101,7 +101,7 @@ final class ClientRegistry {
         });
     }
 
-    /** Lets nobody in from now on. */
+    /** Rejects new links from now on, and returns the open ones. */
     synchronized List<ServerLink> close() {
         closed = true;
         return List.copyOf(links);

@@ -10,7 +10,7 @@ import io.corduroy.transport.LinkHandler;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** Makes the handlers of all links of a node, whatever they come over, and knows who is connected. Any thread. */
+/** Creates the handlers of a node's client links, on any transport, and tracks the connected clients. Any thread. */
 public final class FrontDoor {
 
     private final LinkContext context;
@@ -22,9 +22,9 @@ public final class FrontDoor {
     private volatile LongSupplier clockMs = () -> 0;
 
     /**
-     * Opens the door.
+     * Creates the acceptor.
      *
-     * @param maxLinks more are refused
+     * @param maxLinks the connection limit
      */
     public FrontDoor(LinkContext context, int maxLinks) {
         this.context = context;
@@ -70,7 +70,7 @@ public final class FrontDoor {
                 clockMs);
     }
 
-    /** The queries that this node answers for such clients. */
+    /** The queries that this node serves to internal clients. */
     public QueryHandlers queryHandlers() {
         return queries;
     }
@@ -104,23 +104,23 @@ public final class FrontDoor {
         return handler instanceof ServerLink link && link.isThrottled();
     }
 
-    /** Tells everybody inside who leads what now. */
+    /** Sends a new metadata image to all connected clients. */
     public void tell(MetadataImage image) {
         registry.links().forEach(link -> link.tell(image));
         internalRegistry.links().forEach(link -> link.tell(byNodeNumber(image)));
     }
 
-    /** Links that are open now, strangers included. */
+    /** The number of open links, including unauthenticated ones. */
     public int connections() {
         return registry.count();
     }
 
-    /** What happened here so far. */
+    /** The connection counters. */
     public LinkCounters counters() {
         return counters;
     }
 
-    /** Lets nobody in any more and tells those inside to go; they may come back to the next process. */
+    /** Rejects new links and disconnects all clients with SHUTTING_DOWN, after which they may reconnect. */
     public void close() {
         Stream.concat(registry.close().stream(), internalRegistry.close().stream())
                 .forEach(link -> link.refuse(ErrorCode.SHUTTING_DOWN, "the server is shutting down"));

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A link's commands on their way to partitions that live on other loops: one task per burst and partition instead of one per
- * command, and never more than a limit under way.
+ * Passes a link's commands to partitions on other loops, with one task per burst and partition. Pauses the link while
+ * too many bytes are in flight. Owned by the link's loop.
  */
 final class Handover {
 
@@ -94,7 +94,7 @@ final class Handover {
         return (int) Math.min(messages * MESSAGE_BYTES, HIGH_BYTES + 1);
     }
 
-    /** Sends off what was collected: at the end of a turn, and before anything else is told to a partition. */
+    /** Submits the collected commands. Call at the end of a turn, and before any other call to a partition. */
     void flush() {
         PartitionDoor door = destination;
         if (door == null || burst.isEmpty()) {

@@ -18,18 +18,18 @@ import java.util.function.Supplier;
 /**
  * What all links of a node share.
  *
- * @param node number of this node
- * @param codec for the size of frames
- * @param image what is where, now
- * @param elsewhere why clients are served by another node at the moment; empty if by this one
- * @param cluster answers what is asked of all nodes together
+ * @param node this node's ID
+ * @param codec measures frames
+ * @param image the current metadata
+ * @param elsewhere why this node currently rejects clients; empty if it serves them
+ * @param cluster executes cluster-wide requests
  * @param partitions partition 1 first
- * @param authenticator who may come in
- * @param userIdRequired whether each message of a user has to say whose it is (JMSXUserID)
+ * @param authenticator authenticates clients
+ * @param userIdRequired whether an authenticated user's messages must carry JMSXUserID
  * @param maxMessageBytes longest body
- * @param wholeBytes longer bodies come in pieces
- * @param pieceBytes of this length
- * @param heartbeatMs we say something at least this often
+ * @param wholeBytes longer bodies are sent in chunks
+ * @param pieceBytes the chunk size
+ * @param heartbeatMs the server's heartbeat interval
  */
 public record LinkContext(
         int node,
@@ -45,18 +45,18 @@ public record LinkContext(
         int pieceBytes,
         int heartbeatMs) {
 
-    /** The cluster as administrators ask it; any thread. */
+    /** Executes administrative requests about the cluster. Any thread. */
     public interface ClusterDoor {
-        /** A server that is none. */
+        /** Rejects all requests, for a standalone server. */
         ClusterDoor NONE = asked -> {
             throw new InvalidArgumentException("this server is standalone; cluster commands require cluster.nodes");
         };
 
         /**
-         * Does what is asked.
+         * Executes a request.
          *
-         * @return completed with a row per thing, or with the reason why that could not be done
-         * @throws InvalidArgumentException if it makes no sense; the message says what would
+         * @return completes with the result rows, or fails with the cause
+         * @throws InvalidArgumentException if the request is invalid
          */
         CompletionStage<List<Map<String, String>>> administer(AdminRequest asked) throws InvalidArgumentException;
 

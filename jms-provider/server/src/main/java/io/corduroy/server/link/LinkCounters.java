@@ -3,7 +3,7 @@ package io.corduroy.server.link;
 import io.corduroy.transport.RefusalLog;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts what happens at the door. Any thread. */
+/** A node's connection counters. Any thread. */
 public final class LinkCounters {
 
     final LongAdder accepted = new LongAdder();
@@ -11,12 +11,12 @@ public final class LinkCounters {
     final LongAdder lost = new LongAdder();
     final RefusalLog refusals = new RefusalLog();
 
-    /** Links whose client was let in. */
+    /** Accepted clients. */
     public long accepted() {
         return accepted.sum();
     }
 
-    /** Links ended by us: no frame, wrong order, wrong password, too many. */
+    /** Links that the server rejected: malformed frame, protocol violation, wrong password or connection limit. */
     public long refused() {
         return refused.sum();
     }

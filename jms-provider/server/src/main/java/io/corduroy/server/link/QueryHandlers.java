@@ -7,20 +7,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The queries about a node's own state that it answers for the nodes of its cluster. They travel in administrative frames, but
- * are not verbs: no application can send them. Any thread.
+ * The queries about its own state that a node serves to the nodes of its cluster. They travel in administrative frames,
+ * but are not verbs: no application can send them. Any thread.
  */
 public final class QueryHandlers {
     private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
 
-    /** Answers a query. Called on an event loop, so it must not block. */
+    /** Handles a query. Called on an event loop, so it must not block. */
     @FunctionalInterface
     public interface Handler {
         /** The rows of the response. */
         CompletionStage<List<Map<String, String>>> answer(Map<String, String> arguments);
     }
 
-    /** Answers the queries of a name from now on. */
+    /** Registers the handler of a query. */
     public void register(String name, Handler handler) {
         handlers.put(name, handler);
     }

@@ -6,11 +6,11 @@ import java.util.BitSet;
 /** Reasons not to read from a link; it is read when there is none. On the link's loop only. */
 final class ReadingPauses {
 
-    /** The client is being let in: what it said meanwhile comes after that. */
+    /** Authentication is in progress; later frames wait for it. */
     static final int ADMISSION = 0;
-    /** Too much of what it said is on its way to partitions. Partitions have their own numbers, from 1. */
+    /** Too many commands are queued for other loops. A partition's reason is its number, from 1. */
     static final int HANDOVER = 1_000;
-    /** It said that it leaves. */
+    /** The link is closing. */
     static final int FAREWELL = 1_001;
     /** Its user has exceeded the rate limit. */
     static final int RATE = 1_002;

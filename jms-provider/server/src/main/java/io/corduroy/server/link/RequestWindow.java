@@ -38,7 +38,7 @@ final class RequestWindow {
         update();
     }
 
-    /** Whether {@link #onResponse} has to be told of a frame. Any thread. */
+    /** Whether a frame has to be passed to {@link #onResponse}. Any thread. */
     boolean mayAwait(ServerFrame frame) {
         return waits
                 && (frame instanceof ServerFrame.Rows

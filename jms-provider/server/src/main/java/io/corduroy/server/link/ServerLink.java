@@ -37,16 +37,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's link, from its first byte to its end. All state is the link's loop's.
+ * The server side of one client link. Owned by the link's loop.
  *
  * <pre>
- *   STRANGER --Hello--> ADMITTING --let in--> OPEN --Bye--> LEAVING
+ *   STRANGER --Hello--> ADMITTING --accept--> OPEN --Bye--> LEAVING
  *       \                  |                   |               |
  *        `-----------------+------refused------+---> ENDED <---'  (also when the link ends by itself)
  * </pre>
  *
- * <p>What does not belong where it came (a command before Hello, a partition that does not exist) ends the link with a reason:
- * a peer that is wrong about the protocol cannot be served right by guessing.
+ * <p>A protocol violation, such as a command before Hello or for an unknown partition, closes the link with an error.
  */
 final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
@@ -82,13 +81,13 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
     private final long openedMs;
     /** By partition. */
     private @Nullable AttachedPort[] attached;
-    /** Partitions that have sent the client away: what it said before it heard of that is for nobody. */
+    /** Partitions that have detached the client; commands that it sent before learning this are dropped. */
     private final BitSet left = new BitSet();
 
     private final UnawaitedResponses unawaited = new UnawaitedResponses();
     private final List<Runnable> whenGone = new ArrayList<>();
 
-    // Set once: link and pauses by onOpen, before anybody else can know this object; login before it is registered.
+    // Set once: link and pauses by onOpen, before this object is published; login before it is registered.
     private volatile @Nullable Link<Frame> link;
     private volatile @Nullable ClientLogin login;
     private @Nullable ReadingPauses pauses;
@@ -116,7 +115,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         this.attached = new @Nullable AttachedPort[context.partitions().size() + 1];
     }
 
-    // What the transport tells
+    // Transport events
 
     @Override
     public void onOpen(Link<Frame> opened) {
@@ -211,7 +210,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
     }
 
-    // What the client says
+    // Client frames
 
     @Override
     public void onHello(ClientFrame.Hello hello) {
@@ -254,7 +253,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
 
     private void onAuthenticated(ClientFrame.Hello hello, int version, Authentication result) {
         if (state != State.ADMITTING) {
-            return; // it did not wait
+            return; // the link closed meanwhile
         }
         if (result.verdict() == Authenticator.Verdict.BUSY) {
             refuseNow(
@@ -271,7 +270,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                             : "wrong user name or password, or anonymous access is disabled");
             return;
         }
-        if (version < ProtocolVersion.V3) { // it keeps its own interval, whatever Welcome says
+        if (version < ProtocolVersion.V3) { // an older client keeps its interval and ignores Welcome's
             link().raiseReadIdle(Heartbeat.MISSED_AT_MOST * Math.min(hello.heartbeatMs(), MAX_HEARTBEAT_MS));
         }
         Identity identity = result.identity();
@@ -301,7 +300,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
                         ErrorCode.CLIENT_ID_IN_USE,
                         "client identifier \"" + client.clientId() + "\" is in use by another connection");
             case FOREIGN_INSTANCE -> refuseNow(ErrorCode.NOT_AUTHORIZED, "this connection belongs to another user");
-            // The client has noticed before us that its old link is dead: that one has to leave every partition first.
+            // The client noticed first that its old link is dead; that link must detach from every partition.
             case OLD_LINK_PRESENT ->
                 registry.linkOf(client.instance())
                         .ifPresentOrElse(
@@ -430,7 +429,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
     }
 
-    /** The client may have been elsewhere meanwhile and come back, without a word. */
+    /** Replaces any earlier port: the client may have moved to another node and back without detaching. */
     private void attach(AttachedPort port) {
         int number = port.door.number();
         AttachedPort before = attached[number];
@@ -481,13 +480,13 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         closeWhenAllSaidFarewell();
     }
 
-    // What partitions and other links say, from any thread
+    // Calls from partitions and other links, on any thread
 
-    /** The client at one of its partitions, since it said Attach. */
+    /** The client's attachment to one partition. */
     private final class AttachedPort implements ClientPort {
         private final PartitionDoor door;
         private final long requestId;
-        /** The client has said Bye, and the partition did not answer yet. */
+        /** The client has sent Bye, and the partition has not completed it yet. */
         private boolean owesFarewell;
 
         AttachedPort(PartitionDoor door, long requestId) {
@@ -544,7 +543,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
             return attached[door.number()] == this;
         }
 
-        /** Whatever the partition has said before is written before this. */
+        /** Detaches the client with a transient error, which follows the partition's earlier frames. */
         private void sendAway(ErrorCode code, String reason) {
             LOG.debug("client detached: client={} partition={} reason={}", describe(), door.number(), reason);
             disconnect(false);
@@ -596,12 +595,12 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         return ports;
     }
 
-    /** Tells the client why and ends the link. */
+    /** Sends the error and closes the link. */
     void refuse(ErrorCode code, String reason) {
         onLoop(() -> refuseNow(code, reason));
     }
 
-    /** Ends this link because its client has come by another one; calls back, on this link's loop, when it has left everything. */
+    /** Closes this link because its client has reconnected; calls back on this loop once it has detached. */
     private void giveWay(Runnable gone) {
         onLoop(() -> {
             if (state == State.ENDED) {
@@ -613,7 +612,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         });
     }
 
-    /** The client knows an older image, if it has been let in. */
+    /** Sends a new metadata image, if the client is accepted. */
     void tell(MetadataImage image) {
         onLoop(() -> {
             if (state == State.OPEN) {
@@ -639,7 +638,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         return login().filter(client -> client.user().equals(user)).isPresent();
     }
 
-    // Ends
+    // Closing
 
     private void closeWhenAllSaidFarewell() {
         if (state == State.LEAVING && farewellsMissing == 0) {
@@ -675,7 +674,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         }
     }
 
-    /** Tells each partition, once. */
+    /** Detaches from each partition, once. */
     private void disconnect(boolean orderly) {
         if (quota != null) {
             quota.release();
@@ -686,7 +685,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         ports().forEach(port -> port.disconnect(orderly));
     }
 
-    // Small change
+    // Helpers
 
     private void onLoopOf(PartitionDoor door, Runnable task) {
         if (handover != null) {
@@ -699,10 +698,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         try {
             door.loop().execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug(
-                    "partition {} has stopped already",
-                    door.number(),
-                    e); // the node is closing: nobody is left to tell
+            LOG.debug("partition {} has stopped already", door.number(), e); // the node is closing
         }
     }
 
@@ -715,7 +711,7 @@ final class ServerLink implements LinkHandler<Frame>, ClientFrame.Handler {
         try {
             open.loop().execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug("link loop has stopped already: peer={}", open.peer(), e); // and with it this link
+            LOG.debug("link loop has stopped already: peer={}", open.peer(), e); // the link has closed with its loop
         }
     }
 

@@ -1,5 +1,5 @@
 /**
- * Clients at the door: what they may say in which order, and whose reading stops when a partition is full.
+ * Client links: the handshake, protocol checks, and backpressure from full partitions.
  *
  * <p>Internal; not a supported API.
  */
