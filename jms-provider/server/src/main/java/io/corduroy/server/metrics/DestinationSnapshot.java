@@ -3,23 +3,23 @@ package io.corduroy.server.metrics;
 import java.util.List;
 
 /**
- * A destination at a moment, or the sum of those that have no figures of their own.
+ * The metrics of a destination, or the sum of those not reported individually.
  *
  * @param kind queue, topic, or destinations for a sum
  * @param name of the destination, or others
  * @param messages not yet acknowledged; of a topic, summed over its subscriptions
  * @param subscriptions of a topic; 1 for a queue
- * @param oldestMessageAgeMs how long the oldest message waits, as far as is known; 0 for none and for a sum
- * @param retained messages that nobody has to consume any more and that are kept for replay
- * @param retainedBytes of these
- * @param rates between the last two looks
- * @param sent since the node started, as all that follow
+ * @param oldestMessageAgeMs age of the oldest known message; 0 for none and for a sum
+ * @param retained consumed messages that are kept for replay
+ * @param retainedBytes their size
+ * @param rates between the last two samples
+ * @param sent messages since the node started, like the following counters
  * @param acknowledged messages
  * @param redelivered messages
  * @param expired messages
  * @param deadLettered messages
  * @param dropped messages
- * @param dispatch its consumers and what they hold
+ * @param dispatch its consumers and in-flight messages
  */
 public record DestinationSnapshot(
         String kind,
@@ -104,7 +104,7 @@ public record DestinationSnapshot(
                 DispatchSnapshot.NONE);
     }
 
-    /** The sum of destinations without figures of their own. */
+    /** The sum of the destinations that are not reported individually. */
     public static DestinationSnapshot others(Iterable<DestinationSnapshot> destinations) {
         DestinationSnapshot sum =
                 new DestinationSnapshot("destinations", "others", 0, 0, 0, 0, 0, Rates.NONE, 0, 0, 0, 0, 0);
@@ -129,7 +129,7 @@ public record DestinationSnapshot(
         return sum;
     }
 
-    /** With another share of the same destination. */
+    /** Adds another queue or stream partition of the same destination. */
     public DestinationSnapshot plusShare(DestinationSnapshot other) {
         DestinationSnapshot sum = others(List.of(this, other));
         return new DestinationSnapshot(

@@ -12,7 +12,7 @@ public record DispatchSnapshot(long consumers, long inFlight, long scheduled, lo
     /** All zero. */
     public static final DispatchSnapshot NONE = new DispatchSnapshot(0, 0, 0, 0, 0);
 
-    /** With another share of the same destination, which has the same consumers. */
+    /** Adds another queue or stream partition of the same destination, which has the same consumers. */
     DispatchSnapshot plusShare(DispatchSnapshot other) {
         return new DispatchSnapshot(
                 Math.max(consumers, other.consumers),

@@ -3,11 +3,11 @@ package io.corduroy.server.metrics;
 import java.util.function.ToDoubleFunction;
 
 /**
- * One number about something.
+ * The definition of one metric.
  *
- * @param name words with dots, unit last
+ * @param name dotted words, unit last
  * @param description a sentence
- * @param counts whether it only grows while the node runs; else it goes up and down
+ * @param counts true for a counter, false for a gauge
  * @param value reads it from a snapshot
  * @param <S> the snapshot
  */
@@ -30,7 +30,7 @@ record Figure<S>(String name, String description, boolean counts, ToDoubleFuncti
         return attribute.toString();
     }
 
-    /** As Prometheus has it: {@code corduroy_partition_forces_total}. */
+    /** The Prometheus name: {@code corduroy_partition_forces_total}. */
     String prometheusName(String prefix) {
         return prefix + name.replace('.', '_') + (counts ? "_total" : "");
     }

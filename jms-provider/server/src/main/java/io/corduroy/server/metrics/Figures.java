@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 
-/** All figures there are. */
+/** All metric definitions. */
 final class Figures {
 
     static final List<Figure<NodeSnapshot>> OF_NODE = List.of(

@@ -13,7 +13,7 @@ import javax.management.MBeanInfo;
 import javax.management.ReflectionException;
 import org.jspecify.annotations.Nullable;
 
-/** An MBean whose attributes are figures of the latest snapshot, read-only. */
+/** A read-only MBean whose attributes are metrics of the latest snapshot. */
 final class FiguresBean<S> implements DynamicMBean {
 
     private final String description;
@@ -43,7 +43,7 @@ final class FiguresBean<S> implements DynamicMBean {
     @Override
     public AttributeList getAttributes(String[] names) {
         AttributeList values = new AttributeList();
-        for (String name : names) { // JMX leaves out what there is not
+        for (String name : names) { // JMX omits unknown attributes
             value(name).ifPresent(value -> values.add(new Attribute(name, value)));
         }
         return values;

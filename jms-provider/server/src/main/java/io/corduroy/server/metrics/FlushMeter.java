@@ -40,7 +40,7 @@ public final class FlushMeter {
         return flushes.get();
     }
 
-    /** Forces so far. */
+    /** Fsyncs so far. */
     public long forces() {
         return forces.get();
     }
@@ -66,7 +66,7 @@ public final class FlushMeter {
     }
 
     /**
-     * The latency that a share of all flushes so far did not exceed, accurate to one percent.
+     * A quantile of the latency of all flushes so far, accurate to one percent.
      *
      * @param share such as 0.99
      * @return microseconds; 0 if there was no flush

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an MBean for the node, each partition and each destination with figures of its own, such as {@code
- * io.corduroy:type=Destination,partition=1,kind=queue,name="orders",data="/var/lib/corduroy"}. Not for several threads.
+ * Registers an MBean for the node, each partition and each individually reported destination, such as {@code
+ * io.corduroy:type=Destination,partition=1,kind=queue,name="orders",data="/var/lib/corduroy"}. Not thread-safe.
  */
 final class JmxPublisher implements AutoCloseable {
 
@@ -41,7 +41,7 @@ final class JmxPublisher implements AutoCloseable {
         this.latest = latest;
     }
 
-    /** Made by the first who asks, which takes long. */
+    /** The first call creates the server, which is slow. */
     private static MBeanServer server() {
         return ManagementFactory.getPlatformMBeanServer();
     }
@@ -101,7 +101,7 @@ final class JmxPublisher implements AutoCloseable {
             server().registerMBean(bean, name);
             registered.put(keys, name);
         } catch (JMException e) {
-            refused.add(keys); // said once: it is tried with every snapshot
+            refused.add(keys); // warn once, not for every snapshot
             LOG.warn("an MBean could not be registered: {},data={}", keys, place, e);
         }
     }
@@ -114,7 +114,7 @@ final class JmxPublisher implements AutoCloseable {
         try {
             server().unregisterMBean(name);
         } catch (JMException e) {
-            LOG.debug("MBean already unregistered: {}", keys, e); // somebody else of this process took it away
+            LOG.debug("MBean already unregistered: {}", keys, e); // by other code in this process
         }
     }
 

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The figures as text, at a port of the loopback interface. Nobody else may name the JDK's HTTP server: some application servers hide it
- * from what is deployed on them, and this class is loaded only if somebody wants the page.
+ * Serves the metrics as text on a loopback port. No other class may refer to the JDK's HTTP server: some application
+ * servers hide it from deployments, and this class is loaded only if the port is configured.
  */
 final class MetricsPage implements AutoCloseable {
 
@@ -26,7 +26,7 @@ final class MetricsPage implements AutoCloseable {
         this.server = server;
     }
 
-    /** Takes the port, and answers nobody yet. */
+    /** Binds the port without serving yet. */
     static MetricsPage listen(int port) throws IOException {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         try {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** Publishes the figures to Micrometer registries of the application that the node runs in. */
+/** Publishes the metrics to the embedding application's Micrometer registries. */
 final class NodeMeters implements MeterBinder {
 
     private record FamilyGauge<S>(Family<S> family, Figure<S> figure, MultiGauge gauge) {
@@ -31,7 +31,7 @@ final class NodeMeters implements MeterBinder {
 
     private final Supplier<Optional<NodeSnapshot>> latest;
     private final List<FamilyGauge<?>> gauges = new ArrayList<>();
-    /** A registry refers to what its counters read only weakly, and a counter whose source is gone stands still. */
+    /** A registry holds counter sources only weakly; once a source is collected, its counter stops. */
     private final List<Supplier<Number>> sources = new ArrayList<>();
 
     NodeMeters(Supplier<Optional<NodeSnapshot>> latest) {

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a snapshot of a node every few seconds, on a thread of its own, and publishes it. What costs anything is read by the
- * partitions themselves, on their loops; readers of figures only ever see the latest immutable snapshot.
+ * Samples a node every few seconds on a dedicated thread, and publishes the snapshot. The partitions collect their
+ * values on their loops; readers only see the latest immutable snapshot. Thread-safe.
  */
 public final class NodeMetrics implements AutoCloseable {
 
@@ -52,12 +52,12 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /**
-     * Begins to take snapshots, the first one when somebody asks for figures, or after two seconds: a node that starts has something
-     * more urgent to do, and MBeans are a tenth of its work until then.
+     * Starts sampling. The first sample waits for the first request or two seconds, because registering MBeans would be
+     * a tenth of the node's startup work.
      *
-     * @param source takes one; called from the metrics' thread
-     * @param jmxPlace tells nodes of one process apart in the names of MBeans; empty for no MBeans
-     * @param httpPort serves text at this port of the loopback interface; 0 for not at all
+     * @param source takes a snapshot; called on the metrics thread
+     * @param jmxPlace distinguishes the nodes of one process in MBean names; empty disables JMX
+     * @param httpPort loopback port for the text format; 0 disables it
      * @throws IOException if the port cannot be bound, or the Prometheus registry cannot be loaded
      */
     public static NodeMetrics start(
@@ -86,12 +86,12 @@ public final class NodeMetrics implements AutoCloseable {
         }
     }
 
-    /** With many destinations a look takes long; it must not take more than a small share of a partition's time. */
+    /** Schedules the next sample. */
     private void sampleIn(long delayMs) {
         try {
             ScheduledFuture<?> unused = thread.schedule(this::sampleAgain, delayMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("metrics sampling stopped", e); // and so nobody wants another sample
+            LOG.debug("metrics sampling stopped", e);
         }
     }
 
@@ -106,7 +106,7 @@ public final class NodeMetrics implements AutoCloseable {
         return Optional.ofNullable(latest);
     }
 
-    /** Publishes the figures to a Micrometer registry. Never on a loop. */
+    /** Publishes the metrics to a Micrometer registry. Never on a loop. */
     public MeterBinder meters() {
         sampleFirst();
         return meters;
@@ -118,7 +118,7 @@ public final class NodeMetrics implements AutoCloseable {
         }
     }
 
-    /** Takes a snapshot now, out of turn, and returns when it is published. Never on a loop. */
+    /** Takes an extra snapshot now, and returns when it is published. Never on a loop. */
     public void sample() {
         try {
             synchronized (sampling) {

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node at a moment. Immutable; the latest is published by one volatile write.
+ * An immutable snapshot of a node's metrics.
  *
- * @param connections links that are open
- * @param accepted clients let in so far
- * @param refused links ended by us so far
+ * @param connections open links
+ * @param accepted clients accepted so far
+ * @param refused links rejected so far
  * @param lost clients gone without Bye so far
  * @param diskFreeBytes usable on the data directory's disk; −1 without one
  * @param uptimeMs since the node was started
@@ -85,7 +85,7 @@ public record NodeSnapshot(
         certificates = Map.copyOf(certificates);
     }
 
-    /** One partition; empty if this node has no copy of it at the moment. */
+    /** One partition; empty if this node currently has no replica of it. */
     Optional<PartitionSnapshot> partition(int number) {
         return partitions.stream()
                 .filter(partition -> partition.partition() == number)

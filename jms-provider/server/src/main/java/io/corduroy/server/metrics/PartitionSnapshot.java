@@ -3,11 +3,11 @@ package io.corduroy.server.metrics;
 import java.util.List;
 
 /**
- * A partition at a moment.
+ * A snapshot of a log partition's metrics.
  *
  * @param partition its number
  * @param failed whether it has stopped
- * @param epoch the reign
+ * @param epoch the leader epoch
  * @param endPosition where its log ends
  * @param commitPosition everything below is confirmed
  * @param pendingBytes appended and not yet written
@@ -17,7 +17,7 @@ import java.util.List;
  * @param messages not yet acknowledged
  * @param rates of all destinations together
  * @param recoveryMs how long the last recovery took
- * @param flushes what the disk costs; goes on counting
+ * @param flushes flush counters and latencies; keeps counting
  * @param destinations the deepest, and the sum of the others last
  * @param leader whether this node leads it
  * @param traffic of all destinations, while this node was the leader
@@ -87,7 +87,7 @@ public record PartitionSnapshot(
         subscriptions = List.copyOf(subscriptions);
     }
 
-    /** How long the oldest message waits that is known; 0 for none. */
+    /** The age of the oldest known message; 0 for none. */
     public long oldestMessageAgeMs() {
         return destinations.stream()
                 .mapToLong(DestinationSnapshot::oldestMessageAgeMs)

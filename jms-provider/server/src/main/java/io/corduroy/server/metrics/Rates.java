@@ -1,13 +1,13 @@
 package io.corduroy.server.metrics;
 
 /**
- * How fast something goes, between the last two looks at it.
+ * Message rates between the last two samples.
  *
- * @param sentPerSecond messages that came
+ * @param sentPerSecond messages sent
  * @param acknowledgedPerSecond messages acknowledged
  */
 public record Rates(double sentPerSecond, double acknowledgedPerSecond) {
-    /** When it was never looked at before, or nothing happens. */
+    /** No traffic, or no earlier sample. */
     public static final Rates NONE = new Rates(0, 0);
 
     /** Both together. */

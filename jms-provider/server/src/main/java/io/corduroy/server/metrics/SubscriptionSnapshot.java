@@ -8,7 +8,7 @@ package io.corduroy.server.metrics;
 public record SubscriptionSnapshot(
         String topic, String name, String clientId, boolean durable, long messages, DispatchSnapshot dispatch) {
 
-    /** With the same subscription on another share. */
+    /** Adds the same subscription on another stream partition. */
     public SubscriptionSnapshot plusShare(SubscriptionSnapshot other) {
         return new SubscriptionSnapshot(
                 topic, name, clientId, durable, messages + other.messages, dispatch.plusShare(other.dispatch));

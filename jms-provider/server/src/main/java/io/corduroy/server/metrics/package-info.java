@@ -1,5 +1,5 @@
 /**
- * What a node counts, declared once and published three ways: as MBeans, to a Micrometer registry, as text over HTTP.
+ * A node's metrics, declared once and published as MBeans, to a Micrometer registry and as text over HTTP.
  *
  * <p>Internal; not a supported API.
  */
