@@ -4,18 +4,18 @@ package io.corduroy.server.config;
 public final class ConfigException extends RuntimeException {
 
     /**
-     * With a message for the person who wrote the configuration.
+     * Creates an exception without a cause.
      *
-     * @param message where, what, and what would be right
+     * @param message the location, the problem and the allowed values
      */
     public ConfigException(String message) {
         super(message);
     }
 
     /**
-     * With the failure underneath.
+     * Creates an exception with a cause.
      *
-     * @param message where, what, and what would be right
+     * @param message the location, the problem and the allowed values
      * @param cause what was caught
      */
     public ConfigException(String message, Throwable cause) {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes a configuration as the file that a person would like to find: every setting, what it does, what it may be. */
+/** Prints a configuration as YAML, with every setting's description and allowed values. */
 final class ConfigPrinter {
 
     private static final String[] HEAD = {

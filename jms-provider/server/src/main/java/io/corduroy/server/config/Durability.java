@@ -1,11 +1,11 @@
 package io.corduroy.server.config;
 
-/** When a send, an acknowledgment or a commit counts as done. */
+/** When a send, an acknowledgment or a commit is confirmed. */
 public enum Durability {
-    /** When it has been forced to the disk: survives a loss of power. */
+    /** After fsync: survives a power loss. */
     FSYNC,
     /** When a majority of replicas have it in memory: on a single node like {@link #OS}. */
     REPLICATED,
-    /** When the operating system has it: survives the death of the process, not of the machine. */
+    /** After the write to the page cache: survives a process crash, not a power loss. */
     OS
 }

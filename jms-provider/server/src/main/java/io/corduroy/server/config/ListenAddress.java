@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public record ListenAddress(String host, int port) {
 
-    /** Reads {@code host:port}; empty if it is none. */
+    /** Parses {@code host:port}; empty if invalid. */
     public static Optional<ListenAddress> parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 1) {
@@ -20,7 +20,7 @@ public record ListenAddress(String host, int port) {
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
         } else if (host.contains(":")) {
-            return Optional.empty(); // IPv6 needs brackets, or nobody knows where the port begins
+            return Optional.empty(); // without brackets, the port of an IPv6 address is ambiguous
         }
         try {
             int port = Integer.parseInt(text.substring(colon + 1));

@@ -14,10 +14,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * How one node is set up; immutable. Later sources win: defaults, file, environment, {@code --set}, and what the program
- * itself says with {@link #with}.
- */
+/** A node's immutable configuration. Later sources win: defaults, file, environment, {@code --set}, {@link #with}. */
 public final class NodeConfig {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeConfig.class);
@@ -87,10 +84,9 @@ public final class NodeConfig {
     }
 
     /**
-     * How one destination behaves unless it was told otherwise itself: the defaults, but where a rule matches. The first rule
-     * that matches and has a setting decides it.
+     * A destination's configured settings. Each comes from the first matching rule that has it, else from the defaults.
      *
-     * @param destination whose
+     * @param destination its name
      */
     public DestinationSettings settingsOf(DestinationName destination) {
         Map<String, String> texts = new LinkedHashMap<>();
@@ -112,7 +108,7 @@ public final class NodeConfig {
     /**
      * The same with another value.
      *
-     * @param setting which
+     * @param setting the setting to change
      * @param value in its range
      */
     public <T> NodeConfig with(Setting<T> setting, T value) {
@@ -141,7 +137,7 @@ public final class NodeConfig {
      * The same with an assignment.
      *
      * @param assignment {@code key=value}
-     * @throws ConfigException if it is none, or not allowed
+     * @throws ConfigException if it is malformed or not allowed
      */
     public NodeConfig withAssignment(String assignment) {
         int equals = assignment.indexOf('=');
@@ -180,9 +176,9 @@ public final class NodeConfig {
     }
 
     /**
-     * Whether somebody chose the value, even if it is the default one.
+     * Whether the value was set explicitly, even to its default.
      *
-     * @param setting which
+     * @param setting one of {@link Settings}
      */
     public boolean isSet(Setting<?> setting) {
         return values.containsKey(setting);
@@ -220,7 +216,7 @@ public final class NodeConfig {
         return values.get(setting) instanceof Secrets.FromFile file ? Optional.of(file.path()) : Optional.empty();
     }
 
-    /** The directory for everything that must survive; empty for a node in memory. */
+    /** The data directory; empty for an in-memory node. */
     public Optional<Path> dataDirectory() {
         return get(Settings.NODE_DATA);
     }

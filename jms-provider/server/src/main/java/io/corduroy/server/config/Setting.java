@@ -6,13 +6,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One setting, declared once: the file, the environment, {@code --set}, the printed defaults and the program all use this.
+ * The single declaration of a setting, for the file, the environment, {@code --set} and the printed defaults.
  *
  * @param key sections and name with dots, such as {@code log.segment-size}
- * @param type how it is written and what is allowed
- * @param defaultValue the value when nobody says otherwise
- * @param comment what it does, in lines
- * @param <T> what the program uses
+ * @param type its syntax and range
+ * @param defaultValue the value when it is not set
+ * @param comment its description, in lines
+ * @param <T> the parsed type
  */
 public record Setting<T>(String key, ValueType<T> type, T defaultValue, List<String> comment) {
 
@@ -49,8 +49,7 @@ public record Setting<T>(String key, ValueType<T> type, T defaultValue, List<Str
         return value;
     }
 
-    // Written out, since the virtual machine makes dozens of classes before a record is first compared, and every start
-    // does that.
+    // Explicit, because a record's generated method loads dozens of classes on first use, which slows every start.
 
     @Override
     public boolean equals(Object other) {

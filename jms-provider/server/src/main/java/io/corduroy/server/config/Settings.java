@@ -130,7 +130,7 @@ public final class Settings {
     /** TLS between nodes. */
     public static final TlsSection CLUSTER_TLS = TlsSection.betweenNodes("cluster.tls");
 
-    /** What is kept for absent nodes. */
+    /** Log retained for offline replicas. */
     public static final Setting<Long> CLUSTER_KEEP_FOR_ABSENT = Setting.of(
             "cluster.keep-for-absent",
             ValueType.bytes(0, 1_024 * GIB),
@@ -195,7 +195,7 @@ public final class Settings {
             10_000L,
             "A client that has not completed the handshake within this time is disconnected.");
 
-    /** Our heartbeat. */
+    /** Heartbeat interval. */
     public static final Setting<Long> LISTEN_HEARTBEAT = Setting.of(
             "listen.heartbeat",
             ValueType.durationMs("100ms", "10m"),
@@ -203,7 +203,7 @@ public final class Settings {
             "Interval of heartbeats on idle connections, in both directions; at most a third of listen.idle-timeout is used."
                     + " A client that misses three reconnects. In a cluster the default is 1s.");
 
-    /** Silence. */
+    /** Idle timeout. */
     public static final Setting<Long> LISTEN_IDLE_TIMEOUT = Setting.of(
             "listen.idle-timeout",
             ValueType.durationMs("1s", "1h"),
@@ -290,7 +290,7 @@ public final class Settings {
             false,
             "With authentication: also accept connections without a user name.");
 
-    /** Whose messages are. */
+    /** Whether messages carry JMSXUserID. */
     public static final Setting<Boolean> LOGIN_POPULATE_USER_ID = Setting.of(
             "login.populate-user-id",
             ValueType.flag(),
@@ -331,7 +331,7 @@ public final class Settings {
             32 * MIB,
             "Read-ahead cache per partition, for consumers of a backlog. NON_PERSISTENT messages get a further quarter of it.");
 
-    /** Memory for places of messages. */
+    /** Memory for the message index. */
     public static final Setting<Long> BACKLOG_MEMORY = Setting.of(
             "log.backlog-memory",
             ValueType.bytes(MIB, 64 * GIB),
@@ -377,14 +377,14 @@ public final class Settings {
             4 * GIB,
             "Maximum size of a message body; larger messages are rejected.");
 
-    /** Largest body in one piece. */
+    /** Large-message threshold. */
     public static final Setting<Long> MESSAGE_WHOLE_SIZE = Setting.of(
             "message.whole-size",
             ValueType.bytes(4 * KIB, 3 * MIB),
             MIB,
             "Large-message threshold: larger bodies are sent and stored in chunks.");
 
-    /** Piece size. */
+    /** Chunk size. */
     public static final Setting<Long> MESSAGE_PIECE_SIZE = Setting.of(
             "message.piece-size", ValueType.bytes(4 * KIB, 3 * MIB), 256 * KIB, "Chunk size for large messages.");
 
@@ -435,7 +435,7 @@ public final class Settings {
     /** The key of the list of rules. */
     static final String DESTINATION_RULES = "destinations.rules";
 
-    /** What a destination can be told, by the names that are used everywhere else too. */
+    /** The destination settings, under the names that commands use too. */
     static final List<Setting<String>> OF_DESTINATIONS = Arrays.stream(DestinationSetting.values())
             .map(setting -> Setting.of(
                     DESTINATION_DEFAULTS + "." + setting.key(),

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings about certificates of one kind of links: there are those of clients and those between nodes.
+ * The TLS settings of either client links or links between nodes.
  *
  * @param enabled whether such links are encrypted
  * @param certificates PEM file with our certificate
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param keyPassword its password
  * @param keyStore instead of PEM files
  * @param keyStorePassword its password
- * @param trusted PEM file of the certificates that vouch for peers
+ * @param trusted PEM file of the certificates that verify peers
  */
 public record TlsSection(
         Setting<Boolean> enabled,

@@ -20,9 +20,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * How the text of a value becomes a value and back, and which values are allowed.
+ * Parses, validates and formats a setting's value.
  *
- * @param <T> what the program uses
+ * @param <T> the parsed type
  */
 public final class ValueType<T> {
 
@@ -153,7 +153,7 @@ public final class ValueType<T> {
                         return Optional.of(
                                 setting.textIn(DestinationSettings.DEFAULTS.with(Map.of(setting.key(), value))));
                     } catch (InvalidArgumentException e) {
-                        return Optional.empty(); // who asked says what is allowed
+                        return Optional.empty(); // the caller reports the allowed values
                     }
                 },
                 Function.identity());

@@ -1,5 +1,6 @@
 /**
- * How a node is set up: each setting declared once with its range, default and meaning; read from YAML, the environment and the command line.
+ * A node's configuration: each setting is declared once with its range, default and description, and read from YAML,
+ * the environment and the command line.
  *
  * <p>Internal; not a supported API.
  */
