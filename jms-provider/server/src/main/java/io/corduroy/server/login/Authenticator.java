@@ -6,13 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Decides who may come in. Called on a link's loop, once per link, so it must not block: what has to ask elsewhere completes
- * its answer later, from any thread.
+ * Authenticates clients. Called once per link on its event loop, so it must not block; the result may complete later,
+ * on any thread.
  */
 @FunctionalInterface
 public interface Authenticator {
 
-    /** Lets everybody in, whatever they say: for a node that only trusted peers can reach. */
+    /** Accepts any credentials, for a node that only trusted peers can reach. */
     Authenticator ANYBODY = new Authenticator() {
         @Override
         public CompletionStage<Verdict> authenticate(Login login) {
@@ -26,7 +26,7 @@ public interface Authenticator {
     };
 
     /**
-     * What the client said about itself.
+     * A client's credentials.
      *
      * @param peer its address, such as {@code 192.0.2.7:50312}
      * @param certificate its certificate, if the TLS handshake verified one
@@ -40,13 +40,13 @@ public interface Authenticator {
             this(user, password, peer, Optional.empty());
         }
 
-        /** The peer's machine, whichever of its ports it comes from. */
+        /** The peer's address without the port. */
         public String host() {
             int port = peer.lastIndexOf(':');
             return port < 0 ? peer : peer.substring(0, port);
         }
 
-        /** For logs: does not tell the password, nor let a strange name begin a line of its own. */
+        /** For logs: omits the password and masks control characters. */
         @Override
         public String toString() {
             String shown = user.length() > LONGEST_SHOWN ? user.substring(0, LONGEST_SHOWN) + "…" : user;
@@ -54,9 +54,9 @@ public interface Authenticator {
         }
     }
 
-    /** The answer; the client is told no more than that it was refused. */
+    /** The result of a check; a rejected client gets no details. */
     enum Verdict {
-        /** Come in. */
+        /** The client is accepted. */
         ACCEPTED,
         /** User or password wrong, or anonymous access not allowed. */
         REJECTED,
@@ -65,10 +65,10 @@ public interface Authenticator {
     }
 
     /**
-     * Judges a login.
+     * Checks a login.
      *
-     * @param login who says to be whom
-     * @return completed soon; a failure counts as a rejection and is logged
+     * @param login the credentials
+     * @return should complete soon; a failure counts as a rejection and is logged
      */
     CompletionStage<Verdict> authenticate(Login login);
 
@@ -83,7 +83,7 @@ public interface Authenticator {
                         verdict == Verdict.ACCEPTED && vouches() ? Identity.of(login.user()) : Identity.ANONYMOUS));
     }
 
-    /** Whether a user that was let in is who it says: messages may name it as their sender then (JMSXUserID). */
+    /** Whether accepted user names are verified, so that messages may carry them as JMSXUserID. */
     default boolean vouches() {
         return true;
     }

@@ -29,15 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets in the users of a file, which may change meanwhile: it is looked at with each log-in, and read again when it has changed. If it
- * cannot be read then, what was read last goes on to hold.
+ * Authenticates against a users file. Each login reloads the file if it has changed; if that fails, the previous users
+ * stay in effect. Thread-safe.
  *
- * <p>Two threads of its own, gone when idle: one looks at the file and knows who was let in before, so that a pool that
- * connects all the time pays for the slow hash once; the other one computes hashes, so that somebody who guesses takes one
- * processor at most and keeps nobody out who was in. Peers take turns at it: who guesses from one address waits for himself.
- * More than a thousand log-ins that wait, or a hundred different ones of one address, are refused.
- *
- * <p>Thread-safe.
+ * <p>It has two threads, which end when idle. One checks the file and a cache of verified passwords, so a reconnecting
+ * pool pays for the slow hash once. The other computes hashes, so password guessing takes at most one processor and
+ * does not delay cached logins. Hosts are served round-robin. Logins are rejected beyond 1,000 waiting ones, or 100
+ * distinct ones from one host.
  */
 public final class FileAuthenticator implements Authenticator {
 
@@ -55,8 +53,8 @@ public final class FileAuthenticator implements Authenticator {
     private final SecretKeySpec secret;
     private final PasswordHash nobodys;
 
-    // Guarded by this, which no loop ever waits for
-    /** Who waits for the same to be found out. */
+    // Guarded by this, which no event loop locks
+    /** The logins that wait for each hash check. */
     private final Map<Question, List<CompletableFuture<Verdict>>> unproven = new HashMap<>();
 
     private Users users;
@@ -68,7 +66,7 @@ public final class FileAuthenticator implements Authenticator {
         }
     };
 
-    /** Whether a log-in is right by the users of one reading of the file: after the next reading it is another question. */
+    /** A hash check of one set of credentials against one version of the file. */
     private record Question(String proof, Users asked) {}
 
     /** What changes when the file does. */
@@ -92,10 +90,10 @@ public final class FileAuthenticator implements Authenticator {
     }
 
     /**
-     * Reads the file for the first time.
+     * Loads the file.
      *
-     * @param anonymous whether who names no user is let in
-     * @throws IOException if it cannot be read, or is no file of users
+     * @param anonymous whether clients without a user name are accepted
+     * @throws IOException if it is unreadable or malformed
      */
     public static FileAuthenticator open(Path file, boolean anonymous) throws IOException {
         try {
@@ -159,7 +157,7 @@ public final class FileAuthenticator implements Authenticator {
         return users.hashOf(name).isPresent();
     }
 
-    /** Where there is no room for a task, or it fails, nobody is let in, and nobody waits for ever. */
+    /** Always completes the login: BUSY if the queue is full, REJECTED if the task fails. */
     private static void execute(ThreadPoolExecutor thread, Consumer<Verdict> answer, Runnable task) {
         try {
             thread.execute(() -> run(answer, task));
@@ -187,7 +185,7 @@ public final class FileAuthenticator implements Authenticator {
         Question question = new Question(proof, users);
         boolean first = !unproven.containsKey(question);
         unproven.computeIfAbsent(question, key -> new ArrayList<>()).add(answer);
-        if (first) { // and not the rest of a pool that opens all its connections at once
+        if (first) { // concurrent identical logins, as from a pool, share one check
             prove(login, question);
         }
     }
@@ -196,12 +194,13 @@ public final class FileAuthenticator implements Authenticator {
         Optional<PasswordHash> kept = question.asked.hashOf(login.user());
         Consumer<Verdict> settle = verdict -> settle(login, question, verdict);
         Runnable hash = () -> run(settle, () -> {
-            // Who is no user waits as long as who is one, so that nobody learns names by the time it takes.
+            // Unknown users take as long as known ones, so timing does not reveal names.
             boolean matches = kept.orElse(nobodys).matches(login.password()) && kept.isPresent();
             settle.accept(matches ? Verdict.ACCEPTED : Verdict.REJECTED);
         });
         if (turns.offer(login.host(), hash)) {
-            hashing.execute(() -> turns.poll().ifPresent(Runnable::run)); // whoever's turn it is
+            hashing.execute(
+                    () -> turns.poll().ifPresent(Runnable::run)); // the next host's task, not necessarily this one
         } else {
             settle.accept(Verdict.BUSY);
         }
@@ -242,7 +241,7 @@ public final class FileAuthenticator implements Authenticator {
         }
     }
 
-    /** What proves within this process that a password was right, and says nothing outside of it. */
+    /** The cache's HMAC of the credentials, under a random key that never leaves this process. */
     private String proof(Login login) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");

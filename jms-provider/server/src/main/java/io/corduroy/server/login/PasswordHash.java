@@ -8,12 +8,12 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * What is kept of a password: PBKDF2 with HMAC-SHA512 (RFC 8018, section 5.2) of it and a salt of its own, so slow that a stolen file is
- * not soon guessed. As text: {@code pbkdf2-sha512$ITERATIONS$SALT$HASH}, the last two in Base64.
+ * A salted password hash: PBKDF2 with HMAC-SHA512 (RFC 8018, section 5.2), deliberately slow against offline guessing.
+ * As text: {@code pbkdf2-sha512$ITERATIONS$SALT$HASH}, the last two in Base64.
  */
 public final class PasswordHash {
 
-    /** How often the function is applied in new hashes: what OWASP's cheat sheet on password storage advises for SHA-512. */
+    /** The iterations of new hashes, as OWASP's password storage cheat sheet advises for SHA-512. */
     public static final int ITERATIONS = 210_000;
 
     private static final String SCHEME = "pbkdf2-sha512";
@@ -52,9 +52,9 @@ public final class PasswordHash {
     }
 
     /**
-     * Reads the text.
+     * Parses the text form.
      *
-     * @throws IllegalArgumentException if it is none; what it says does not repeat it
+     * @throws IllegalArgumentException if it is malformed; the message does not quote it
      */
     public static PasswordHash parse(String text) {
         String[] parts = text.split("\\$", -1);
@@ -79,7 +79,7 @@ public final class PasswordHash {
         return new PasswordHash(iterations, salt, hash);
     }
 
-    /** Whether it is the password's; takes as long as making it did, whatever the answer. */
+    /** Checks a password; takes as long as hashing it, whether or not it matches. */
     public boolean matches(String password) {
         return MessageDigest.isEqual(hash, derive(password, salt, iterations, hash.length));
     }
@@ -103,7 +103,7 @@ public final class PasswordHash {
         return SCHEME + '$' + iterations + '$' + base64.encodeToString(salt) + '$' + base64.encodeToString(hash);
     }
 
-    /** Does not tell it. */
+    /** Omits the salt and the hash. */
     @Override
     public String toString() {
         return SCHEME + '$' + iterations;

@@ -7,10 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Waiting tasks of many peers: each peer's in their order, the peers in turns, so that one that has many waits for itself.
- * Bounded in all and for each peer.
- *
- * <p>Thread-safe.
+ * A queue that serves peers round-robin and each peer's tasks in order, so that one peer cannot starve the others.
+ * Bounded in total and per peer. Thread-safe.
  */
 final class Turns<T> {
 

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.slf4j.LoggerFactory;
 
-/** The users of a file: a line {@code NAME:HASH} each, empty lines and lines that begin with # aside. Immutable. */
+/** The contents of a users file: {@code NAME:HASH} lines. Empty lines and # comments are ignored. Immutable. */
 public final class Users {
 
     private static final int MAX_NAME = 255;
@@ -45,8 +45,8 @@ public final class Users {
     /**
      * Reads a file.
      *
-     * @throws NoSuchFileException if it is not there
-     * @throws IOException if it cannot be read, or is no file of users; the text names file and line
+     * @throws NoSuchFileException if it does not exist
+     * @throws IOException if it is unreadable or malformed; the message names file and line
      */
     public static Users read(Path file) throws IOException {
         TreeMap<String, PasswordHash> byName = new TreeMap<>();
@@ -153,7 +153,7 @@ public final class Users {
         return Collections.unmodifiableSortedSet(new TreeSet<>(byName.keySet()));
     }
 
-    /** What is kept of a user's password. */
+    /** A user's password hash. */
     Optional<PasswordHash> hashOf(String name) {
         return Optional.ofNullable(byName.get(name));
     }

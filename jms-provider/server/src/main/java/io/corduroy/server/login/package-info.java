@@ -1,5 +1,5 @@
 /**
- * Who may come in: users and their passwords' hashes in a file that the command line edits.
+ * Client authentication by a users file, JAAS or certificates.
  *
  * <p>Internal; only the JAAS login modules are supported.
  */
