@@ -14,8 +14,8 @@ final class ClientLinks {
     private ClientLinks() {}
 
     /**
-     * In a cluster there is another node to go to, if clients notice soon that this one is silent. Clients adopt the
-     * interval, so it also has to fit the idle timeout.
+     * The default is shorter in a cluster, so that clients fail over quickly. Clients adopt the interval, so it also
+     * has to fit the idle timeout.
      */
     static int heartbeatMs(NodeConfig config) {
         boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();

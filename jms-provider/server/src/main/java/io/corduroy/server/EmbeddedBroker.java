@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A broker in this process with an explicit lifetime. A {@code corduroy:embedded:} URL alone stops its broker with the last
- * connection; this one runs until both this object and all connections are closed.
+ * A broker in this process with an explicit lifetime. A plain {@code corduroy:embedded:} URL stops its broker with the
+ * last connection; this one runs until both this object and all connections are closed.
  *
- * <p>Settings have the names of the configuration file, such as {@code node.partitions}; the key {@code config} names such a file.
- * Thread-safe.
+ * <p>Settings have the names of the configuration file, such as {@code node.partitions}; the key {@code config} names
+ * such a file. Thread-safe.
  */
 public final class EmbeddedBroker implements AutoCloseable {
 

@@ -57,11 +57,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running node: its data directory, its partitions at work on their loops, and the ways in. Starting it recovers everything
- * that was confirmed; closing it flushes and gives the directory back. A process that ends without closing its node loses
- * nothing that was confirmed.
- *
- * <p>Any thread may call it.
+ * A running broker node: its data directory, partitions, event loops and listeners. Starting it recovers all confirmed
+ * data; closing it flushes and unlocks the directory. A process that exits without closing it loses no confirmed data.
+ * Thread-safe.
  */
 public final class Node implements AutoCloseable {
 
@@ -160,11 +158,11 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Starts a node that lets in whom its configuration says; see {@link #start(NodeConfig, Authenticator)}.
+     * Starts a node with the configured authentication; see {@link #start(NodeConfig, Authenticator)}.
      *
-     * @param config how
-     * @return a node that can be connected to from within this process
-     * @throws IOException if the directory, or the file of users, cannot be used
+     * @param config the settings
+     * @return a node that accepts in-VM connections
+     * @throws IOException if the directory or the users file cannot be used
      */
     public static Node start(NodeConfig config) throws IOException {
         return startWithClock(config, System::currentTimeMillis);
@@ -176,13 +174,13 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Opens the data directory, recovers every partition and sets them to work. It does not listen yet; see {@link #listen}.
+     * Opens the data directory, then recovers and starts every partition. Call {@link #listen} to accept TCP clients.
      *
-     * @param config how
-     * @param authenticator who may come in
-     * @return a node that can be connected to from within this process
-     * @throws io.corduroy.log.storage.DirectoryLockedException if another process, or another node of this one, has the directory
-     * @throws io.corduroy.log.CorruptLogException if what was once confirmed is damaged
+     * @param config the settings
+     * @param authenticator authenticates clients
+     * @return a node that accepts in-VM connections
+     * @throws io.corduroy.log.storage.DirectoryLockedException if another process or node has locked the directory
+     * @throws io.corduroy.log.CorruptLogException if confirmed data is corrupt
      * @throws IOException if the directory cannot be read or written
      * @throws io.corduroy.server.config.ConfigException if the configuration does not fit the directory
      */
@@ -192,13 +190,13 @@ public final class Node implements AutoCloseable {
 
     private static Node startWithClock(NodeConfig config, LongSupplier clockMs, Authenticator authenticator)
             throws IOException {
-        NodeLogs.durableLog(config); // a configuration that cannot work is refused before anything is touched
+        NodeLogs.durableLog(config); // validates the configuration before touching the disk
         NodeLogs.requireReplicated(config);
         config.requireUnmasked();
         return start(config, authenticator, NodeLogs.open(config, memoryName(config)), thisRelease(), clockMs);
     }
 
-    /** What tells nodes in memory apart in logs and MBeans: a test suite may well have several in one process. */
+    /** A unique name for logs and MBeans; a test suite may run several in-memory nodes in one process. */
     private static String memoryName(NodeConfig config) {
         String name = "node-" + config.get(Settings.NODE_ID);
         int number = NODES_SO_FAR.incrementAndGet();
@@ -206,9 +204,9 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Starts on a storage that is open already, whatever disk that is; otherwise as {@link #start(NodeConfig, Authenticator)}.
+     * As {@link #start(NodeConfig, Authenticator)}, on an open storage.
      *
-     * @param storage the node's from now on: closed with it, and also if it cannot start
+     * @param storage closed with the node, or if the start fails
      */
     public static Node start(NodeConfig config, Authenticator authenticator, Storage storage) throws IOException {
         return start(config, authenticator, storage, thisRelease());
@@ -220,10 +218,9 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * The same for a node that says of itself that it runs another release than this program is: so a build can try how nodes of
-     * several releases get on.
+     * Starts a node that poses as another release, for mixed-version tests.
      *
-     * @param release what it tells other nodes, and goes by when it has to know what it can read
+     * @param release what it advertises to other nodes; also determines the formats it can read
      */
     public static Node start(NodeConfig config, Authenticator authenticator, Storage storage, Release release)
             throws IOException {
@@ -298,7 +295,7 @@ public final class Node implements AutoCloseable {
             Release release)
             throws IOException {
         NodeConfig config = host.config();
-        if (config.dataDirectory().isEmpty()) { // it would forget whom it has elected, and what it has vouched for
+        if (config.dataDirectory().isEmpty()) { // it would forget its votes and the records it acknowledged
             throw new ConfigException("cluster.nodes needs a data directory: an in-memory node cannot hold replicas");
         }
         Neighbours neighbours = host.neighbours();
@@ -334,7 +331,7 @@ public final class Node implements AutoCloseable {
                 authenticator);
         if (countsOnPower) {
             afterLastWrite.onClose("the power-loss marker", () -> node.endOrderly(power));
-            CompletableFuture<Void> unused = // it never fails, and reports by itself
+            CompletableFuture<Void> unused = // never fails; breakOff logs its own errors
                     host.whenAnyFailed().thenRun(() -> disks.background().submit(power::breakOff));
         } else {
             power.begin(false);
@@ -440,7 +437,7 @@ public final class Node implements AutoCloseable {
 
     private CompletableFuture<NodeSnapshot> snapshot() {
         int maxDestinations = config.get(Settings.METRICS_MAX_DESTINATIONS);
-        // Some partitions have their copies on other nodes.
+        // A partition without a local replica has no snapshot.
         List<CompletableFuture<Optional<PartitionSnapshot>>> looking = partitions.stream()
                 .map(partition ->
                         partition.snapshot(maxDestinations).handle((taken, failure) -> Optional.ofNullable(taken)))
@@ -490,7 +487,7 @@ public final class Node implements AutoCloseable {
         return cluster.map(Cluster::health);
     }
 
-    /** What this node counts: snapshots, and a binder for the application's Micrometer registry. */
+    /** This node's metrics: snapshots, and a binder for the application's Micrometer registry. */
     public NodeMetrics metrics() {
         return Objects.requireNonNull(metrics, "the node has not started");
     }
@@ -498,8 +495,8 @@ public final class Node implements AutoCloseable {
     /**
      * Listens for clients at the configured address.
      *
-     * @return where to connect to, such as {@code corduroy://127.0.0.1:9750}
-     * @throws IOException if the address cannot be had, or the certificates cannot be used; the message says why
+     * @return the URL for clients, such as {@code corduroy://127.0.0.1:9750}
+     * @throws IOException if the address cannot be bound or the certificates cannot be used
      */
     public synchronized String listen() throws IOException {
         if (closed || listening) {
@@ -530,7 +527,7 @@ public final class Node implements AutoCloseable {
         return url;
     }
 
-    /** Where clients of other nodes are sent to. */
+    /** The address that other nodes redirect clients to. */
     private String advertised(ListenAddress listening, int port) {
         Optional<ListenAddress> said = config.get(Settings.LISTEN_ADVERTISED);
         if (said.isPresent()) {
@@ -543,28 +540,27 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Begins to open a link from within this process, where frames are handed over as they are.
+     * Starts opening an in-VM link, which passes frames by reference.
      *
-     * @param loop owns the near side
-     * @param handler is told what comes of it, on that loop
+     * @param loop owns the client side
+     * @param handler receives the link's events on that loop
      */
     public Link<Frame> connect(Loop loop, LinkHandler<Frame> handler) {
         return inVm.connect(loop, IN_VM_NAME, handler);
     }
 
     /**
-     * Told when all partitions have stopped by themselves, for the disk failed: the node serves nobody any more, and a new
-     * start recovers what was confirmed.
+     * Reports that all partitions have failed, as after a disk failure. A restart recovers the confirmed data.
      *
-     * @return completed with the first partition's reason
+     * @return completes with the first partition's cause
      */
     public CompletableFuture<Throwable> whenAllPartitionsFailed() {
         return host.whenAllFailed();
     }
 
     /**
-     * Ends cleanly: lets nobody in any more, tells clients to go, flushes every partition and gives the directory back. Returns
-     * when that is done or {@code node.shutdown-timeout} is over. Harmless when closed before.
+     * Shuts down: stops accepting, disconnects clients, flushes every partition and unlocks the directory. Returns when
+     * done or after {@code node.shutdown-timeout}. Idempotent.
      */
     @Override
     public void close() {

@@ -15,10 +15,10 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * A data directory that no server uses, for what only an operator can decide: that a node begins a cluster with what it has, that it is all that is left of one, or that it is alone from
- * now on. Blocks on the disk; for one thread.
+ * Offline operator actions on a data directory: founding a cluster from it, recovering a cluster from it, or making it
+ * standalone. Blocks on the disk; not thread-safe.
  *
- * <p>If one of these is interrupted, no server starts on the directory until it was done again.
+ * <p>After an interrupted action, no server starts on the directory until the action is repeated.
  */
 public final class NodeAtRest implements AutoCloseable {
     private final Storage storage;
@@ -39,10 +39,10 @@ public final class NodeAtRest implements AutoCloseable {
     }
 
     /**
-     * Takes a directory as a server would.
+     * Opens and locks a data directory.
      *
-     * @param config says which
-     * @throws ConfigException if it is no server's
+     * @param config names the directory
+     * @throws ConfigException if it is not a data directory
      * @throws io.corduroy.log.storage.DirectoryLockedException if a server uses it
      * @throws IOException if it cannot be read and written
      */
@@ -62,25 +62,25 @@ public final class NodeAtRest implements AutoCloseable {
         }
     }
 
-    /** The node's number. */
+    /** The node ID. */
     public int node() {
         return identity.node();
     }
 
-    /** Its directory. */
+    /** The directory's location. */
     public String location() {
         return storage.location();
     }
 
-    /** What it has of each partition. */
+    /** Describes the local replica of each partition. */
     public List<ReplicasAtRest.Copy> look() throws IOException {
         return replicas.look();
     }
 
     /**
-     * Lets a node that was alone be the first of a cluster, with what it has.
+     * Makes a standalone node the first member of a cluster, keeping its data.
      *
-     * @throws ConfigException if it belongs to one
+     * @throws ConfigException if it already belongs to a cluster
      */
     public void foundCluster() throws IOException {
         if (identity.kind() == Kind.MEMBER || replicas.areOfCluster()) {
@@ -106,9 +106,9 @@ public final class NodeAtRest implements AutoCloseable {
     }
 
     /**
-     * Lets the cluster go on with this node alone. What was confirmed and is in none of the directories is lost by that.
+     * Makes this node the cluster's only member. Confirmed data that is in none of the directories is lost.
      *
-     * @param others what else is left: this node takes the best copy of each partition
+     * @param others the other surviving directories; this node takes the best replica of each partition
      * @throws ConfigException as {@link #requireOfCluster(List)}
      */
     public void recoverCluster(List<NodeAtRest> others) throws IOException {
@@ -117,7 +117,7 @@ public final class NodeAtRest implements AutoCloseable {
     }
 
     /**
-     * Lets a node that is all that is left of a cluster be alone again, with what there is.
+     * Makes a cluster's last surviving node standalone, keeping the surviving data.
      *
      * @param others as for {@link #recoverCluster}
      * @throws ConfigException as {@link #requireOfCluster(List)}
@@ -173,14 +173,15 @@ public final class NodeAtRest implements AutoCloseable {
         SecureRandom random = new SecureRandom();
         identity.as(Kind.UNDECIDED).write(storage);
         replicas.claim(() -> random.nextLong(1, Long.MAX_VALUE));
-        new PowerMark(storage, replicas).begin(false); // all that is left is fsynced, and counts
+        new PowerMark(storage, replicas).begin(false); // the surviving data is fsynced and authoritative
         identity.as(Kind.MEMBER).write(storage);
     }
 
     /**
-     * Refuses to start a node alone on what belongs to a cluster, and the other way round: the same positions would hold other messages than elsewhere, and no replica would notice.
+     * Refuses a standalone start on a cluster member's directory, and vice versa: the same positions would hold
+     * different messages on different replicas, undetected.
      *
-     * @throws ConfigException if the configuration wants that
+     * @throws ConfigException if the configuration does not match the directory's kind
      */
     static void requireKind(NodeConfig config, NodeIdentity identity, Storage storage) throws IOException {
         boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
@@ -201,11 +202,11 @@ public final class NodeAtRest implements AutoCloseable {
                         + " \"corduroy cluster found --data " + data + "\", for this node only. To join others, start"
                         + " with an empty directory");
             }
-            identity.as(Kind.MEMBER).write(storage); // of an earlier version, or nothing was ever in it
+            identity.as(Kind.MEMBER).write(storage); // written by an earlier version, or empty
         }
     }
 
-    /** Gives the directory back. */
+    /** Unlocks the directory. */
     @Override
     public void close() throws IOException {
         storage.close();

@@ -17,24 +17,24 @@ import java.util.TreeSet;
 import java.util.zip.CRC32C;
 
 /**
- * What a data directory is, in its file {@code node}: lines of {@code key: value}, the format's version first, so that a later
- * or an earlier program knows what it has before it touches a log.
+ * The file {@code node} of a data directory: {@code key: value} lines, the format version first, so that any release
+ * can check it before touching a log.
  *
  * <p>Version 2 adds {@code hash-modulus} and {@code active-partitions}. It is written only once partitions were added.
  *
- * @param node the node's number
- * @param counts how many logs there are
- * @param kind whose the logs are
+ * @param node the node ID
+ * @param counts the partition counts
+ * @param kind standalone or cluster member
  */
 record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
 
-    /** Logs that one node has written by itself and those that a cluster has may not be taken for each other. */
+    /** Keeps standalone logs and cluster replicas from being mistaken for each other. */
     enum Kind {
-        /** Of a node alone. */
+        /** A standalone node's logs. */
         ALONE(0),
-        /** Copies of what a cluster has. */
+        /** A cluster member's replicas. */
         MEMBER(1),
-        /** A command that makes the one of the other was interrupted. */
+        /** A conversion between the two was interrupted. */
         UNDECIDED(2);
 
         private final int code;
@@ -57,8 +57,7 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
     /** Reads the identity of a directory and compares it with the configuration; writes one if the directory is new. */
     static NodeIdentity establish(Storage storage, NodeConfig config) throws IOException {
         if (!storage.list().contains(FILE)) {
-            requireNamed(
-                    config.get(Settings.NODE_ID), config); // before the directory is that of a node that does not exist
+            requireNamed(config.get(Settings.NODE_ID), config); // before an invalid node ID is stored
             boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
             NodeIdentity fresh = new NodeIdentity(
                     config.get(Settings.NODE_ID),
@@ -152,7 +151,7 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
         }
     }
 
-    /** What the first line says; the present version if it says nothing that makes sense, which the checksum will find. */
+    /** The version in the first line; if that is malformed, the current version, so that the checksum reports it. */
     private static int versionOf(String text) {
         String first = text.lines().findFirst().orElse("");
         try {
@@ -164,7 +163,7 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
         }
     }
 
-    /** A flipped bit in a number would be another number: destinations would be looked for where they are not. */
+    /** An undetected bit flip in a count would route destinations to the wrong partitions. */
     private static String checksumLine(String facts) {
         CRC32C crc = new CRC32C();
         crc.update(facts.getBytes(StandardCharsets.ISO_8859_1));
@@ -179,7 +178,6 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
         return at;
     }
 
-    /** The same with logs of another kind. */
     NodeIdentity as(Kind other) {
         return new NodeIdentity(node, counts, other);
     }
@@ -188,7 +186,7 @@ record NodeIdentity(int node, PartitionCounts counts, Kind kind) {
         return new NodeIdentity(node, other, kind);
     }
 
-    /** Replaces what the directory said; on return it is on the device. */
+    /** Replaces the file durably. */
     void write(Storage storage) throws IOException {
         String facts = FORMAT_KEY + ": " + (counts.hasGrown() ? FORMAT_VERSION : 1) + "\nnode: " + node
                 + "\npartitions: " + counts.created() + "\n"

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Translates a node's configuration into the words of the log and of the broker. */
+/** Translates a node's settings into log and broker configurations. */
 final class NodeLogs {
 
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
@@ -26,10 +26,10 @@ final class NodeLogs {
     private static final long FIRST_SEGMENT_BYTES = 8 * MIB;
     private static final long MEMORY_SEGMENT_BYTES = 8 * MIB;
     private static final int MAX_FLUSH_BYTES = (int) (8 * MIB);
-    /** Non-persistent messages that are consumed before there are so many bytes of them never see the disk. */
+    /** Non-persistent messages that are consumed before this many bytes accumulate are never written to disk. */
     private static final long MAX_WRITE_BEHIND_BYTES = 16 * MIB;
 
-    /** What a record adds to the message in it, generously. */
+    /** An upper bound on a record's size beyond its message. */
     private static final int RECORD_OVERHEAD_BYTES = 64 * 1024;
 
     private NodeLogs() {}
@@ -56,7 +56,7 @@ final class NodeLogs {
         return node.directory("transient-" + partition);
     }
 
-    /** Writes backups beside the partitions, or where the configuration says. Whoever wrote one, it can be started alone. */
+    /** Backups go beside the partitions or to the configured directory. Each starts as a standalone node. */
     static Optional<Backups> backups(NodeConfig config, Storage node, NodeIdentity identity) {
         Backups.Place place = label -> {
             Optional<Path> elsewhere = config.get(Settings.NODE_BACKUPS);
@@ -130,7 +130,7 @@ final class NodeLogs {
                 .build();
     }
 
-    /** What one node's operating system has is nothing that a cluster counts on. */
+    /** Rejects {@code log.durability=os} in a cluster, which cannot rely on one node's page cache. */
     static void requireReplicated(NodeConfig config) {
         boolean alone = config.get(Settings.CLUSTER_NODES).isEmpty();
         if (!alone && config.get(Settings.LOG_DURABILITY) == io.corduroy.server.config.Durability.OS) {

@@ -50,7 +50,7 @@ final class PartitionStart {
         return runner.start(engine, opened.log());
     }
 
-    /** A partition begins with a batch of its own, which may have to wait for room. */
+    /** A partition starts by writing a batch, which may have to wait for disk space. */
     static PartitionIdentity awaitStart(NodeConfig config, int number, CompletableFuture<PartitionIdentity> starting)
             throws IOException {
         try {
@@ -109,12 +109,12 @@ final class PartitionStart {
         }
     }
 
-    /** Random, and not 0, which means none. */
+    /** A random log ID other than 0, which means none. */
     static long newLogId() {
         SecureRandom random = new SecureRandom();
         long id = random.nextLong();
         while (id == 0) {
-            id = random.nextLong(); // 0 means none
+            id = random.nextLong();
         }
         return id;
     }

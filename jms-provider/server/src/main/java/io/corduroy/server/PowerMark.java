@@ -14,18 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows whether a machine has lost its power while others counted on what this node had written and not forced ({@code log.durability=replicated}). Then the node has vouched for what it lacks, and comes back as one
- * with other disks: without votes until it has everything ({@code cluster/replication/decisions/0002}).
+ * Detects a power loss on a node that acknowledges writes before their fsync ({@code log.durability=replicated}). Such
+ * a node may lack records that it acknowledged, so it rejoins as if its disks were replaced and does not vote until it
+ * has caught up ({@code cluster/replication/decisions/0002}). A standalone server treats the loss as a {@link
+ * Restoration}.
  *
- * <p>A standalone server that confirms before the fsync treats such a loss as a {@link Restoration}.
- *
- * <p>For that the directory has a file with the number that the system has given to its present start. An orderly end forces everything and deletes it.
+ * <p>A marker file holds the kernel's boot ID. A clean shutdown fsyncs all logs and deletes it.
  */
 final class PowerMark {
     private static final Logger LOG = LoggerFactory.getLogger(PowerMark.class);
     private static final String FILE = "counts-on-power";
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
-    /** Instead of a start: a disk has failed, and nobody knows what it has kept. */
+    /** Replaces the boot ID after a disk failure, which may have lost any unsynced write. */
     private static final String BROKEN = "broken";
 
     private static final int MAX_BYTES = 64;
@@ -38,7 +38,7 @@ final class PowerMark {
         this.replicas = replicas;
     }
 
-    /** Whether this system tells its starts apart. */
+    /** Whether this system has a boot ID. */
     static boolean isSupported() {
         return Files.isReadable(BOOT_ID);
     }
@@ -48,7 +48,7 @@ final class PowerMark {
         return storage.list().contains(FILE) && !(isSupported() && read().equals(bootId()));
     }
 
-    /** Before any log is opened: gives up the votes if they may rest on what is lost. */
+    /** Revokes this node's voting rights if acknowledged writes may be lost. Call before opening any log. */
     void look() throws IOException {
         if (!wasLost()) {
             return;
@@ -59,7 +59,9 @@ final class PowerMark {
         replicas.renewDisks(() -> random.nextLong(1, Long.MAX_VALUE));
     }
 
-    /** Others count on what is written from now on, or only on what is forced; what was found is forced by now. */
+    /**
+     * Writes the marker if writes will be acknowledged before fsync, else deletes it. Existing data must be fsynced.
+     */
     void begin(boolean countsOnPower) throws IOException {
         if (countsOnPower) {
             write(bootId());
@@ -68,7 +70,7 @@ final class PowerMark {
         }
     }
 
-    /** A disk has failed: what it was told to keep may be gone. */
+    /** Records a disk failure, which may have lost acknowledged writes. */
     void breakOff() {
         try {
             write(BROKEN);
@@ -80,7 +82,7 @@ final class PowerMark {
         }
     }
 
-    /** An orderly end, when nothing is written any more. */
+    /** Records a clean shutdown. Call after the last write. */
     void end() throws IOException {
         if (storage.list().contains(FILE) && !read().equals(BROKEN)) {
             replicas.forceAll();

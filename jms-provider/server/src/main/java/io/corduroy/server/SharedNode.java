@@ -89,7 +89,7 @@ final class SharedNode {
         closeNode();
     }
 
-    /** On a thread of its own: applications often close on an interrupted thread, which would skip the final flush. */
+    /** Closes on a new thread: applications often close on an interrupted thread, which would skip the flush. */
     private void closeNode() {
         CompletableFuture.runAsync(node::close, task -> new Thread(task, "corduroy-embedded-stop").start())
                 .join();

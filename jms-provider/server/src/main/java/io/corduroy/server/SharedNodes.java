@@ -17,18 +17,18 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Nodes of this process that applications open by URL: one per data directory, or per name in memory, shared by all who open it
- * and closed by the last. A process that ends without closing them is a crash to them, which they survive.
+ * The embedded nodes that applications open by URL: one per data directory or in-memory name, reference-counted. If the
+ * process exits without closing them, they recover as after a crash. Thread-safe.
  *
- * <p>Besides settings, two options are known: {@code name} tells nodes in memory apart, {@code config} names a configuration file.
- * The environment does not count here: it belongs to the application.
+ * <p>Besides settings there are two options: {@code name} distinguishes in-memory nodes, and {@code config} names a
+ * configuration file. Environment variables are ignored, because they belong to the application.
  */
 public final class SharedNodes implements EmbeddedNodes {
 
     private static final String NAME = "name";
     private static final String CONFIG = "config";
 
-    // All of this process, whoever loaded the service how often; guarded by itself.
+    // Static, because the service may be loaded several times; guarded by itself.
     private static final Map<String, SharedNode> NODES = new HashMap<>();
 
     /** For the service loader. */
@@ -71,7 +71,7 @@ public final class SharedNodes implements EmbeddedNodes {
         }
     }
 
-    /** The URL's prefix is that of a section as well: {@code node.partitions} is what its reader takes it for. */
+    /** The URL prefix {@code node.} is also a section name, so {@code node.partitions} means that setting. */
     private static String settingOf(String option) {
         return Settings.isKey("node." + option) ? "node." + option : option;
     }

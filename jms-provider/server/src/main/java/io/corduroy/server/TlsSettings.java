@@ -8,7 +8,7 @@ import io.corduroy.transport.TlsOptions.PemFiles;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Translates the section {@code tls} into the transport's words. */
+/** Translates the section {@code tls} into transport options. */
 final class TlsSettings {
 
     private TlsSettings() {}

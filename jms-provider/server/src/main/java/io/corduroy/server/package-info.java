@@ -1,5 +1,5 @@
 /**
- * One node as a process runs it: opens its logs, recovers its partitions, lets clients in, and ends cleanly.
+ * Assembles a node: opens its logs, recovers its partitions, accepts clients and shuts down.
  *
  * <p>Internal; only {@code ControlledBroker} is supported.
  */

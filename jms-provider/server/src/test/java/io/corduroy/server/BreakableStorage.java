@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A storage of which one directory can be broken: its forces fail from then on. */
+/** A storage of which one directory can be broken: its fsyncs fail from then on. */
 final class BreakableStorage implements Storage {
 
     private final Storage inner;

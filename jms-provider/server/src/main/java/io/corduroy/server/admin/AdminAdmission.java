@@ -12,7 +12,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds what the administration service holds: the unanswered requests by a budget, and the costly ones by their number. Any thread. */
+/**
+ * Admission control for the administration service: a memory budget for pending requests, and a concurrency limit for
+ * costly ones. Any thread.
+ */
 final class AdminAdmission {
     private final AdminBudget budget;
 
@@ -26,7 +29,7 @@ final class AdminAdmission {
         budget = new AdminBudget(heapBytes);
     }
 
-    /** Starts a request now or in its turn, or refuses it. */
+    /** Starts, queues or rejects a request. */
     <T> void run(String user, AdminRequest request, Completion<T> completion, Consumer<Completion<T>> start) {
         if (!admit(user, request)) {
             completion.onFailed(new Failure(Failure.Kind.REFUSED, ErrorCode.RESOURCE_EXHAUSTED, AdminBudget.EXHAUSTED));

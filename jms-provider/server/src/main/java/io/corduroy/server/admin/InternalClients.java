@@ -45,8 +45,8 @@ public final class InternalClients implements Forwarder {
     private final Map<Purpose, Shared> shared = new EnumMap<>(Purpose.class);
 
     /**
-     * A client that attaches to a partition sends nothing else there until its shares are open. Confirming a share on the
-     * client that opens it could therefore deadlock.
+     * A client that attaches to a log partition sends nothing else there until its queue or stream partitions are open.
+     * Confirming one on the client that opens it could therefore deadlock.
      */
     private enum Purpose {
         OPERATIONS,

@@ -28,7 +28,7 @@ public final class NodeQueries {
         this.clients = clients;
     }
 
-    /** Lets this node answer the queries of a name. */
+    /** Registers this node's handler of a query. */
     public void register(String name, QueryHandlers.Handler handler) {
         clients.queryHandlers().register(name, handler);
     }

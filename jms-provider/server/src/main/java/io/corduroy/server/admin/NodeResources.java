@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Answers the query for a node's disk and memory with one row.
+ * Responds to the query for a node's disk and memory with one row.
  *
  * @param directory the data directory; without one the row has no disk columns
  * @param disk runs the calls to the file system, which may block

@@ -1,5 +1,5 @@
 /**
- * The seam for listeners of other protocols, which translate their requests to native frames.
+ * The extension point for listeners of other protocols, which translate their requests to native frames.
  *
  * <p>Internal; not a supported API.
  */

@@ -25,7 +25,7 @@ class PolicySourceTest {
         assertThat(outcomesAt(2)).singleElement().asString().contains("no partition leader", "login.superusers");
     }
 
-    @SuppressWarnings("NullAway") // no request reaches the front door
+    @SuppressWarnings("NullAway") // no request reaches the acceptor
     private static List<String> outcomesAt(int level) {
         Loop rejecting = (Loop) Proxy.newProxyInstance(
                 Loop.class.getClassLoader(), new Class<?>[] {Loop.class}, (proxy, method, arguments) -> {

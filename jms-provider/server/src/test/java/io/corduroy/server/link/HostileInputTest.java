@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Bytes that no client of ours would send: each ends its own link, in bounded time, and nobody else's. */
+/** Malformed input closes its own link in bounded time, and no other link. */
 class HostileInputTest {
 
     private static final int MAX_FRAME = 1 << 20;
@@ -108,7 +108,7 @@ class HostileInputTest {
     void hugeLengthsAllocateNothing() throws Exception {
         assertEndsAfter(new byte[] {0x7f, -1, -1, -1, 2});
         assertEndsAfter(new byte[] {-1, -1, -1, -1, 2});
-        assertEndsAfter(new byte[] {0, 1, 0, 0, 2}); // 64 KiB, more than a stranger may send
+        assertEndsAfter(new byte[] {0, 1, 0, 0, 2}); // 64 KiB, above the handshake's frame limit
         assertEndsAfter(new byte[] {0, 0, 0, 0});
     }
 

@@ -58,7 +58,7 @@ public final class RawClient implements LinkHandler<Frame> {
         link.send(frame);
     }
 
-    /** The next frame of a kind; heartbeats are passed over, anything else fails. */
+    /** The next frame of a kind; heartbeats are skipped, anything else fails. */
     public <T extends Frame> T expect(Class<T> type) throws InterruptedException {
         Frame frame = next();
         if (!type.isInstance(frame)) {
@@ -67,10 +67,10 @@ public final class RawClient implements LinkHandler<Frame> {
         return type.cast(frame);
     }
 
-    /** Waits for the end of the link; what comes before it is passed over. */
+    /** Waits for the end of the link, skipping earlier frames. */
     public void expectEnd() throws InterruptedException {
         while (next() != END) {
-            // passed over
+            // skip
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A partition that writes down what it is told, answers Attach, and confirms each send. */
+/** A partition that records its calls, responds to Attach and confirms each send. */
 final class RecordingDoor implements PartitionDoor {
 
     private final int number;
