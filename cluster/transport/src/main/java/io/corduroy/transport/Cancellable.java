@@ -1,11 +1,11 @@
 package io.corduroy.transport;
 
-/** Something scheduled that can still be called off. */
+/** A scheduled task that can be cancelled. */
 @FunctionalInterface
 public interface Cancellable {
 
     /**
-     * Calls it off; harmless when it ran or was cancelled before. On the loop's own thread the answer is final; from another
+     * Cancels the task, unless it has run or was cancelled. On the loop's thread the result is final; from another
      * thread the task may be about to run.
      *
      * @return whether this call prevented it from running

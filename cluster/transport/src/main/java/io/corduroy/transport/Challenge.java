@@ -4,16 +4,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
-/** One end's part in the exchange that {@link SharedSecret} draws: says what to answer to what was heard, and does neither itself. */
+/** One end's state machine for the {@link SharedSecret} handshake. It does no I/O. Not thread-safe. */
 final class Challenge {
-    /** Tells a peer that knows of no secret from one that knows another. */
+    /** Distinguishes a peer without a secret from one with a different secret. */
     static final String GREETING = "CRDY";
 
     static final int RANDOM_BYTES = 28;
 
     private static final byte[] NOTHING = {};
 
-    /** What the peer says next. */
+    /** The next field expected from the peer. */
     private enum Next {
         GREETING(4),
         RANDOM(RANDOM_BYTES),
@@ -39,7 +39,7 @@ final class Challenge {
         this.ownRandom = random;
     }
 
-    /** What to say before anything was heard. */
+    /** The first bytes to send. */
     byte[] opening() {
         return ByteBuffer.allocate(Next.GREETING.lengthBytes + RANDOM_BYTES)
                 .put(ascii(GREETING))
@@ -47,7 +47,7 @@ final class Challenge {
                 .array();
     }
 
-    /** How many bytes to hear before there is something to answer. */
+    /** The length of the next expected field. */
     int nextBytes() {
         return next.lengthBytes;
     }
@@ -56,7 +56,7 @@ final class Challenge {
         return next == Next.ANYTHING;
     }
 
-    /** What to say to the peer's next bytes, which may be nothing. */
+    /** Consumes the peer's next field and returns the response, which may be empty. */
     byte[] answer(byte[] heard) throws StrangerException {
         switch (next) {
             case GREETING -> {
@@ -82,7 +82,7 @@ final class Challenge {
         }
     }
 
-    /** The roles differ, or a stranger could send back to each end what that end has said. */
+    /** Includes the role, to prevent a reflection attack. */
     private byte[] proof(boolean ofWhoConnects) {
         return secret.sign(
                 ascii(ofWhoConnects ? "connects" : "listens"),

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A link that is one channel of a socket. Until the socket is shared, closing the link closes the socket. Afterwards each side
- * ends a channel with a {@link Packet.Close}, and the last channel takes the socket with it.
+ * A link that is one channel of a socket. Until the socket is shared, closing the link closes the socket. Afterwards
+ * each side ends a channel with a {@link Packet.Close}, and the socket closes with its last channel.
  */
 final class ChannelLink<F> implements Link<F> {
     private static final Logger LOG = LoggerFactory.getLogger(ChannelLink.class);
@@ -63,7 +63,7 @@ final class ChannelLink<F> implements Link<F> {
         this.handler = handler.apply(this);
     }
 
-    // What the owner asks, from any thread.
+    // Link methods, called from any thread.
 
     @Override
     public Loop loop() {
@@ -196,7 +196,7 @@ final class ChannelLink<F> implements Link<F> {
         }
     }
 
-    // What the multiplexer tells, on the loop.
+    // Multiplexer events, on the loop.
 
     /** Assigns the link to a socket; it may move to another until it is open. */
     void bind(Multiplexer<F> to, int channel) {
@@ -329,7 +329,7 @@ final class ChannelLink<F> implements Link<F> {
         }
     }
 
-    // Changes, on the loop.
+    // State changes, on the loop.
 
     private void onHeld(long changeBytes) {
         if (carrier != null) {

@@ -18,13 +18,13 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
     /** The sockets that take further links. An entry is used on its own loop only. */
     private static final Map<Key, ClientMultiplexer<?>> JOINABLE = new ConcurrentHashMap<>();
 
-    /** What links have in common that may share a socket. */
+    /** Links with equal keys may share a socket. */
     record Key(Object group, Loop loop, String address) {}
 
     private final Optional<Key> key;
     private final Predicate<F> announcesChannels;
 
-    /** Links that are not open yet, each with its way to get a socket of its own. */
+    /** Links that are not open yet, each with its fallback to a separate socket. */
     private final Map<ChannelLink<F>, Runnable> joining = new LinkedHashMap<>();
 
     private boolean announced;
@@ -118,7 +118,7 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
         List.copyOf(channels()).forEach(link -> link.changeWindow(output -> output.setLimited(limited)));
     }
 
-    // What channels tell
+    // Channel events
 
     @Override
     void onHandshakeFrame(F frame) {
@@ -171,7 +171,7 @@ final class ClientMultiplexer<F> extends Multiplexer<F> {
         socket().close(reason);
     }
 
-    // What the socket tells
+    // Socket events
 
     @Override
     public void onOpen(Link<Packet<F>> socket) {

@@ -5,8 +5,8 @@ import java.util.Objects;
 /**
  * Why a link ended.
  *
- * @param kind for decisions: is it worth to connect again?
- * @param text for people: what happened, and what to look at
+ * @param kind the category, which decides whether to reconnect
+ * @param text the explanation for logs and errors
  */
 public record CloseReason(Kind kind, String text) {
     /** The peer has ended one link of a shared socket on purpose. */
@@ -28,7 +28,7 @@ public record CloseReason(Kind kind, String text) {
         HANDSHAKE_TIMEOUT,
         /** The peer was silent for longer than allowed. */
         READ_IDLE,
-        /** The peer sent what is no frame, or a frame that is too large. */
+        /** The peer sent a malformed or oversized frame. */
         PROTOCOL_ERROR,
         /** The network failed: reset, unreachable. */
         IO_ERROR,

@@ -20,10 +20,10 @@ import java.util.List;
  * each field to a Netty buffer.
  */
 final class FrameBatch implements FrameOutput {
-    /** Below this, copying costs less than one more piece in a gathering write: decisions/0001-netty.md has the figures. */
+    /** Below this, copying costs less than another buffer in a gathering write; see decisions/0001-netty.md. */
     static final int COPIED_PAYLOAD_BYTES = 8 * 1024;
 
-    /** Netty copies each piece into a direct buffer, and pools only small ones. */
+    /** Netty copies each chunk into a direct buffer, and pools only small ones. */
     private static final int PIECE_BYTES = 64 * 1024;
 
     private static final int FIRST_BYTES = 128;
@@ -79,7 +79,7 @@ final class FrameBatch implements FrameOutput {
     }
 
     /**
-     * Empties the batch and returns its buffers in order, to be released by whoever writes them.
+     * Empties the batch and returns its buffers in order; the writer releases them.
      *
      * @param writtenBytes how much of the first frame is already written and left out
      */

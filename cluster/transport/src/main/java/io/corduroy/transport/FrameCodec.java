@@ -28,25 +28,24 @@ public interface FrameCodec<F> {
     }
 
     /**
-     * Writes one frame, at least one byte. The payload buffers' positions must be left alone: a frame may be sent on several
-     * links, and {@link #sizeOf} may be asked again.
+     * Writes one frame, at least one byte. Must not move the payload buffers' positions: a frame may be sent on several
+     * links, and {@link #sizeOf} may be called again.
      */
     void encode(F frame, FrameOutput out);
 
     /**
      * Reads one frame from the buffer's position to its limit.
      *
-     * <p>The buffer and everything sliced from it are valid only until {@link LinkHandler#onFrame} returns for this frame; who
-     * keeps bytes longer copies them. What this method does not read is ignored: a codec that cares says so itself.
+     * <p>The buffer and its slices are valid only until {@link LinkHandler#onFrame} returns; copy bytes to keep them.
+     * The transport ignores unread bytes, so a strict codec checks for them.
      *
-     * @throws MalformedFrameException if these bytes are no frame; the link is closed with the exception's message. So it is
-     *     after any RuntimeException, a {@link java.nio.BufferUnderflowException} for instance
+     * @throws MalformedFrameException if the frame is malformed; the link is closed with the exception's message, as
+     *     after any RuntimeException such as a {@link java.nio.BufferUnderflowException}
      */
     F decode(ByteBuffer frame) throws MalformedFrameException;
 
     /**
-     * About how many bytes of memory or wire a frame takes while it is queued: the currency of the water marks. Cheap: called
-     * once per frame sent, encoded or not.
+     * Estimates a queued frame's size in bytes, for the water marks. Must be cheap: it is called for every frame sent.
      *
      * @return 0 or more
      */

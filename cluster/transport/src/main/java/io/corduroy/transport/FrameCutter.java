@@ -6,11 +6,10 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts what a socket gave into frames. A frame that lies whole in one piece of input is not copied; one that does not is
- * gathered in the loop's spare buffer, or in one that grows with what has really arrived, up to the announced length, which was
- * checked before.
+ * Splits socket input into frames. A frame within one input buffer is not copied. Others are assembled in the loop's
+ * spare buffer, or in one that grows as bytes arrive, up to the validated length. On the loop only.
  *
- * <p>For each piece of input {@link #next} is called until it answers null; a frame's bytes are valid until the next call.
+ * <p>Call {@link #next} for each input buffer until it returns null; a frame's bytes are valid until the next call.
  */
 final class FrameCutter {
 
@@ -25,9 +24,9 @@ final class FrameCutter {
     private int headerCount; // bytes of the length read so far
     private int length;
     private @Nullable ByteBuf gathered; // the frame that is still arriving
-    private @Nullable ByteBuf spent; // the frame handed out last, if it had been gathered
-    private @Nullable ByteBuffer view; // of the input under way: one object for all the frames in it
-    private int viewEnd; // where the view has the input's last byte, whatever has been read of it
+    private @Nullable ByteBuf spent; // the last frame returned, if it was assembled
+    private @Nullable ByteBuffer view; // of the current input, reused for all its frames
+    private int viewEnd; // the end of the input in the view
 
     FrameCutter(ByteBufAllocator allocator, SpareBuffer spare, int maxFrameBytes) {
         this.spare = spare;
@@ -40,9 +39,9 @@ final class FrameCutter {
     }
 
     /**
-     * The next frame's bytes, or null if the input holds no more whole ones; what is left of it has then been taken over.
+     * The next frame's bytes, or null if the input has no further complete frame; its remainder is then buffered.
      *
-     * @throws MalformedFrameException if what comes next cannot be a frame; nothing can be read after that
+     * @throws MalformedFrameException if the length is invalid; no further input can be read
      */
     @Nullable
     ByteBuffer next(ByteBuf in) throws MalformedFrameException {
@@ -153,7 +152,7 @@ final class FrameCutter {
         return headerCount > 0 ? "within the length of a frame" : "";
     }
 
-    /** Gives back all buffers; the cutter cannot be used afterwards. */
+    /** Releases all buffers; the cutter cannot be used afterwards. */
     void release() {
         releaseSpent();
         view = null;

@@ -22,8 +22,8 @@ public interface FrameOutput {
     void writeBytes(byte[] source, int offset, int length);
 
     /**
-     * Writes what remains in a buffer, whose position is left alone. A large payload is not copied but referred to until it
-     * has been written to the socket: its bytes must not change before {@link Link#whenWritten} allows it.
+     * Writes a buffer's remaining bytes without moving its position. A large payload is referenced, not copied: its
+     * bytes must not change before {@link Link#whenWritten} allows it.
      */
     void writePayload(ByteBuffer payload);
 

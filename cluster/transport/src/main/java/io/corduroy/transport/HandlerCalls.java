@@ -7,9 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one door through which a link talks to its handler. It catches what a handler throws, and keeps {@code onClosed} back
- * until no other call is under way, so that a handler that closes its own link is not told in the middle of its sentence.
- * On the link's loop only.
+ * Makes all calls from a link to its handler. It catches the handler's exceptions, and defers {@code onClosed} until
+ * other calls have returned, so a handler that closes its link is not re-entered. On the link's loop only.
  */
 final class HandlerCalls<F> {
 
@@ -33,12 +32,12 @@ final class HandlerCalls<F> {
         this.onFailure = onFailure;
     }
 
-    /** For a link that this side asked for: its handler is told, whatever comes of it. */
+    /** For an outgoing link, whose handler is called even if the connect fails. */
     static <F> HandlerCalls<F> connecting(Link<F> link, LinkHandler<F> handler, Consumer<CloseReason> onFailure) {
         return new HandlerCalls<>(link, same -> handler, handler, onFailure);
     }
 
-    /** For a link that somebody else asked for: it has a handler from when it opens. */
+    /** For an accepted link, whose handler is created when it opens. */
     static <F> HandlerCalls<F> accepting(
             Link<F> link, Function<Link<F>, LinkHandler<F>> acceptor, Consumer<CloseReason> onFailure) {
         return new HandlerCalls<>(link, acceptor, null, onFailure);
@@ -123,7 +122,7 @@ final class HandlerCalls<F> {
         }
     }
 
-    /** The last call; now, or when the calls under way have returned. */
+    /** The last call; deferred until the calls in progress have returned. */
     void onClosed(CloseReason reason) {
         if (depth > 0) {
             ended = reason;

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.function.LongConsumer;
 
-/** Copies of what has arrived for a paused channel, in order. On the loop only. */
+/** The packets received for a paused channel, copied, in order. On the loop only. */
 final class HeldPackets<F> {
     /** The objects around a packet's bytes. */
     private static final int OVERHEAD_BYTES = 128;
@@ -12,7 +12,7 @@ final class HeldPackets<F> {
     private final ArrayDeque<Packet<F>> packets = new ArrayDeque<>(0);
     private final LongConsumer onSizeChange;
 
-    /** @param onSizeChange is told by how many bytes the copies have grown or shrunk */
+    /** @param onSizeChange receives each change in the held bytes */
     HeldPackets(LongConsumer onSizeChange) {
         this.onSizeChange = onSizeChange;
     }

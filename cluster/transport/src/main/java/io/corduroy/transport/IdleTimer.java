@@ -3,7 +3,7 @@ package io.corduroy.transport;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Calls when nothing has been touched for a while, again and again until stopped. One timer however often it is touched. */
+/** Runs a task after each idle period until stopped. Activity does not reschedule the timer. On the loop only. */
 final class IdleTimer {
 
     private final Loop loop;
@@ -13,7 +13,7 @@ final class IdleTimer {
     private @Nullable Cancellable timer;
     private boolean stopped;
 
-    /** With {@code idleMs} 0 it never calls. */
+    /** An {@code idleMs} of 0 disables it. */
     IdleTimer(Loop loop, long idleMs, Runnable onIdle) {
         this.loop = loop;
         this.idleMs = idleMs;
@@ -27,7 +27,7 @@ final class IdleTimer {
         }
     }
 
-    /** From now on after another time. */
+    /** Restarts with another period. */
     void restart(long newIdleMs) {
         if (timer != null) {
             timer.cancel();

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One side of a link inside a VM. What it sends lies in its own queue until the other side's loop takes it out, so that the
- * bytes count against the sender until the receiver's handler has returned.
+ * One side of an in-VM link. Sent frames stay in its queue until the other side's loop takes them, and count against
+ * the sender until the receiver's handler has returned.
  *
  * <pre>
  *  OPENING ──▶ OPEN ──▶ LAST_WORDS ──▶ CLOSED      (and from each one straight to CLOSED)
@@ -40,14 +40,14 @@ final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
     private final Runnable flush = this::flush;
     private volatile @Nullable InVmLink<F> other; // set once, before either side opens
     private volatile boolean opened;
-    private volatile boolean ending; // somebody closed it: what is sent from now on is dropped
+    private volatile boolean ending; // closing: later sends are dropped
 
     // Owned by the loop.
     private State state = State.OPENING;
     private boolean paused;
     private boolean flushAsked;
-    private @Nullable CloseReason lastReason; // for after our last words
-    private @Nullable CloseReason peerLastReason; // once the other side has said its last words
+    private @Nullable CloseReason lastReason; // reported after closeAfter completes
+    private @Nullable CloseReason peerLastReason; // set once the peer has called closeAfter
     private @Nullable Cancellable lingerTimer;
 
     private InVmLink(
@@ -83,7 +83,7 @@ final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
         far.other = near;
     }
 
-    // What the owner asks, from any thread.
+    // Link methods, called from any thread.
 
     @Override
     public Loop loop() {
@@ -125,11 +125,11 @@ final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
         });
     }
 
-    /** There are no strangers in here. */
+    /** In-VM links have no handshake limit. */
     @Override
     public void raiseFrameLimit() {}
 
-    /** Nobody is cut off in here. */
+    /** In-VM links have no idle timeout. */
     @Override
     public void setReadIdle(int silenceMs) {}
 
@@ -185,7 +185,7 @@ final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
         }
     }
 
-    // What the other side tells; on its loop or any other thread.
+    // Calls from the other side, on any thread.
 
     private void askToReceive() {
         if (!receiveAsked.get() && receiveAsked.compareAndSet(false, true)) {
@@ -205,7 +205,7 @@ final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
         queue(() -> {
             peerLastReason = peerClosed(reason);
             if (state == State.LAST_WORDS) {
-                end(peerLastReason); // it listens no more either: nobody is left to wait for
+                end(peerLastReason); // both sides are closing, so neither reads
             } else {
                 receive();
             }
@@ -226,7 +226,7 @@ final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
         loop.add(this);
     }
 
-    /** The accepting side opens first, so that it can answer the first frame. */
+    /** The accepting side opens first, so that it can respond to the first frame. */
     void openBoth() {
         start();
         open();
@@ -246,7 +246,7 @@ final class InVmLink<F> implements Link<F>, NettyLoop.OwnedLink {
     }
 
     private void onReceiveAsked() {
-        receiveAsked.set(false); // before looking into the queue: who finds it set has put his frame in before we look
+        receiveAsked.set(false); // before polling, so a sender that found it set has already queued its frame
         receive();
     }
 

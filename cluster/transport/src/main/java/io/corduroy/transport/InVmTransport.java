@@ -9,11 +9,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * Links inside one VM. A frame is handed over as the object it is, never encoded; for the rest such a link behaves like one over
- * TCP: each side has its loop, queued bytes are bounded by the water marks, a paused reader makes the sender unwritable. What it
- * does not have is what only strangers and networks need: handshake bounds and idle timers.
+ * In-VM links, which pass frames by reference. As over TCP, each side has its loop, the water marks bound queued bytes,
+ * and a paused reader makes the sender unwritable. There are no handshake limits or idle timers.
  *
- * <p>Names are known to one transport object: who shall meet shares it.
+ * <p>Listener names are local to one transport object, which both sides must share.
  *
  * @param <F> the type of the frames
  */
@@ -26,7 +25,7 @@ public final class InVmTransport<F> {
     private final ConcurrentMap<String, Accepting<F>> names = new ConcurrentHashMap<>();
     private final AtomicLong connections = new AtomicLong();
 
-    /** For links between those who know this object; of the codec only {@link FrameCodec#sizeOf} is used. */
+    /** Creates a transport; of the codec only {@link FrameCodec#sizeOf} is used. */
     public InVmTransport(FrameCodec<F> codec, LinkOptions options) {
         this.codec = codec;
         this.options = options;
@@ -35,9 +34,9 @@ public final class InVmTransport<F> {
     /**
      * Listens under a name.
      *
-     * @param loops own the accepted sides, each in its turn
-     * @param acceptor makes the handler of a link when that is about to open, on the link's loop
-     * @throws IOException if somebody listens under this name
+     * @param loops own the accepted sides, round-robin
+     * @param acceptor creates a link's handler just before it opens, on the link's loop
+     * @throws IOException if the name is in use
      */
     public Listener listen(String name, Loops loops, Function<Link<F>, LinkHandler<F>> acceptor) throws IOException {
         Accepting<F> accepting = new Accepting<>(loops, acceptor);
@@ -48,7 +47,7 @@ public final class InVmTransport<F> {
     }
 
     /**
-     * Begins to connect and returns; {@code onOpen} or {@code onClosed} tells what came of it.
+     * Connects asynchronously; {@code onOpen} or {@code onClosed} reports the result.
      *
      * @param loop one of a {@link Loops}; owns this side
      * @throws RejectedExecutionException if the loop has been stopped

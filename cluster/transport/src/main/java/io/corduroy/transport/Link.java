@@ -19,7 +19,7 @@ public interface Link<F> {
     /** The loop that owns this link. */
     Loop loop();
 
-    /** Who is at the other end, for logs: {@code 10.0.0.7:51234}, {@code in-vm:orders}. */
+    /** The peer's address, for logs: {@code 10.0.0.7:51234}, {@code in-vm:orders}. */
     String peer();
 
     /** The peer's certificate, if the TLS handshake verified one. Call on the loop of an open link. */
@@ -27,7 +27,7 @@ public interface Link<F> {
         return Optional.empty();
     }
 
-    /** Whether frames sent now may still arrive: after {@code onOpen}, before anybody closed it. */
+    /** Whether {@code onOpen} has been called and neither side has closed the link. */
     boolean isOpen();
 
     /**
@@ -64,9 +64,9 @@ public interface Link<F> {
     }
 
     /**
-     * Whether the queue of frames sent and not yet written is short enough. False from the moment it exceeds the high water
-     * mark until it has fallen to the low one, when {@link LinkHandler#onWritable} is called; false when closed. The link
-     * takes frames nevertheless: whoever sends must look.
+     * Whether the send queue is short enough. False from when it exceeds the high water mark until it falls to the low
+     * one, when {@link LinkHandler#onWritable} is called; false when closed. An unwritable link still accepts frames,
+     * so senders must check.
      */
     boolean isWritable();
 
@@ -89,8 +89,8 @@ public interface Link<F> {
     }
 
     /**
-     * Stops calling {@code onFrame} and stops reading the socket, so that the peer's sends pile up at the peer. On the loop it
-     * takes effect at once, even within a burst of frames. Meanwhile the peer's silence is not held against it.
+     * Stops calling {@code onFrame} and reading the socket, which pushes back on the peer. On the loop it takes effect
+     * at once, even within a burst of frames. The read-idle timeout is suspended meanwhile.
      */
     void pauseReading();
 
@@ -98,16 +98,16 @@ public interface Link<F> {
     void resumeReading();
 
     /**
-     * Ends the handshake: from now on frames up to {@link FrameCodec#maxFrameBytes()} are read instead of
-     * {@link LinkOptions#handshakeMaxFrameBytes()}, and {@link LinkOptions#handshakeTimeoutMs()} no longer threatens. Call it
-     * when it is known who the peer is.
+     * Ends the handshake: the frame limit rises from {@link LinkOptions#handshakeMaxFrameBytes()} to {@link
+     * FrameCodec#maxFrameBytes()}, and {@link LinkOptions#handshakeTimeoutMs()} no longer applies. Call it once the
+     * peer is authenticated.
      */
     void raiseFrameLimit();
 
     /**
-     * Takes another time for {@link LinkOptions#readIdleMs()}: what the peer has promised, now that it has said so. Without a meaning in-VM.
+     * Replaces {@link LinkOptions#readIdleMs()}, once the peer's heartbeat interval is known. No effect in-VM.
      *
-     * @param silenceMs how long the peer may say nothing; 0 for ever
+     * @param silenceMs the timeout; 0 disables it
      */
     void setReadIdle(int silenceMs);
 
@@ -118,7 +118,7 @@ public interface Link<F> {
     default void lowerWriteIdle(int idleMs) {}
 
     /**
-     * Closes the link now; what was not yet written is lost. Harmless when closed before: the first reason counts.
+     * Closes the link now and drops unwritten frames. Idempotent: the first reason counts.
      *
      * @param reason for our side's {@code onClosed} and log; a TCP peer only sees that the link ended
      */

@@ -1,10 +1,10 @@
 package io.corduroy.transport;
 
 /**
- * What a link's owner is told, always on the link's loop: once {@link #onOpen}, then the others, once {@link #onClosed} at the
- * very end. A link that could not be opened only gets {@code onClosed}.
+ * Receives a link's events on its loop: {@link #onOpen} first and {@link #onClosed} last, once each. A link that could
+ * not be opened only gets {@code onClosed}.
  *
- * <p>An exception thrown here is logged and closes the link, and no other.
+ * <p>An exception thrown here is logged and closes this link only.
  *
  * @param <F> the type of the frames
  */
@@ -31,9 +31,9 @@ public interface LinkHandler<F> {
     }
 
     /**
-     * The link is about to be closed by the transport because of what the peer did or failed to do: bytes that are no frame,
-     * silence, a handshake that took too long. It still takes a last frame by {@link Link#closeAfter}, to tell the peer why;
-     * {@code onClosed} then gives this reason all the same. Without that it is closed when this returns.
+     * The transport is about to close the link for a malformed frame, an idle timeout or a handshake timeout. The
+     * handler may send the reason with {@link Link#closeAfter}; otherwise the link closes when this returns. Either way
+     * {@code onClosed} gets this reason.
      */
     default void onFault(Link<F> link, CloseReason reason) {}
 

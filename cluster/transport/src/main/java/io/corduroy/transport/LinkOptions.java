@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param connectTimeoutMs how long a TCP connect may take for each address of a host; TLS gets the same again
  * @param handshakeTimeoutMs from connection to {@link Link#raiseFrameLimit()}; a peer that is slower is disconnected
- * @param handshakeMaxFrameBytes the largest frame until then, so that a stranger cannot make us allocate
+ * @param handshakeMaxFrameBytes the largest frame until then, which limits what an unauthenticated peer can allocate
  * @param readIdleMs a peer that sends nothing for so long is disconnected
  * @param writeIdleMs when nothing was sent for so long, {@link LinkHandler#onIdle} is called
  * @param lowWaterMarkBytes queued bytes at which an unwritable link becomes writable again
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param lingerMs how long {@link Link#closeAfter} may take
  * @param tcpNoDelay whether small writes go out at once (they are already gathered per turn of the loop)
  * @param tls empty for plain TCP
- * @param secret what both ends must know before a frame is read; empty: nobody asks
+ * @param secret what both ends must know before a frame is read; empty for none
  */
 public record LinkOptions(
         int connectTimeoutMs,
@@ -178,7 +178,7 @@ public record LinkOptions(
                 secret);
     }
 
-    /** The same between two who have to know a secret. */
+    /** The same with a shared secret that both ends must know. */
     public LinkOptions withSecret(SharedSecret known) {
         return new LinkOptions(
                 connectTimeoutMs,

@@ -6,7 +6,7 @@ public interface Listener extends AutoCloseable {
     /** Where it listens, for logs: {@code 127.0.0.1:9750}, {@code in-vm:orders}. */
     String address();
 
-    /** Stops accepting and frees the address; links already open stay open. Harmless when closed before. */
+    /** Stops accepting and frees the address; open links stay open. Idempotent. */
     @Override
     void close();
 }

@@ -3,14 +3,13 @@ package io.corduroy.transport;
 import java.util.concurrent.Executor;
 
 /**
- * One thread that owns things: its tasks, timers and links run one after another and never at the same time.
+ * An event loop: one thread that runs its tasks, timers and link handlers one at a time.
  *
- * <p>A <em>turn</em> is what a loop does between two looks at its sockets: it handles what is readable, then the tasks and
- * timers that are due, then what was asked for {@linkplain #atEndOfTurn the end of the turn}, then it flushes the links that
- * were written to. Work that can wait for company (sealing a batch, writing a socket) waits for the end of the turn and for
- * nothing else, so concurrency alone decides how much is done at once.
+ * <p>A <em>turn</em> is one iteration: the loop handles readable sockets, due tasks and timers, and {@linkplain
+ * #atEndOfTurn end-of-turn tasks}, and then flushes its links. Batched work (sealing a batch, writing a socket) waits
+ * only for the end of the turn, so the load determines the batch size.
  *
- * <p>A task that throws is logged and takes nothing else with it. A task must not block: everything else on this loop waits.
+ * <p>A task's exception is logged and affects no other task. A task must not block.
  */
 public interface Loop extends Executor {
 
@@ -35,8 +34,8 @@ public interface Loop extends Executor {
     Cancellable schedule(long delayMs, Runnable task);
 
     /**
-     * Runs a task once at the end of the turn that is under way, before the links written to in this turn are flushed.
-     * Tasks added by such a task run in the same turn. Call on the loop's thread only.
+     * Runs a task once at the end of the current turn, before links are flushed. Tasks added by such a task run in the
+     * same turn. Call on the loop's thread only.
      *
      * @throws IllegalStateException if called from another thread
      */

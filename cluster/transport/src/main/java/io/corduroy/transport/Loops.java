@@ -51,7 +51,7 @@ public final class Loops implements AutoCloseable {
         return new Loops(EventLoopGroups.start(sockets, count, daemonThreads(name)), sockets);
     }
 
-    /** One of the loops, each in its turn. */
+    /** The next loop, round-robin. */
     public Loop next() {
         return nextLoop();
     }
@@ -62,8 +62,8 @@ public final class Loops implements AutoCloseable {
     }
 
     /**
-     * Closes the links on these loops and stops the threads; returns when they have ended, or at once if called on one of
-     * them. Tasks queued before are run, timers are not. Harmless when closed before.
+     * Closes the links on these loops and stops the threads; returns when they have ended, or at once if called on one
+     * of them. Queued tasks still run, timers do not. Idempotent.
      */
     @Override
     public void close() {

@@ -1,16 +1,16 @@
 package io.corduroy.transport;
 
-/** The bytes received are no frame of this protocol; the message says what is wrong in words for an operator. */
+/** The received bytes are not a valid frame; the message explains why, for an operator. */
 public class MalformedFrameException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    /** For a frame found wrong by its reader. */
+    /** Creates an exception without a cause. */
     public MalformedFrameException(String message) {
         super(message);
     }
 
-    /** For a frame found wrong by something that its reader called. */
+    /** Creates an exception with a cause. */
     public MalformedFrameException(String message, Throwable cause) {
         super(message, cause);
     }

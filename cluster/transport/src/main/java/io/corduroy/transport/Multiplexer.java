@@ -64,7 +64,7 @@ abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits C
         return channels.remove(link.number(), link);
     }
 
-    // What channels tell
+    // Channel events
 
     final void onBurst(ChannelLink<F> link) {
         inBurst.add(link);
@@ -130,7 +130,7 @@ abstract sealed class Multiplexer<F> implements LinkHandler<Packet<F>> permits C
     /** Closes the socket, whose last channel has ended. */
     abstract void closeUnused(Packet<F> close, String reason);
 
-    // What the socket tells
+    // Socket events
 
     @Override
     public final void onFrame(Link<Packet<F>> from, Packet<F> packet) {

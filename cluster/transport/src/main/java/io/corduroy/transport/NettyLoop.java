@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A loop on one of Netty's event loops, with an end of the turn in two steps: what owners asked for, then the flushes of links,
- * so that what a sealed batch makes an owner send leaves in the same flush as everything else of the turn.
+ * A loop on a Netty event loop. A turn ends in two steps, end-of-turn tasks and then link flushes, so frames sent by
+ * those tasks share a write with the rest of the turn.
  */
 final class NettyLoop implements Loop {
 
@@ -105,7 +105,7 @@ final class NettyLoop implements Loop {
 
     private void onDue(Runnable task) {
         timers.decrementAndGet();
-        runGuarded(task); // Netty would keep the exception in a future that nobody looks at
+        runGuarded(task); // Netty would hide the exception in an unread future
     }
 
     @Override
@@ -188,7 +188,7 @@ final class NettyLoop implements Loop {
         outputTurn.renew();
         do {
             runAll(atEndOfTurn);
-            runAll(flushes); // a flush may tell an owner that it can write again, who may ask for the end of the turn
+            runAll(flushes); // a flush may call onWritable, which may add an end-of-turn task
         } while (!atEndOfTurn.isEmpty());
         endOfTurnAsked = false;
         if (outputTurn.isAwaited()) {
@@ -202,7 +202,7 @@ final class NettyLoop implements Loop {
         }
     }
 
-    /** An owner's mistake must not stop its neighbours on this loop. */
+    /** A failing task must not stop the other tasks of this loop. */
     private static void runGuarded(Runnable task) {
         try {
             task.run();

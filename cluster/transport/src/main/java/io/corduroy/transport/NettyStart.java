@@ -10,8 +10,8 @@ final class NettyStart {
     private NettyStart() {}
 
     /**
-     * Starts Netty without its events for Flight Recorder, unless somebody sets their property: it would set up the whole recorder for its first buffer, which
-     * takes a third of a second of the first message. Leaves no property behind, and changes nothing where Netty runs already.
+     * Initializes Netty with Flight Recorder events off, unless their property is set: setting up the recorder would
+     * delay the first message by a third of a second. Leaves no property behind; no effect if Netty is already loaded.
      */
     static void withoutRecorder() {
         if (System.getProperty(RECORDER_EVENTS) != null) {

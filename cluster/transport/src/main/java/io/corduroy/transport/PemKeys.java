@@ -27,7 +27,7 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Reads PKCS#8, PKCS#1 and SEC1 private keys, plain or encrypted, with the JDK alone. */
+/** Reads PKCS#8, PKCS#1 and SEC1 keys, plain or encrypted, using only the JDK. */
 final class PemKeys {
 
     private static final int SEQUENCE = 0x30;

@@ -8,9 +8,9 @@ import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.List;
 
-/** Stands before a link until both ends have proved that they know the {@link SharedSecret}; then it is gone. */
+/** Runs the {@link SharedSecret} handshake in front of a link, then removes itself from the pipeline. */
 final class SecretHandler extends ByteToMessageDecoder {
-    /** The event for those behind: frames can flow. */
+    /** Fired to later handlers when the handshake has succeeded. */
     static final Object PASSED = new Object();
 
     private final Challenge challenge;
@@ -33,7 +33,7 @@ final class SecretHandler extends ByteToMessageDecoder {
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof SslHandshakeCompletionEvent tls && tls.isSuccess()) {
             say(ctx, challenge.opening());
-        } else if (event instanceof SslCloseCompletionEvent) { // TLS has an end of its own before TCP's
+        } else if (event instanceof SslCloseCompletionEvent) { // TLS close_notify precedes the TCP close
             ctx.fireExceptionCaught(StrangerException.hungUp());
         } else {
             ctx.fireUserEventTriggered(event);
@@ -50,7 +50,7 @@ final class SecretHandler extends ByteToMessageDecoder {
         say(ctx, challenge.answer(heard));
         if (challenge.isPassed()) {
             ctx.fireUserEventTriggered(PASSED);
-            ctx.pipeline().remove(this); // hands on what has arrived since
+            ctx.pipeline().remove(this); // forwards any buffered input
         }
     }
 
@@ -62,7 +62,7 @@ final class SecretHandler extends ByteToMessageDecoder {
         super.channelInactive(ctx);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed write ends the connection, of which we hear
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which is reported
     private static void say(ChannelHandlerContext ctx, byte[] line) {
         if (line.length > 0) {
             ctx.writeAndFlush(Unpooled.wrappedBuffer(line));

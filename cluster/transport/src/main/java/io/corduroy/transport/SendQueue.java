@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frames on their way out of a link: put in by any thread, taken out by one, with the count of bytes that makes the link
- * unwritable. A linked queue after Vyukov: one swap per frame to put in, none to take out, one object per frame.
+ * A link's outgoing frames: a Vyukov multi-producer, single-consumer linked queue with a byte count for the water
+ * marks. It costs one object and one atomic swap per frame.
  *
  * <p>Bytes count from {@link #offer} until {@link #release}, that is until the socket or the other side has taken them.
  */
@@ -83,7 +83,7 @@ final class SendQueue<F> {
         return next;
     }
 
-    /** Lets go of all frames, for good; taking thread only. */
+    /** Drops all frames permanently; taking thread only. */
     void clear() {
         synchronized (this) {
             cleared = true;
@@ -100,9 +100,9 @@ final class SendQueue<F> {
     }
 
     /**
-     * Says that bytes have left.
+     * Subtracts written bytes.
      *
-     * @return whether this made the link writable again; true once per time that it was not
+     * @return whether this made the link writable again; true once per unwritable period
      */
     boolean release(long bytes) {
         long queued = add(-bytes);

@@ -10,18 +10,18 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What both ends of a connection have to know before either listens to the other.
+ * A secret that authenticates both ends of a connection to each other.
  *
  * <pre>
- *  who connects                                               who listens
+ *  connector                                                  listener
  *      "CRDY", 28 random bytes                       ──▶
  *                                                    ◀──      "CRDY", 28 random bytes
  *      HMAC-SHA256(secret, "connects", both lines)   ──▶
  *                                                    ◀──      HMAC-SHA256(secret, "listens", both lines)
  * </pre>
  *
- * <p>The secret never travels, and who listens proves nothing to a stranger. This keeps out whoever can merely reach the port. It hides nothing, and does not help against
- * somebody who can change what is on the wire: TLS does. Immutable; any thread.
+ * <p>The secret is never sent, and the listener sends its proof only to an authenticated peer. The handshake neither
+ * encrypts nor protects against tampering; use TLS for that. Immutable.
  */
 public final class SharedSecret {
     private static final String ALGORITHM = "HmacSHA256";
@@ -29,16 +29,16 @@ public final class SharedSecret {
 
     private final SecretKeySpec key;
 
-    /** @param text long and random: with a short one, who listens in our place could try until it fits */
+    /** @param text long and random, because a fake listener can brute-force a short one offline */
     public SharedSecret(String text) {
         key = new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), ALGORITHM);
     }
 
     /**
-     * Goes through the exchange on a connection that nothing was said on yet; blocks as long as the streams do.
+     * Runs the handshake on a new connection, blocking on the streams.
      *
-     * @param connects whether this end has opened the connection
-     * @throws StrangerException if the peer does not know the secret; nothing that it says may be listened to
+     * @param connects whether this end opened the connection
+     * @throws StrangerException if the peer does not know the secret; discard its input
      * @throws IOException if the connection fails
      */
     public void exchange(InputStream in, OutputStream out, boolean connects) throws IOException {

@@ -5,8 +5,8 @@ import java.security.AccessController;
 import java.security.PrivilegedAction;
 
 /**
- * Makes threads that serve everybody in this process. A new thread keeps the class loaders of whoever makes it: on an application server
- * that is the first application to connect, which could not be unloaded while another one is connected.
+ * Creates threads that all applications in this process share. A plain thread retains its creator's class loaders,
+ * which on an application server would keep the first application to connect from being unloaded.
  */
 public final class SharedThread {
 

@@ -6,7 +6,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
-/** Tells a link what happens on its socket. One per socket: a link that tries several addresses has several. */
+/** Passes a socket's Netty events to its link. A link that tries several addresses has one per socket. */
 final class SocketEvents extends ChannelInboundHandlerAdapter {
 
     private final TcpLink<?> link;
@@ -37,7 +37,7 @@ final class SocketEvents extends ChannelInboundHandlerAdapter {
                 link.onSocketFailed(handshake.cause());
             }
         } else if (event instanceof SslCloseCompletionEvent) {
-            link.onDisconnected(); // TLS has an end of its own before TCP's
+            link.onDisconnected(); // TLS close_notify precedes the TCP close
         }
     }
 

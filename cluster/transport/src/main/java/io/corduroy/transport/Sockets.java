@@ -52,14 +52,14 @@ enum Sockets {
         }
 
         /**
-         * A copy of Netty in another class loader, as application servers have it, takes our library's methods with it when it is
+         * A copy of Netty in another class loader, as in application servers, unregisters our native methods when
          * collected.
          */
         private static boolean isAlone() {
             return Epoll.class.getClassLoader() == ClassLoader.getSystemClassLoader();
         }
 
-        /** From JDK 24 on a process that was not started with leave to do so is warned on its console (JEP 472). */
+        /** From JDK 24 on, loading a library without --enable-native-access prints a warning (JEP 472). */
         private static boolean mayLoadLibraries() {
             try {
                 return Runtime.version().feature() < 24

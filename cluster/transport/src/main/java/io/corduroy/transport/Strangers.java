@@ -3,14 +3,14 @@ package io.corduroy.transport;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Recognises, for the operator, who else may have come to our port by the first four bytes that he said. */
+/** Identifies a foreign protocol by a peer's first four bytes, for error messages. */
 final class Strangers {
 
     private static final int TLS_HANDSHAKE = 0x1603;
 
     private Strangers() {}
 
-    /** What these first bytes tell, with the plain fact when they tell nothing. */
+    /** Prefixes a problem with the protocol that the first bytes suggest. */
     static String describe(int firstBytes, String fact) {
         if (firstBytes >>> 16 == TLS_HANDSHAKE) {
             return "the peer speaks TLS, but this is a port without TLS: " + fact;

@@ -29,7 +29,7 @@ final class TcpConnector {
 
     private static final Logger LOG = LoggerFactory.getLogger(TcpConnector.class);
 
-    /** The JDK's look-up blocks, for seconds when a name server is away: never on a loop. */
+    /** Name lookups block, for seconds if a name server is down, so they never run on a loop. */
     private static final Executor RESOLVER = resolver();
 
     private final NettyLoop loop;

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Says in words what Netty and the JDK throw. */
+/** Translates Netty and JDK exceptions into close reasons and readable messages. */
 final class TcpErrors {
 
     private static final Pattern SYSTEM_CALL =

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>OPENING: connecting, TLS. OPEN: frames flow. LAST_WORDS: input is thrown away, the queue is being written, then our half of
  * the connection ends and the peer is given time to end its own: closing a socket with unread input would make the kernel reset
- * the connection, and the peer could lose the last frame. CLOSED: the handler has been told.
+ * the connection, and the peer could lose the last frame. CLOSED: onClosed has been called.
  */
 final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listener, LinkAllowance.Owner {
 
@@ -50,7 +50,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private final @Nullable RefusalLog refusals; // only an accepted link has one
     private volatile String peer;
     private volatile boolean opened;
-    private volatile boolean ending; // somebody closed it: what is sent from now on is dropped
+    private volatile boolean ending; // closing: later sends are dropped
 
     // Owned by the loop.
     private final IdleTimer readIdle;
@@ -60,8 +60,8 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
     private @Nullable TcpReceiver<F> receiver;
     private @Nullable Cancellable handshakeTimer;
     private @Nullable Cancellable lingerTimer;
-    private @Nullable CloseReason fault; // why the transport is closing it, while the owner may still say so
-    private @Nullable CloseReason lastReason; // for after the last words
+    private @Nullable CloseReason fault; // the transport's reason, if the handler responds with closeAfter
+    private @Nullable CloseReason lastReason; // reported after closeAfter completes
     private boolean peerGone; // the link ends after the input that the allowance has held back
     private boolean handshakeDone;
     private boolean paused;
@@ -105,7 +105,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
                 loop, codec, options, budget, "", refusals, link -> HandlerCalls.accepting(link, acceptor, link::end));
     }
 
-    // What the owner asks, from any thread.
+    // Link methods, called from any thread.
 
     @Override
     public Loop loop() {
@@ -223,7 +223,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         }
     }
 
-    // What the socket tells, on the loop.
+    // Socket events, on the loop.
 
     /** This side begins to connect. */
     void onConnecting() {
@@ -318,7 +318,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         end(reason);
     }
 
-    // What its halves and timers tell, on the loop.
+    // Sender, receiver and timer events, on the loop.
 
     @Override
     public void onWritable() {
@@ -399,7 +399,7 @@ final class TcpLink<F> implements Link<F>, NettyLoop.OwnedLink, TcpSender.Listen
         return half.isEmpty() ? "" : ", " + half;
     }
 
-    // Changes, on the loop.
+    // State changes, on the loop.
 
     private void setPaused(boolean pause) {
         paused = pause;

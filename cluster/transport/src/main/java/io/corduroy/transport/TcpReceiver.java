@@ -24,7 +24,7 @@ final class TcpReceiver<F> {
     private final ArrayDeque<ByteBuf> held = new ArrayDeque<>(0);
     private boolean paused;
     private boolean handling; // a frame is with the handler: its bytes must stay
-    private boolean burst; // frames were handed out since the last turn's end
+    private boolean burst; // frames were delivered since the last onTurnEnd
     private boolean stopped;
     private boolean draining;
 
@@ -54,7 +54,7 @@ final class TcpReceiver<F> {
         paused = false;
     }
 
-    /** Takes over a piece of input. */
+    /** Takes ownership of an input buffer. */
     void onInput(ByteBuf in) {
         if (stopped) {
             in.release();
@@ -86,7 +86,7 @@ final class TcpReceiver<F> {
         onInputEnd();
     }
 
-    /** Hands out all held input, even if the handler pauses. */
+    /** Delivers all held input, even if the handler pauses. */
     void drain() {
         draining = true;
         while (!handling && !held.isEmpty()) {

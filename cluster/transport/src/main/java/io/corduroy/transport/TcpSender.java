@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The writing half of a socket link. Frames stay frames while they wait: they are encoded when the socket takes more, so that a
- * slow peer makes us hold references to payloads and no copies of them, and what waits together goes out in one write.
+ * The writing half of a socket link. Queued frames are encoded only when the socket is writable, so a slow peer costs
+ * references to payloads, not their bytes, and frames that wait together share a write. On the loop only, except where
+ * noted.
  */
 final class TcpSender<F> {
 
@@ -26,7 +27,7 @@ final class TcpSender<F> {
     private static final int LENGTH_BYTES = Integer.BYTES;
     private static final int LINGER_MS = 2;
 
-    /** What the link hears of its writing half, on the loop. */
+    /** Receives the sender's events, on the loop. */
     interface Listener {
         void onWritable();
 
@@ -212,7 +213,7 @@ final class TcpSender<F> {
     }
 
     private void onWake() {
-        wakeAsked.set(false); // before looking into the queue: who finds it set has put his frame in before we look
+        wakeAsked.set(false); // before polling, so a sender that found it set has already queued its frame
         askFlush();
     }
 
@@ -284,7 +285,7 @@ final class TcpSender<F> {
         return queuedBytes;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the last piece's outcome is that of all
+    @SuppressWarnings("FutureReturnValueIgnored") // the last write reports the result of all
     private void write(ChannelHandlerContext socket, List<ByteBuf> pieces, long queuedBytes) {
         batchesUnderWay++;
         int last = pieces.size() - 1;

@@ -38,12 +38,12 @@ public final class TcpTransport<F> {
     }
 
     /**
-     * Listens at one address and no other.
+     * Listens at one address.
      *
-     * @param loops own the accepted links, each in its turn
+     * @param loops own the accepted links, round-robin
      * @param address port 0 takes a free one
-     * @param acceptor makes the handler of a link when that is about to open, on the link's loop
-     * @throws IOException if the address cannot be had, or TLS has no usable identity; the message says why
+     * @param acceptor creates a link's handler just before it opens, on the link's loop
+     * @throws IOException if the address cannot be bound, or TLS has no usable identity
      */
     public TcpListener listen(Loops loops, InetSocketAddress address, Function<Link<F>, LinkHandler<F>> acceptor)
             throws IOException {
@@ -89,12 +89,12 @@ public final class TcpTransport<F> {
     }
 
     /**
-     * Begins to connect and returns; {@code onOpen} or {@code onClosed} tells what came of it. A host with several addresses is
-     * tried at each until one answers.
+     * Connects asynchronously; {@code onOpen} or {@code onClosed} reports the result. A host's addresses are tried in
+     * turn.
      *
      * @param loop one of a {@link Loops}; owns the link
-     * @param address best {@linkplain InetSocketAddress#createUnresolved unresolved}: its name is then looked up without
-     *     blocking anybody; the name is also what TLS looks for in the certificate
+     * @param address preferably {@linkplain InetSocketAddress#createUnresolved unresolved}, so that the lookup does not
+     *     block the caller; TLS verifies the certificate against its name
      * @throws java.util.concurrent.RejectedExecutionException if the loop has been stopped
      */
     public Link<F> connect(Loop loop, InetSocketAddress address, LinkHandler<F> handler) {
@@ -121,7 +121,7 @@ public final class TcpTransport<F> {
         return tls;
     }
 
-    /** Puts between a socket and its link what has to be agreed first. */
+    /** Builds a socket's pipeline: TLS, the shared-secret handshake, then the link. */
     private void prepare(Channel socket, @Nullable SslHandler tls, TcpLink<F> link, boolean connects) {
         if (tls != null) {
             tls.setHandshakeTimeoutMillis(options.connectTimeoutMs());

@@ -8,17 +8,17 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * Who we are and whom we trust on a TLS link. TLS 1.3 and 1.2 are spoken, by the JDK.
+ * The identity and trust settings of a TLS link. The JDK provides TLS 1.3 and 1.2.
  *
- * @param identity our certificate and key; needed to listen, and to connect where the listener wants client certificates
- * @param trusted the certificates that vouch for peers; empty takes the JDK's own
- * @param clientAuth what a listener asks of clients; without meaning for connecting
+ * @param identity the local certificate and key; needed to listen, and to connect if the listener requires one
+ * @param trusted the certificates that verify peers; empty for the JDK's trust store
+ * @param clientAuth whether a listener requests client certificates; ignored when connecting
  * @param verifyHostName whether the listener's certificate must carry the name that was connected to
  */
 public record TlsOptions(
         Optional<Material> identity, Optional<Material> trusted, ClientAuth clientAuth, boolean verifyHostName) {
 
-    /** What a listener asks of those who connect. */
+    /** Whether a listener requests client certificates. */
     public enum ClientAuth {
         /** No certificate. */
         NONE,
@@ -41,7 +41,7 @@ public record TlsOptions(
     public record PemFiles(Path certificates, Optional<Path> privateKey, Optional<String> keyPassword)
             implements Material {
 
-        /** Does not tell the password. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return "PEM files " + certificates
@@ -50,14 +50,14 @@ public record TlsOptions(
     }
 
     /**
-     * A PKCS12 or JKS key store; which, is seen from its bytes.
+     * A PKCS12 or JKS key store; the type is detected from its content.
      *
      * @param path the file
      * @param password of the store and of the key in it
      */
     public record KeyStoreFile(Path path, String password) implements Material {
 
-        /** Does not tell the password. */
+        /** Omits the password. */
         @Override
         public String toString() {
             return "key store " + path;
@@ -82,9 +82,9 @@ public record TlsOptions(
     }
 
     /**
-     * Reads the files, for sockets that are not this package's.
+     * Loads a context for sockets outside this package.
      *
-     * @return for either direction; who uses it has to ask for the peer's certificate itself
+     * @return for either direction; the caller has to request the peer's certificate
      * @throws IOException if a file cannot be read or used; the message says which and why
      */
     public SSLContext context() throws IOException {
@@ -106,7 +106,7 @@ public record TlsOptions(
         return new TlsOptions(identity, trusted, demand, verifyHostName);
     }
 
-    /** The same without checking the listener's name: whoever holds a trusted certificate can then pose as it. */
+    /** The same without host name verification: any holder of a trusted certificate can then pose as the listener. */
     public TlsOptions withoutHostNameVerification() {
         return new TlsOptions(identity, trusted, clientAuth, false);
     }

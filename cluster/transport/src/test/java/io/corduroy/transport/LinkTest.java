@@ -206,7 +206,7 @@ final class LinkTest {
                 road.connect(here.next(), handler);
                 handler.link().closeAfter(Note.of(1, "goodbye"), "done");
 
-                assertThat(handler.reason()).isNotNull(); // done, or answered: whichever comes first
+                assertThat(handler.reason()).isNotNull(); // completes, or the peer responds first
                 assertThat(acceptedNext().reason()).isNotNull();
             }
         }

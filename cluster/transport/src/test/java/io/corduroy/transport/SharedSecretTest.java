@@ -120,7 +120,7 @@ final class SharedSecretTest {
         listens.answer(greeting(connects));
         listens.answer(random);
         connects.answer(greeting(connects));
-        byte[] ownProof = connects.answer(random); // a stranger sent back all that was said
+        byte[] ownProof = connects.answer(random); // a reflection attack
 
         assertThatThrownBy(() -> connects.answer(ownProof)).isInstanceOf(StrangerException.class);
         assertThatThrownBy(() -> listens.answer(ownProof)).isInstanceOf(StrangerException.class);
