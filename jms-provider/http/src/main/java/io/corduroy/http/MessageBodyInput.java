@@ -5,7 +5,10 @@ import io.corduroy.server.admin.BlockingClient;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** The stored bytes of a browsed message's body, fetched a piece at a time. Throws {@link ApiException} if the message is gone. */
+/**
+ * The stored bytes of a browsed message's body, fetched one chunk at a time. Throws {@link ApiException} if the message
+ * is gone.
+ */
 final class MessageBodyInput extends InputStream {
     private final BlockingClient client;
     private final Delivery delivery;

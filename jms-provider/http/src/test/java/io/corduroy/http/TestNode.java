@@ -41,7 +41,7 @@ final class TestNode implements AutoCloseable {
     HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    /** Who makes the requests; empty for nobody. */
+    /** The user who makes the requests; empty for anonymous. */
     String user = "";
 
     /** A session token, which takes the place of the user; empty for none. */

@@ -32,7 +32,10 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers one request at a time. A client that pipelines gets its first answer and a closed connection (RFC 9112, 9.3.2). */
+/**
+ * Serves one request at a time. A client that pipelines gets its first response and a closed connection (RFC 9112,
+ * 9.3.2).
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // every failure ends in a closed channel
 final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
