@@ -19,7 +19,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /** The APIs of consumer groups, with their versions. */
 public final class GroupApis {
-    /** A short request for all offsets or groups can take several MiB until it is answered. */
+    /** A short request for all offsets or groups can take several MiB until its response is sent. */
     private static final long HEAP_BYTES_PER_READER = 32 << 20;
 
     private static final int MIN_READERS = 2;

@@ -133,7 +133,7 @@ public final class KafkaConnection implements LinkHandler<KafkaFrame> {
         }
     }
 
-    /** A request arrives during a pause only if the client is gone: the transport then hands out all that it holds. */
+    /** A request arrives during a pause only if the client is gone: the transport then delivers all held input. */
     private boolean keepsAbandoned(ByteBuffer request) {
         if (discarding || (waiting.size() >= MAX_WAITING && !isProduce(request))) {
             return false;

@@ -45,7 +45,7 @@ final class RequestReader extends ByteBufferAccessor {
     private static final int FIELD_BYTES = 32;
     private static final int ENTRY_BYTES = 400;
 
-    /** Each entry is answered with all of a topic's configs. */
+    /** The response to each entry has all of a topic's configs. */
     private static final int CONFIGS_BYTES = 2_000;
 
     private final ApiKeys key;

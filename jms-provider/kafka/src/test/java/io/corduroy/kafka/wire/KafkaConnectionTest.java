@@ -101,7 +101,7 @@ class KafkaConnectionTest {
         loop.runTasks();
 
         socket.writable = false;
-        for (int i = 1; i < 20_000; i++) { // the transport hands out all that it has, although reading is paused
+        for (int i = 1; i < 20_000; i++) { // the transport delivers all held input, although reading is paused
             connection.onFrame(socket, frame(new ProduceRequestData().setTimeoutMs(i)));
         }
         connection.onClosed(socket, new CloseReason(CloseReason.Kind.PEER, "gone"));
@@ -179,7 +179,7 @@ class KafkaConnectionTest {
                 Map::of);
     }
 
-    /** Answers nothing but Attach. */
+    /** Responds only to Attach. */
     private final class SlowPartition implements PartitionDoor {
         private @Nullable ClientPort port;
 
