@@ -4,17 +4,16 @@ import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.BranchState;
 import java.nio.ByteBuffer;
 
-/** Branches of global transactions as records and checkpoints have them. */
-@SuppressWarnings("EnumOrdinal") // ordinals are part of the format; a golden file holds them in place
+/** Encodes XA branches in records and checkpoints. */
+@SuppressWarnings("EnumOrdinal") // ordinals are part of the format; a golden file pins them
 public final class BranchFields {
-    /** The longest, in bytes. */
+    /** Maximum encoded length. */
     public static final int MAX_BYTES = 3 * Varints.MAX_BYTES + 2 * BranchId.MAX_HALF_BYTES;
 
     private static final BranchState[] STATES = BranchState.values();
 
     private BranchFields() {}
 
-    /** Writes one. */
     public static void put(ByteBuffer out, BranchId branch) {
         Varints.putZigzag(out, branch.formatId());
         put(out, branch.globalTransaction());
@@ -26,7 +25,6 @@ public final class BranchFields {
         out.put(half);
     }
 
-    /** Reads one. */
     public static BranchId get(ByteBuffer in) {
         int formatId = (int) Varints.getZigzag(in);
         byte[] globalTransaction = half(in);
@@ -48,12 +46,12 @@ public final class BranchFields {
         return half;
     }
 
-    /** Writes what became of one. */
+    /** Writes a branch outcome. */
     public static void put(ByteBuffer out, BranchState state) {
         Varints.put(out, state.ordinal());
     }
 
-    /** Reads what became of one. */
+    /** Reads a branch outcome. */
     public static BranchState state(ByteBuffer in) {
         int ordinal = Varints.getInt(in);
         if (ordinal < BranchState.COMMITTED.ordinal() || ordinal >= STATES.length) {

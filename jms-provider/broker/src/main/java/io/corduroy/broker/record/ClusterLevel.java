@@ -37,7 +37,7 @@ public final class ClusterLevel {
         return ProtocolVersion.ofSetting(key);
     }
 
-    /** Removes the settings that the level does not know, as far as they have their default values. */
+    /** Removes the settings that the level does not know, if they have their default values. */
     public static void removeNewerDefaults(Map<String, String> settings, int level) {
         ProtocolVersion.removeNewerDefaults(settings, level);
     }

@@ -4,9 +4,10 @@ import io.corduroy.protocol.operation.OperationPlan;
 import java.nio.ByteBuffer;
 
 /**
- * An administrative operation that its home has decided to carry out. Records and checkpoint items have the same body.
+ * An administrative operation that its home partition has decided to run. Records and checkpoint items have the same
+ * body.
  *
- * @param lock keeps other operations on the same destination waiting; may be empty
+ * @param lock serializes operations on the same destination; may be empty
  */
 public record DecidedOperation(String id, String lock, OperationPlan plan) {
 

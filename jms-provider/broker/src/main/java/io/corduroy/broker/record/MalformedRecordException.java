@@ -1,10 +1,9 @@
 package io.corduroy.broker.record;
 
-/** A record whose batch is right (its checksum was) and that nevertheless says nothing we know. */
+/** Thrown when a record cannot be decoded although its batch has a valid checksum. */
 public final class MalformedRecordException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Says what was found. */
     public MalformedRecordException(String found) {
         super(found);
     }

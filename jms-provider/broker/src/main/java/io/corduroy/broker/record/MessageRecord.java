@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** A MESSAGE record, read or to be written; one object is used for many, so that none is allocated per message. */
+/** Reads and writes MESSAGE records. An instance is reused, to avoid an allocation per message. */
 public final class MessageRecord {
-    /** No head is longer, except by its group's name. */
+    /** Maximum header length, excluding the group ID. */
     public static final int MAX_HEAD_BYTES = 2 + 9 * Varints.MAX_BYTES;
 
     private static final int PRIORITY_MASK = 0xF;
@@ -41,19 +41,14 @@ public final class MessageRecord {
     private ByteBuffer message = NOTHING;
     private int recordBytes;
 
-    /** An empty one. */
     public MessageRecord() {}
 
-    /**
-     * Upper bound of the head's length.
-     *
-     * @return bytes
-     */
+    /** Upper bound of the header length, in bytes. */
     public static int headBound(Send send) {
         return MAX_HEAD_BYTES + 3 * send.groupId().length() + originBound(send);
     }
 
-    /** Upper bound of the bytes that the origin of a forwarded message adds to the head. */
+    /** Upper bound of the bytes that the origin of a forwarded message adds to the header. */
     public static int originBound(Send send) {
         Origin from = send.origin();
         return send.hasOrigin()
@@ -63,13 +58,13 @@ public final class MessageRecord {
     }
 
     /**
-     * Writes everything of the record but the message.
+     * Writes the record header: everything except the message bytes.
      *
-     * @param out has room for {@link #headBound}
-     * @param transaction the partition's number of it, 0 none
-     * @param repeated whether an earlier epoch may have delivered it, and has not kept it: it is for durable subscriptions only
-     * @param hasDuplicateId whether its bytes have an identifier that others must not have
-     * @param baseTimestampMs of the batch that it goes to
+     * @param out must have room for {@link #headBound}
+     * @param transaction the partition's transaction ID, 0 for none
+     * @param repeated see {@link #repeated()}
+     * @param hasDuplicateId whether the message carries a duplicate ID
+     * @param baseTimestampMs base timestamp of the target batch
      */
     public static void putHead(
             ByteBuffer out,
@@ -129,11 +124,11 @@ public final class MessageRecord {
     }
 
     /**
-     * Reads a record, as it was appended first or relocated.
+     * Reads an original or relocated record.
      *
      * @param record the whole record; its position is left at the message
-     * @param baseTimestampMs of its batch
-     * @throws MalformedRecordException if it is none
+     * @param baseTimestampMs base timestamp of its batch
+     * @throws MalformedRecordException if it is not a MESSAGE record
      */
     public void read(ByteBuffer record, long baseTimestampMs) {
         long baseMs = baseTimestampMs + RelocatedRecord.skipHead(record);
@@ -167,7 +162,7 @@ public final class MessageRecord {
                 sentTo, reason, Optional.of(new MessageIdentity(in.getLong(), Varints.get(in), Varints.get(in))));
     }
 
-    /** Where a message that was forwarded from another partition comes from, or the ID of a copy; otherwise {@link Origin#HERE}. */
+    /** The origin of a forwarded message, or the ID of a composite send's copy; otherwise {@link Origin#HERE}. */
     public Origin origin() {
         return origin;
     }
@@ -186,7 +181,10 @@ public final class MessageRecord {
         return (flags & PERSISTENT) != 0;
     }
 
-    /** Whether an earlier epoch may have delivered it to subscriptions that are not durable: it is not for them now. */
+    /**
+     * Whether an earlier epoch may have delivered the message without storing it. If so, only durable subscriptions get
+     * it.
+     */
     public boolean repeated() {
         return (flags & REPEATED) != 0;
     }
@@ -207,7 +205,7 @@ public final class MessageRecord {
         return timestampMs;
     }
 
-    /** The partition's number of the transaction, 0 none. */
+    /** The partition's transaction ID, 0 for none. */
     public long transaction() {
         return transaction;
     }
@@ -216,7 +214,7 @@ public final class MessageRecord {
         return timeToLiveMs;
     }
 
-    /** How long the message is held back here: 0 if it was forwarded, because its delay has passed. */
+    /** The delivery delay; 0 for a forwarded message, whose delay has already passed. */
     public long deliveryDelayMs() {
         return origin.isElsewhere() ? 0 : deliveryDelayMs;
     }
@@ -239,12 +237,12 @@ public final class MessageRecord {
         return pieces;
     }
 
-    /** Whether its bytes have an identifier that others must not have. */
+    /** Whether the message carries a duplicate ID. */
     public boolean hasDuplicateId() {
         return hasDuplicateId;
     }
 
-    /** How long the record is, pieces not counted. */
+    /** Record length, excluding large-message chunks. */
     public int recordBytes() {
         return recordBytes;
     }

@@ -1,10 +1,10 @@
 package io.corduroy.broker.record;
 
-/** Why a message goes to another queue. */
+/** Why a message is moved to another queue. */
 public enum MoveReason {
-    /** Somebody wants it to. */
+    /** An administrator or a virtual topic moved it. */
     COMMAND(0),
-    /** It was delivered as often as its destination allows. */
+    /** It reached the destination's delivery limit. */
     DELIVERIES_USED_UP(1),
     /** It expired. */
     EXPIRED(2),
@@ -18,15 +18,15 @@ public enum MoveReason {
         this.number = number;
     }
 
-    /** Its number in the log. */
+    /** The value stored in the log. */
     public int number() {
         return number;
     }
 
     /**
-     * The reason of a number.
+     * Decodes a stored value.
      *
-     * @throws MalformedRecordException if there is none
+     * @throws MalformedRecordException if the value is unknown
      */
     public static MoveReason of(int number) {
         for (MoveReason each : ALL) {

@@ -3,7 +3,10 @@ package io.corduroy.broker.record;
 import io.corduroy.protocol.DestinationName;
 import java.nio.ByteBuffer;
 
-/** A destination's name in records and checkpoints: kind, name and, from cluster level 2, a share other than 0. */
+/**
+ * Encodes a destination name in records and checkpoints: kind, name and, from cluster level 2, a queue or stream
+ * partition other than 0.
+ */
 public final class NameFields {
 
     private static final DestinationName.Kind[] KINDS = DestinationName.Kind.values();

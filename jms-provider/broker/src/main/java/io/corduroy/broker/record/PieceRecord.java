@@ -2,9 +2,9 @@ package io.corduroy.broker.record;
 
 import java.nio.ByteBuffer;
 
-/** A PIECE record, read; one object is used for many. */
+/** Reads PIECE records, which hold the chunks of a large message. An instance is reused. */
 public final class PieceRecord {
-    /** No head is longer. */
+    /** Maximum header length. */
     public static final int MAX_HEAD_BYTES = 1 + 3 * Varints.MAX_BYTES;
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -14,14 +14,13 @@ public final class PieceRecord {
     private int piece;
     private ByteBuffer bytes = NOTHING;
 
-    /** An empty one. */
     public PieceRecord() {}
 
     /**
-     * Reads a record, as it was appended first or relocated.
+     * Reads an original or relocated record.
      *
-     * @param record the whole record; its position is left at the piece's bytes
-     * @throws MalformedRecordException if it is none
+     * @param record the whole record; its position is left at the chunk's bytes
+     * @throws MalformedRecordException if it is not a PIECE record
      */
     public void read(ByteBuffer record) {
         RelocatedRecord.skipHead(record);
@@ -50,12 +49,12 @@ public final class PieceRecord {
         return sequence;
     }
 
-    /** Its number within the body, from 0. */
+    /** The chunk's index in the body, from 0. */
     public int piece() {
         return piece;
     }
 
-    /** The piece's bytes, from position to limit, shared with the batch. */
+    /** The chunk's bytes, from position to limit, shared with the batch. */
     public ByteBuffer bytes() {
         return bytes;
     }

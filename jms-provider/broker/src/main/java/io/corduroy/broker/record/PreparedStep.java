@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * This partition's part of an administrative operation, kept until the operation's home releases it. Meanwhile it keeps
- * clients from doing what would have made the partition refuse the step. Records and checkpoint items have the same body.
+ * This log partition's step of an administrative operation, kept until the home partition releases it. Meanwhile it
+ * blocks client requests that would invalidate the step. Records and checkpoint items have the same body.
  *
- * @param home the partition that decides
- * @param destinationId of the share when the step was prepared, 0 if it did not exist
+ * @param home the coordinating log partition
+ * @param destinationId ID of the queue or stream partition when the step was prepared, 0 if it did not exist
  */
 public record PreparedStep(
         Key key, int home, DestinationName share, int destinationId, String verb, Map<String, String> arguments) {
@@ -73,12 +73,12 @@ public record PreparedStep(
                 SettingsText.get(in));
     }
 
-    /** Whether the share must not be used at all: the step deletes or creates it. */
+    /** Whether the step deletes or creates the queue or stream partition, which blocks all use of it. */
     public boolean blocksShare() {
         return is(AdminVerb.QUEUE_DELETE) || is(AdminVerb.TOPIC_DELETE) || is(AdminVerb.QUEUE_CREATE);
     }
 
-    /** Whether no consumer of a subscription may open on the share. */
+    /** Whether the step blocks new consumers of a subscription. */
     public boolean blocksConsumer(SubscriptionSpec subscription) {
         if (is(AdminVerb.SUBSCRIPTION_DELETE) || is(AdminVerb.SUBSCRIPTION_REWIND)) {
             return subscription.kind().isDurable()

@@ -1,6 +1,6 @@
 package io.corduroy.broker.record;
 
-/** First byte of a record; a number is never given a second meaning. The package comment draws what follows it. */
+/** The first byte of a record. Values are never reused; the package documentation gives the layouts. */
 public final class RecordType {
     public static final int MESSAGE = 1;
     public static final int PIECE = 2;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntSupplier;
 
-/** Writes records, one at a time, into a buffer that it owns: what it returns is valid until the next call. */
+/** Encodes records into a reused buffer. Each result is valid until the next call. */
 public final class RecordWriter {
     private ByteBuffer buffer = ByteBuffer.allocate(512);
 
@@ -25,8 +25,8 @@ public final class RecordWriter {
     }
 
     /**
-     * A writer for the log's current level. It leaves out a newer destination setting that has its default value, and
-     * throws {@link IllegalStateException} for any other value.
+     * A writer for the log's current level. It omits a newer destination setting that has its default value, and throws
+     * {@link IllegalStateException} for any other value.
      */
     public RecordWriter(IntSupplier level) {
         this.level = level;
@@ -37,7 +37,7 @@ public final class RecordWriter {
         return numbers(RecordType.LEVEL_RAISED, newLevel);
     }
 
-    /** The log is an earlier copy: records that once followed here may be lost. */
+    /** Marks a restore from a backup: records that once followed this point may be lost. */
     public ByteBuffer restored(long timeMs) {
         return numbers(RecordType.RESTORED, timeMs);
     }
@@ -56,14 +56,14 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    /** A PIECE record without the piece's bytes. */
+    /** A PIECE record without the chunk's bytes. */
     public ByteBuffer pieceHead(long producer, long sequence, int piece) {
         ByteBuffer out = room(PieceRecord.MAX_HEAD_BYTES);
         PieceRecord.putHead(out, producer, sequence, piece);
         return out.flip();
     }
 
-    /** The pieces of a send that will not come are needed no more. */
+    /** Discards the chunks of an abandoned send. */
     public ByteBuffer piecesDropped(long producer, long sequence) {
         return numbers(RecordType.PIECES_DROPPED, producer, sequence);
     }
@@ -123,7 +123,7 @@ public final class RecordWriter {
         return destinationCreated(name, owner, Map.of());
     }
 
-    /** With settings by their names, which differ from the defaults. */
+    /** As above, with the settings that differ from the defaults. */
     public ByteBuffer destinationCreated(DestinationName name, long owner, Map<String, String> settings) {
         ByteBuffer out =
                 begin(RecordType.DESTINATION_CREATED, name.name().length() + SettingsText.characters(settings));
@@ -135,12 +135,12 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    @SuppressWarnings("EnumOrdinal") // the kind's ordinal is its number in the log, as its Javadoc says
+    @SuppressWarnings("EnumOrdinal") // the ordinal is the stored value
     private static void putName(ByteBuffer out, DestinationName name) {
         NameFields.put(out, name);
     }
 
-    /** Settings that change, by their names. */
+    /** The map holds only the changed settings. */
     public ByteBuffer destinationAltered(int destination, Map<String, String> settings) {
         ByteBuffer out = begin(RecordType.DESTINATION_ALTERED, SettingsText.characters(settings));
         Varints.put(out, destination);
@@ -148,12 +148,12 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    /** Delayed messages that may be delivered at a time enter their lanes, no more than so many. */
+    /** Enqueues up to {@code atMost} delayed messages that are due at the given time. */
     public ByteBuffer due(long timeMs, int atMost) {
         return numbers(RecordType.DUE, timeMs, atMost);
     }
 
-    /** Messages go to the end of a queue. */
+    /** Moves messages to the end of a queue. */
     public ByteBuffer moved(MoveReason reason, int subscription, DestinationName target, List<LaneRange> ranges) {
         ByteBuffer out = room(128 + 3 * target.name().length() + ranges.size() * 3 * Varints.MAX_BYTES);
         out.put((byte) RecordType.MOVED);
@@ -179,7 +179,7 @@ public final class RecordWriter {
         return numbers(RecordType.DESTINATION_DELETED, destination);
     }
 
-    @SuppressWarnings("EnumOrdinal") // the kind's ordinal is its number in the log, as its Javadoc says
+    @SuppressWarnings("EnumOrdinal") // the ordinal is the stored value
     public ByteBuffer subscriptionCreated(int destination, SubscriptionSpec spec, String selector) {
         int characters = spec.clientId().length() + spec.name().length() + selector.length();
         ByteBuffer out = begin(RecordType.SUBSCRIPTION_CREATED, characters);
@@ -224,17 +224,17 @@ public final class RecordWriter {
         return ranges(RecordType.ACKNOWLEDGED, subscription, transaction, ranges);
     }
 
-    /** Deliveries that count come back; with a due time not before it. */
+    /** Returns messages and counts their deliveries. A due time delays the redelivery. */
     public ByteBuffer released(int subscription, long dueTimeMs, List<LaneRange> ranges) {
         return ranges(RecordType.RELEASED, subscription, dueTimeMs, ranges);
     }
 
-    /** What was released with a due time may be delivered again, if that was not after the given one. */
+    /** Ends the redelivery delay of messages that are due at or before the given time. */
     public ByteBuffer rested(int subscription, long timeMs, List<LaneRange> ranges) {
         return ranges(RecordType.RESTED, subscription, timeMs, ranges);
     }
 
-    /** Messages that nobody acknowledged are gone. */
+    /** Discards unacknowledged messages. */
     public ByteBuffer removed(MoveReason reason, int subscription, List<LaneRange> ranges) {
         return ranges(RecordType.REMOVED, subscription, reason.number(), ranges);
     }
@@ -243,7 +243,7 @@ public final class RecordWriter {
         return numbers(RecordType.TRANSACTION_BEGUN, transaction, client, session, number);
     }
 
-    /** What a destination retains of some lanes begins with these sequences now. */
+    /** Advances the start of retention in the given lanes. */
     public ByteBuffer letGo(int destination, int[] lanes, long[] sequences) {
         ByteBuffer out = room(1 + (2 + 2 * lanes.length) * Varints.MAX_BYTES);
         out.put((byte) RecordType.LET_GO);
@@ -256,7 +256,7 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    /** How long messages are that a destination retains. */
+    /** Records the lengths of retained messages. */
     public ByteBuffer measured(int destination, List<RetainedLength> lengths) {
         ByteBuffer out = room(1 + (2 + 3 * lengths.size()) * Varints.MAX_BYTES);
         out.put((byte) RecordType.MEASURED);
@@ -270,7 +270,7 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    /** A part that survives anything until it is decided; the decider is 0 if it is this partition. */
+    /** Prepares a transaction. {@code decider} is the coordinator partition, or 0 for this one. */
     public ByteBuffer transactionPrepared(long transaction, int decider, List<Integer> others) {
         ByteBuffer out = room(1 + (3 + others.size()) * Varints.MAX_BYTES);
         out.put((byte) RecordType.TRANSACTION_PREPARED);
@@ -281,7 +281,7 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    /** A part, kept and decided here, of a branch of a global transaction. */
+    /** Prepares a transaction under an XA branch that this partition coordinates. */
     public ByteBuffer branchPrepared(long transaction, long timeMs, List<Integer> others, BranchId branch) {
         ByteBuffer out = room(1 + (3 + others.size()) * Varints.MAX_BYTES + BranchFields.MAX_BYTES);
         out.put((byte) RecordType.BRANCH_PREPARED);
@@ -294,9 +294,9 @@ public final class RecordWriter {
     }
 
     /**
-     * The end of all that is prepared here of a branch.
+     * Ends all transactions prepared under an XA branch.
      *
-     * @param transaction 0, or the one that is all of the branch and was not prepared
+     * @param transaction the unprepared transaction of a one-phase commit, otherwise 0
      */
     public ByteBuffer branchDecided(BranchState state, long transaction, BranchId branch) {
         ByteBuffer out = room(1 + 2 * Varints.MAX_BYTES + BranchFields.MAX_BYTES);
@@ -307,7 +307,7 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    /** An operator's decision about a branch need not be remembered any more. */
+    /** Forgets the heuristic outcome of an XA branch. */
     public ByteBuffer branchForgotten(BranchId branch) {
         ByteBuffer out = room(1 + BranchFields.MAX_BYTES);
         out.put((byte) RecordType.BRANCH_FORGOTTEN);
@@ -315,7 +315,7 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    /** Commits that were decided here and need not be remembered any more. */
+    /** Forgets commits that this partition coordinated. */
     public ByteBuffer transactionsForgotten(List<Long> transactions) {
         ByteBuffer out = room(1 + (1 + transactions.size()) * Varints.MAX_BYTES);
         out.put((byte) RecordType.TRANSACTIONS_FORGOTTEN);
@@ -324,7 +324,7 @@ public final class RecordWriter {
         return out.flip();
     }
 
-    /** A transaction that is not known here must never be committed here. */
+    /** Forbids the commit of a transaction that this partition does not know. */
     public ByteBuffer transactionDenied(ClientInstanceId instance, int session, long number) {
         ByteBuffer out = begin(RecordType.TRANSACTION_DENIED, 0);
         out.putLong(instance.high()).putLong(instance.low());
@@ -341,7 +341,7 @@ public final class RecordWriter {
         return numbers(RecordType.TRANSACTION_ABORTED, transaction);
     }
 
-    /** The head of a RELOCATED record, before the record that is appended again. */
+    /** The header of a RELOCATED record, which precedes the copied record. */
     public ByteBuffer relocatedHead(int holder, long owner, int part, long item, long baseShiftMs) {
         ByteBuffer out = room(RelocatedRecord.MAX_HEAD_BYTES);
         RelocatedRecord.putHead(out, holder, owner, part, item, baseShiftMs);

@@ -3,17 +3,17 @@ package io.corduroy.broker.record;
 import java.nio.ByteBuffer;
 
 /**
- * The head of a RELOCATED record: who needs the record that follows it, and how its timestamps are to be read. One
- * object is used for many.
+ * The header of a RELOCATED record: the holder that references the record after it, and the base for its timestamps. An
+ * instance is reused.
  */
 public final class RelocatedRecord {
     /** An entry of a lane: destination, lane, sequence. */
     public static final int ENTRY = 0;
-    /** A send of an undecided transaction: transaction, 0, place among its sends. */
+    /** A send of an undecided transaction: transaction, 0, index among its sends. */
     public static final int PENDING_SEND = 1;
-    /** A piece of a large message: producer, piece, sequence of the send. */
+    /** A chunk of a large message: producer, chunk, sequence of the send. */
     public static final int PIECE = 2;
-    /** A message that may not be delivered yet: destination, lane, {@link #address} where it was. */
+    /** A delayed message: destination, lane, previous {@link #address}. */
     public static final int SCHEDULED = 3;
 
     /** Only in the transient log, a dead letter copied from the partition's log: destination, lane, {@link MoveReason}. */
@@ -22,7 +22,7 @@ public final class RelocatedRecord {
     /** Only in the transient log, a chunk of the next {@link #COPY}: its length, its number, 0. */
     public static final int COPIED_PIECE = 5;
 
-    /** No head is longer. */
+    /** Maximum header length. */
     public static final int MAX_HEAD_BYTES = 1 + 5 * Varints.MAX_BYTES;
 
     private int holder;
@@ -31,14 +31,13 @@ public final class RelocatedRecord {
     private long item;
     private long baseShiftMs;
 
-    /** An empty one. */
     public RelocatedRecord() {}
 
     /**
-     * Reads a head.
+     * Reads a header.
      *
-     * @param record its position is left at the record that was relocated
-     * @throws MalformedRecordException if it is none
+     * @param record its position is left at the relocated record
+     * @throws MalformedRecordException if it is not a RELOCATED record
      */
     public void readHead(ByteBuffer record) {
         if (!record.hasRemaining() || record.get() != RecordType.RELOCATED) {
@@ -52,10 +51,10 @@ public final class RelocatedRecord {
     }
 
     /**
-     * Leaves a record's position where the message or piece begins, whether or not it was relocated.
+     * Skips the relocation header, if there is one.
      *
-     * @param record at its beginning
-     * @return what its timestamps are relative to, minus the base timestamp of its batch
+     * @param record positioned at its start
+     * @return the record's base timestamp minus that of its batch
      */
     public static long skipHead(ByteBuffer record) {
         if (!record.hasRemaining() || record.get(record.position()) != RecordType.RELOCATED) {
@@ -75,32 +74,27 @@ public final class RelocatedRecord {
         Varints.putZigzag(out, baseShiftMs);
     }
 
-    /**
-     * One number for a place in the log: each record takes a byte at least, so no two records have the same.
-     *
-     * @param position of a batch
-     * @param recordIndex in it
-     */
+    /** Combines a batch position and a record index. The sum is unique because each record takes at least one byte. */
     public static long address(long position, int recordIndex) {
         return position + recordIndex;
     }
 
-    /** What kind of thing needs it. */
+    /** The holder kind, such as {@link #ENTRY}. */
     public int holder() {
         return holder;
     }
 
-    /** Number of the destination, transaction or producer. */
+    /** ID of the destination, transaction or producer. */
     public long owner() {
         return owner;
     }
 
-    /** Which part of the owner: a lane, or the number of a piece. */
+    /** The lane or the chunk index. */
     public int part() {
         return part;
     }
 
-    /** Which thing in that part. */
+    /** The sequence, send index or address, depending on the holder kind. */
     public long item() {
         return item;
     }

@@ -17,7 +17,7 @@ public enum ReplayKind {
         this.number = number;
     }
 
-    /** Its number in the log. */
+    /** The value stored in the log. */
     public int number() {
         return number;
     }
@@ -27,9 +27,9 @@ public enum ReplayKind {
     }
 
     /**
-     * The kind with a number.
+     * Decodes a stored value.
      *
-     * @throws MalformedRecordException if there is none
+     * @throws MalformedRecordException if the value is unknown
      */
     public static ReplayKind of(long number) {
         for (ReplayKind each : values()) {

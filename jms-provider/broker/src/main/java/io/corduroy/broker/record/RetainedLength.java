@@ -1,4 +1,4 @@
 package io.corduroy.broker.record;
 
-/** How long the record of a retained entry is, with its pieces. */
+/** The length of a retained entry's record, including its large-message chunks. */
 public record RetainedLength(int lane, long sequence, long lengthBytes) {}

@@ -5,11 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Settings of a destination as records and checkpoints hold them: names and values, by name. */
+/** Encodes destination settings in records and checkpoints as key-value pairs. */
 public final class SettingsText {
     private SettingsText() {}
 
-    /** How many characters are in it, with some for the lengths. */
+    /** The total number of characters, plus room for the length prefixes. */
     public static int characters(Map<String, String> settings) {
         int characters = Varints.MAX_BYTES;
         for (Map.Entry<String, String> each : settings.entrySet()) {
@@ -18,7 +18,7 @@ public final class SettingsText {
         return characters;
     }
 
-    /** Writes them in the order of their names, so that equal settings give equal bytes. */
+    /** Writes settings sorted by key, so that equal settings give equal bytes. */
     public static void put(ByteBuffer out, Map<String, String> settings) {
         Varints.put(out, settings.size());
         new TreeMap<>(settings).forEach((key, value) -> {
@@ -28,9 +28,9 @@ public final class SettingsText {
     }
 
     /**
-     * Reads them.
+     * Reads settings.
      *
-     * @throws MalformedRecordException if the bytes are none
+     * @throws MalformedRecordException if the bytes are invalid
      */
     public static Map<String, String> get(ByteBuffer in) {
         int count = Varints.getInt(in);

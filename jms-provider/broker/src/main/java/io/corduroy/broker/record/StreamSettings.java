@@ -28,7 +28,7 @@ public final class StreamSettings {
         }
         settings.put(STREAM, "true");
         settings.putIfAbsent(DestinationSetting.RETENTION_TIME.key(), DEFAULT_RETENTION);
-        // With a weaker policy, a power loss can give the offsets of lost messages to others.
+        // With a weaker policy, the offsets of messages lost in a power failure could be reused.
         settings.putIfAbsent(DestinationSetting.DURABILITY.key(), "fsync");
     }
 

@@ -3,7 +3,7 @@ package io.corduroy.broker.record;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Numbers and strings of records and checkpoints. */
+/** Encodes numbers and strings in records and checkpoints. */
 public final class Varints {
     /** Longest varint. */
     public static final int MAX_BYTES = 10;
@@ -23,7 +23,7 @@ public final class Varints {
     /**
      * Reads an unsigned varint.
      *
-     * @throws MalformedRecordException if it does not end
+     * @throws MalformedRecordException if it is truncated or too long
      */
     public static long get(ByteBuffer in) {
         long value = 0;

@@ -1,5 +1,5 @@
 /**
- * The facts that a partition's log holds, as bytes.
+ * The records of a partition's log and their encoding.
  *
  * <p>A record is a type byte and fields. {@code v} is an unsigned varint (7 bits per byte, lowest first), {@code z} a
  * zigzag varint, {@code s} a string ({@code v} length in bytes, UTF-8), {@code 8} eight bytes, big-endian.
@@ -9,8 +9,8 @@
  *                          [transaction:v] [extras:v [timeToLive:v] [deliveryDelay:v] [group:s] [pieces:v]]
  *                          message bytes to the end
  *                          flags: bits 0-3 priority, 4 persistent, 5 has transaction, 6 has extras,
- *                                 7 may have been delivered in an earlier epoch that did not keep it
- *                          extras: bit 0 time to live, 1 delivery delay, 2 group, 3 pieces, 4 the message has a duplicate id
+ *                                 7 may have been delivered in an earlier epoch that did not store it
+ *                          extras: bit 0 time to live, 1 delivery delay, 2 group, 3 chunk count, 4 has a duplicate ID
  *  2 PIECE                 producer:v  sequence:v (of the MESSAGE that follows)  piece:v (0, 1, 2 …)  bytes to the end
  *  3 PARTITION_CREATED     logId:8
  *  4 EPOCH_STARTED         epoch:v
@@ -27,27 +27,27 @@
  * 15 ACKNOWLEDGED          subscription:v  transaction:v (0 none)  ranges
  * 16 RELEASED              subscription:v  dueTime:v (0 at once)  ranges
  * 17 DUE                   time:v  atMost:v
- * 18 MOVED                 reason:v (0 command, 1 deliveries used up, 2 expired)  subscription:v  kind:v  name:s  ranges
+ * 18 MOVED                 reason:v (0 command, 1 delivery limit, 2 expired, 3 overflow)  subscription:v  kind:v  name:s  ranges
  * 19 REMOVED               subscription:v  reason:v  ranges
  * 20 TRANSACTION_BEGUN     transaction:v  client:v  session:v  number:v
- * 21 TRANSACTION_PREPARED  transaction:v  decider:v (0 this partition)  others:v { partition:v } (if this one decides)
+ * 21 TRANSACTION_PREPARED  transaction:v  decider:v (0 this partition)  others:v { partition:v } (if it coordinates)
  * 22 TRANSACTION_COMMITTED transaction:v
  * 23 TRANSACTION_ABORTED   transaction:v
  * 24 RELOCATED             holder:v  owner:v  part:v  item:v  baseShift:z (ms, added to the batch's base timestamp)
- *                          a MESSAGE or PIECE record to the end, as it stood where it was
- *                          holder: 0 entry (destination, lane, sequence), 1 pending send (transaction, 0, place),
- *                          2 piece (producer, piece, sequence),
- *                          3 not due (destination, lane, position + record index where it was)
- * 25 TRANSACTIONS_FORGOTTEN count:v { transaction:v } (commits decided here that all others have confirmed)
+ *                          a MESSAGE or PIECE record to the end, unchanged
+ *                          holder: 0 entry (destination, lane, sequence), 1 pending send (transaction, 0, index),
+ *                          2 chunk (producer, index, sequence),
+ *                          3 delayed (destination, lane, previous position + record index)
+ * 25 TRANSACTIONS_FORGOTTEN count:v { transaction:v } (commits that all participants have acknowledged)
  * 26 TRANSACTION_DENIED    instance:8 8  session:v  number:v (never to be committed here)
  * 27 PIECES_DROPPED        producer:v  sequence:v
- * 28 LET_GO                destination:v  count:v { lane:v  sequence:v } (entries below are retained no more)
- * 29 MEASURED              destination:v  count:v { lane:v  sequence:v  length:v } (of retained entries that came without)
+ * 28 LET_GO                destination:v  count:v { lane:v  sequence:v } (retention now starts there)
+ * 29 MEASURED              destination:v  count:v { lane:v  sequence:v  length:v } (lengths of retained entries)
  * 30 BRANCH_PREPARED       transaction:v  time:v (ms since 1970)  others:v { partition:v }  branch
  * 31 BRANCH_DECIDED        state:v (2 committed, 3 rolled back, 4 and 5 the same by an operator)
- *                          transaction:v (0, or the one that is committed without having been prepared)  branch
+ *                          transaction:v (that of a one-phase commit, otherwise 0)  branch
  * 32 BRANCH_FORGOTTEN      branch
- * 33 RESTED                subscription:v  time:v (ms since 1970; what was to rest longer is not meant)  ranges
+ * 33 RESTED                subscription:v  time:v (ms since 1970; ends redelivery delays due by then)  ranges
  *
  * From cluster level 2:
  * 34 LEVEL_RAISED          level:v (precedes every record of that level; 3 before any client sets the first client number)
@@ -77,8 +77,8 @@
  *  branch                  format:z  length:v  global transaction  length:v  branch qualifier (X/Open XID)
  * </pre>
  *
- * <p>Numbers of clients, producers, destinations and subscriptions are given by the state machine when it applies the
- * record that creates them: 1, 2, 3 …, never used twice. RESTORED skips client and producer numbers.
+ * <p>Numbers of clients, producers, destinations and subscriptions are assigned when the state machine applies the
+ * record that creates them: 1, 2, 3 …, never reused. RESTORED skips client and producer numbers.
  *
  * <p>Internal; not a supported API.
  */
