@@ -2,17 +2,17 @@ package io.corduroy.broker.lane;
 
 import java.util.Arrays;
 
-/** How long the records of a chunk's entries are and when they came, of a lane that keeps what was consumed; 8 bytes each. */
+/** Record lengths and arrival times for one chunk of a retaining lane; 8 bytes per entry. */
 final class Arrivals {
-    /** What longer ones are counted as: 4 GiB. */
+    /** Lengths are capped at 4 GiB. */
     private static final long LONGEST_BYTES = 0xFFFF_FFFFL;
 
     private static final int MS_PER_S = 1_000;
 
     private int[] lengths;
-    /** Seconds since 1970, rounded up so that none is let go too early. */
+    /** Seconds since 1970, rounded up so that no entry is discarded early. */
     private int[] seconds;
-    /** A copy for another thread has the same lengths: they are copied before one changes. */
+    /** Copy-on-write: a frozen copy shares the lengths. */
     private boolean lengthsAreShared;
 
     Arrivals(int room) {
@@ -30,7 +30,7 @@ final class Arrivals {
         return new Arrivals(this);
     }
 
-    /** A new entry: a copy ends before. */
+    /** Adds an entry. Frozen copies end before it, so they are unaffected. */
     void put(int i, long lengthBytes, long cameMs) {
         if (i >= lengths.length) {
             int length = Math.min(Chunk.CAPACITY, Math.max(i + 1, 2 * lengths.length));
@@ -42,7 +42,7 @@ final class Arrivals {
         seconds[i] = (int) ((cameMs + MS_PER_S - 1) / MS_PER_S);
     }
 
-    /** The length of an entry that came without one is known now. */
+    /** Sets a length that was unknown when the entry was added. */
     void setLength(int i, long lengthBytes) {
         if (lengthsAreShared) {
             lengths = lengths.clone();

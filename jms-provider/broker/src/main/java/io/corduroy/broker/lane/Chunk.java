@@ -3,12 +3,9 @@ package io.corduroy.broker.lane;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Neighbouring entries of a lane, up to 4,096, in primitive arrays that start small. The numbers of the entries in it
- * follow its first one without gaps.
- */
+/** Up to 4,096 consecutive entries of a lane, in primitive arrays that grow on demand. */
 final class Chunk extends ChunkSummary {
-    /** The most that there is room for; a lane may begin the next one earlier. */
+    /** Maximum entry count; a lane may use smaller chunks. */
     static final int CAPACITY = 1 << 12;
 
     private static final int INITIAL = 8;
@@ -21,29 +18,28 @@ final class Chunk extends ChunkSummary {
     private char[] recordIndexes;
     private short[] references;
     private long @Nullable [] expirations;
-    /** 0 for entries that were sent here; replaced only by a longer copy, since entries get theirs when they are added. */
+    /** 0 for entries that were not moved. Set only on append, so it needs no copy-on-write. */
     private byte @Nullable [] moveReasons;
 
     private @Nullable Marks[] marks = {};
-    /** Of a lane that keeps what was consumed. */
+    /** Only in a retaining lane. */
     private @Nullable Arrivals arrivals;
 
-    // A copy for another thread has the same arrays: what it knows of them is copied before it changes.
+    // Copy-on-write: a frozen copy shares these arrays.
     private boolean addressesAreShared;
     private boolean referencesAreShared;
 
-    /** Where a checkpoint keeps it as it is now. */
+    /** The checkpoint page with the current contents; null if there is none or the chunk has changed since. */
     private @Nullable Page page;
-    /** How often what is durable of it has changed. */
+    /** Modification count of the durable contents. */
     private int changes;
-    /** What it was counted as when it was full, 0 before. */
+    /** Bytes charged to the lane memory; 0 until the chunk is full. */
     long countedBytes;
 
     Chunk(long firstSequence) {
         this(firstSequence, INITIAL);
     }
 
-    /** With room for so many entries, and for more when they come. */
     Chunk(long firstSequence, int room) {
         super(firstSequence);
         positionDeltas = new int[room];
@@ -53,13 +49,12 @@ final class Chunk extends ChunkSummary {
 
     // Paging
 
-    /** Where it is kept, null if that is nowhere or it has changed since. */
     @Nullable
     Page page() {
         return page;
     }
 
-    /** It is kept now as it was after so many changes. */
+    /** Adopts a page, unless the chunk has changed since the page was captured. */
     void onKept(Page newPage, int afterChanges) {
         if (changes == afterChanges) {
             page = newPage;
@@ -75,7 +70,7 @@ final class Chunk extends ChunkSummary {
         page = null;
     }
 
-    /** Whether something of it is taken, which is on no page. */
+    /** Whether an entry is taken. Pages do not store that. */
     boolean hasTaken() {
         for (Marks each : marks) {
             if (each != null && each.hasTaken()) {
@@ -85,7 +80,7 @@ final class Chunk extends ChunkSummary {
         return false;
     }
 
-    /** The slots below 64 whose subscriptions need nothing of it. */
+    /** Bit mask of the slots below 64 whose subscriptions have nothing pending here. */
     long finishedSlots() {
         long finished = 0;
         for (int slot = 0; slot < Math.min(Long.SIZE, marks.length); slot++) {
@@ -94,7 +89,7 @@ final class Chunk extends ChunkSummary {
         return finished;
     }
 
-    /** Lowest entry from an index on that is needed and not acknowledged by the subscription of a slot; the count if there is none. */
+    /** The first index at or after {@code from} that is pending for a slot; the count if there is none. */
     int nextPending(int slot, int from) {
         Marks of = marks(slot);
         int i = from;
@@ -108,7 +103,7 @@ final class Chunk extends ChunkSummary {
         return count;
     }
 
-    /** A copy of how it is now, that another thread may read; cheap, because what it consists of is copied when it changes. */
+    /** A copy-on-write snapshot that another thread may read. */
     Chunk frozen() {
         Chunk copy = new Chunk(firstSequence, 0);
         copy.count = count;
@@ -144,7 +139,7 @@ final class Chunk extends ChunkSummary {
         if (i == 0) {
             basePosition = position;
         }
-        count++; // a copy ends before: what is added need not be copied for it
+        count++; // frozen copies end before this index, so appending needs no copy
         putAddress(i, position, recordIndex);
         references[i] = (short) needers;
         if (needers > 0) {
@@ -159,7 +154,7 @@ final class Chunk extends ChunkSummary {
         }
     }
 
-    /** Says of the entry that was just added how long its record is, and when it came. */
+    /** Sets the record length and arrival time of the last entry. */
     void setArrival(long lengthBytes, long cameMs) {
         onChange();
         setArrival(count - 1, lengthBytes, cameMs);
@@ -244,7 +239,7 @@ final class Chunk extends ChunkSummary {
         }
     }
 
-    /** Finds out again what {@link #lowestPosition} and {@link #highestPosition} are, after entries went or moved. */
+    /** Recomputes {@link #lowestPosition} and {@link #highestPosition} after removals or relocations. */
     void tightenBounds() {
         lowestPosition = Long.MAX_VALUE;
         highestPosition = -1;
@@ -289,15 +284,15 @@ final class Chunk extends ChunkSummary {
         moveReasons[i] = (byte) number;
     }
 
-    /** As it was set, 0 if it was not. */
+    /** 0 if it was not set. */
     int moveReason(int i) {
         return moveReasons == null ? 0 : moveReasons[i];
     }
 
     /**
-     * Lowest entry from an index on that a subscription needs and that has expired; −1 if there is none.
+     * The first expired index at or after {@code from} that a subscription needs; −1 if there is none.
      *
-     * @param retainedFrom entries from this sequence on have one reference that is no subscription's
+     * @param retainedFrom entries from this sequence on have one extra reference, for retention
      */
     int nextExpired(int from, long nowMs, long retainedFrom) {
         if (expirations == null || lowestExpirationMs > nowMs) {
@@ -328,7 +323,7 @@ final class Chunk extends ChunkSummary {
         lowestExpirationMs = lowest;
     }
 
-    /** One subscription less needs the entry; true if it was the last. */
+    /** Drops one reference to an entry; returns whether it was the last. */
     boolean release(int i) {
         if (references[i] <= 0) {
             throw new IllegalStateException("entry " + (firstSequence + i) + " was released more often than needed");
@@ -346,13 +341,13 @@ final class Chunk extends ChunkSummary {
         return false;
     }
 
-    /** The subscription of a slot does not need an entry, or no longer. */
+    /** Marks an entry as acknowledged for a slot. */
     void acknowledge(int slot, int i) {
         onChange();
         marksForWrite(slot).acknowledge(i);
     }
 
-    /** The subscription of a slot needs a retained entry again. */
+    /** Makes a retained entry pending again for a slot. */
     void unacknowledge(int slot, int i) {
         onChange();
         if (referencesAreShared) {
@@ -366,7 +361,7 @@ final class Chunk extends ChunkSummary {
         }
     }
 
-    /** No slot from here on has marks. */
+    /** Exclusive upper bound of the slots that have marks. */
     int slots() {
         return marks.length;
     }
@@ -376,7 +371,7 @@ final class Chunk extends ChunkSummary {
         return slot < marks.length ? marks[slot] : null;
     }
 
-    /** For what is taken; what is acknowledged goes through {@link #acknowledge}. */
+    /** For changing the taken bits only; acknowledgments go through {@link #acknowledge}. */
     Marks marksForWrite(int slot) {
         if (slot >= marks.length) {
             marks = Arrays.copyOf(marks, slot + 1);
@@ -395,7 +390,7 @@ final class Chunk extends ChunkSummary {
         }
     }
 
-    /** Bytes on the heap, about. */
+    /** Estimated heap size. */
     long footprintBytes() {
         long bytes = 128 + 48 + 2L * recordIndexes.length + 2L * references.length + 4L * positionDeltas.length;
         if (widePositions != null) {

@@ -6,17 +6,16 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Chunks as bytes: a column for each thing that is known of the entries, as runs of equal numbers. What is regular, and
- * backlogs are, takes next to nothing.
+ * Encodes a chunk as run-length encoded columns, one per entry field. Regular backlogs compress to a few bytes.
  *
  * <pre>
- * firstSequence count features (1 expirations, 2 why moved, 4 arrivals) slots
- * column of position, less the one before
- * column of record index; less what would follow, if the position is the one before
+ * firstSequence count features (1 expirations, 2 move reasons, 4 arrivals) slots
+ * column of position deltas
+ * column of record index; minus (previous index + 1) if the position is unchanged
  * column of references
- * [column of expiration, less the one before] [column of why moved] [columns of length, and of second, less the one before]
- * for each slot: number of words, column of words of what is acknowledged
- * column: { value:z, how often } until all entries have one
+ * [column of expiration deltas] [column of move reasons] [columns of lengths, and of arrival second deltas]
+ * for each slot: number of words, column of acknowledgment bitmap words
+ * column: { value:z, run length } until all entries are covered
  * </pre>
  */
 final class ChunkCodec {
@@ -29,13 +28,13 @@ final class ChunkCodec {
 
     private ChunkCodec() {}
 
-    /** What {@link #put} writes at most. */
+    /** Upper bound of the bytes that {@link #put} writes. */
     static int maxBytes(Chunk chunk) {
         return 4 * Varints.MAX_BYTES
                 + RUN_BYTES * (COLUMNS * chunk.count + chunk.slots() * (1 + Chunk.CAPACITY / Long.SIZE));
     }
 
-    /** Writes what is durable of a chunk; what is taken is left out. */
+    /** Writes the durable contents of a chunk, without the taken bits. */
     static void put(ByteBuffer out, Chunk chunk) {
         int features = (chunk.hasExpirations() ? HAS_EXPIRATIONS : 0)
                 + (chunk.hasMoveReasons() ? HAS_MOVE_REASONS : 0)
@@ -70,7 +69,7 @@ final class ChunkCodec {
         return i > 0 && chunk.position(i) == chunk.position(i - 1);
     }
 
-    /** A chunk as it was written, with tight bounds. */
+    /** Reads a chunk and computes its exact position bounds. */
     static Chunk read(ByteBuffer in) {
         long firstSequence = Varints.get(in);
         int count = Varints.getInt(in);
@@ -113,7 +112,7 @@ final class ChunkCodec {
         return chunk;
     }
 
-    /** What there is in a row of a column. */
+    /** Supplies the values of a column. */
     @FunctionalInterface
     private interface Cells {
         long at(int i);

@@ -1,25 +1,25 @@
 package io.corduroy.broker.lane;
 
-/** What is known of a chunk at all times, whether its entries are in memory or on a page. */
+/** The part of a chunk that stays in memory when its entries are paged out. */
 abstract sealed class ChunkSummary permits Chunk, Page {
     final long firstSequence;
     int count;
-    /** Entries that somebody still needs. */
+    /** Number of referenced entries. */
     int live;
 
-    /** No entry that is needed lies outside of these two. */
+    /** Inclusive bounds of the positions of live entries. */
     long lowestPosition = Long.MAX_VALUE;
 
     long highestPosition = -1;
 
-    /** No entry that is needed expires earlier. */
+    /** Lower bound of the expiration times of live entries. */
     long lowestExpirationMs = Long.MAX_VALUE;
 
     ChunkSummary(long firstSequence) {
         this.firstSequence = firstSequence;
     }
 
-    /** Whether no entry that is needed lies in a range of positions. */
+    /** Whether the bounds rule out a live entry in a range of positions. */
     final boolean isOutside(long lowPosition, long highPosition) {
         return lowestPosition >= highPosition || highestPosition < lowPosition;
     }

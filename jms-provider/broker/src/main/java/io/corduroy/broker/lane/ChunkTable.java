@@ -30,7 +30,7 @@ final class ChunkTable {
         return chunk.count > 0 && chunk.firstSequence + chunk.count == endOfChunk(chunk.firstSequence);
     }
 
-    /** The index for the chunk of a sequence that is not before any other. */
+    /** Returns the table index for a sequence in or after the last chunk, growing the table if needed. */
     private int makeRoomFor(long sequence) {
         long number = sequence >>> chunkShift;
         if (length == 0) {
@@ -49,7 +49,7 @@ final class ChunkTable {
         if (chunks[at] == null) {
             chunks[at] = new Chunk(sequence);
         }
-        return (Chunk) chunks[at]; // it is not full, so it is on no page
+        return (Chunk) chunks[at]; // not full, so never paged out
     }
 
     @Nullable
@@ -58,14 +58,14 @@ final class ChunkTable {
         return at >= start && at < length ? chunks[(int) at] : null;
     }
 
-    /** The chunk of a sequence, null if it is gone or not yet there. */
+    /** The chunk of a sequence, paged in if necessary; null if it was dropped or does not exist yet. */
     @Nullable
     Chunk chunk(long sequence) {
         ChunkSummary found = summary(sequence);
         return found instanceof Page page ? pageIn(page) : (Chunk) found;
     }
 
-    /** The chunk that holds an entry, or null if it is gone or not yet there. */
+    /** Like {@link #chunk}, but also null if the chunk does not hold the entry. */
     @Nullable
     Chunk chunkWith(long sequence) {
         Chunk chunk = chunk(sequence);
@@ -85,7 +85,7 @@ final class ChunkTable {
         while (start < length && chunks[start] == null) {
             start++;
         }
-        if (start > length / 2) { // so that no chunk is moved more than once for one that went
+        if (start > length / 2) { // amortized: at most one move per dropped chunk
             System.arraycopy(chunks, start, chunks, 0, length - start);
             Arrays.fill(chunks, length - start, length, null);
             firstChunk += start;
@@ -94,7 +94,7 @@ final class ChunkTable {
         }
     }
 
-    /** Nothing is needed: an idle lane costs next to nothing. */
+    /** Drops all chunks, so that an idle lane takes almost no memory. */
     void clear() {
         for (int at = start; at < length; at++) {
             if (chunks[at] instanceof Chunk chunk) {
@@ -120,12 +120,12 @@ final class ChunkTable {
         return chunk;
     }
 
-    /** Whether a chunk is in memory that might as well be on its page alone. */
+    /** Whether a chunk is in memory and also has an up-to-date page. */
     boolean isPagedChunkInMemory(long sequence) {
         return summary(sequence) instanceof Chunk chunk && chunk.page() != null;
     }
 
-    /** Leaves such a chunk to its page; false if something of it is taken, and it has to stay. */
+    /** Evicts such a chunk; returns false if it has taken entries and must stay. */
     boolean pageOut(long sequence) {
         if (!(summary(sequence) instanceof Chunk chunk) || chunk.hasTaken()) {
             return false;
@@ -135,13 +135,13 @@ final class ChunkTable {
         return true;
     }
 
-    /** Whether a checkpoint is to keep its full chunks: some are on pages, or there is too much in memory. */
+    /** Whether the next checkpoint should page the full chunks: some are paged already, or memory is exceeded. */
     boolean isToBePaged() {
         paged |= memory.isExceeded() && length - start > 1;
         return paged;
     }
 
-    /** A checkpoint keeps a chunk as it was after so many changes. */
+    /** A checkpoint has stored a chunk as of the given modification count. */
     void onKept(Chunk chunk, Page page, int afterChanges) {
         chunk.onKept(page, afterChanges);
         if (chunk.page() == page && summary(chunk.firstSequence) == chunk) {
@@ -180,7 +180,7 @@ final class ChunkTable {
         }
     }
 
-    /** The entries of a chunk, without keeping them in memory. */
+    /** Reads a chunk without caching it. */
     Chunk peek(ChunkSummary summary) {
         return summary instanceof Page page ? memory.read(page) : (Chunk) summary;
     }
@@ -195,7 +195,7 @@ final class ChunkTable {
         return null;
     }
 
-    /** How many chunks there are at most. */
+    /** Upper bound of the number of chunks. */
     int span() {
         return length - start;
     }

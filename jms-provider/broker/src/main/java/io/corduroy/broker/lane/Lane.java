@@ -6,20 +6,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of one destination, one priority and one delivery mode, in order. Each has a dense sequence and the
- * address of its record; how many subscriptions still need it is counted per entry.
+ * The ordered messages of one destination, priority and delivery mode. Each entry has a dense sequence, the address of
+ * its record and a reference count of the subscriptions that still need it.
  *
- * <p>Entries lie in chunks. Those in which nothing is needed any more are dropped, wherever they are; an entry of a dropped chunk is
- * nobody's. Full ones may be on pages, from where they are read again when somebody asks for their entries.
+ * <p>Entries are stored in chunks. A chunk without referenced entries is dropped, wherever it is in the lane. Full
+ * chunks may be paged out and are read back on access.
  *
- * <p>A lane may retain: then each entry from {@link #retainedFrom} on has one reference more, which {@link #letGo} takes back,
- * oldest first. What only that reference keeps is counted: the retained entries.
+ * <p>In a retaining lane, each entry from {@link #retainedFrom} on has one extra reference, which {@link #letGo}
+ * releases, oldest first. The retained totals cover the entries that have only that reference.
  */
 public final class Lane {
-    /** Address of entries that are gone. */
+    /** The position of a removed entry. */
     public static final long NONE = -1;
 
-    /** Where retention begins in a lane that does not retain. */
+    /** The {@link #retainedFrom} of a lane without retention. */
     public static final long NEVER = Long.MAX_VALUE;
 
     final ChunkTable chunks;
@@ -28,12 +28,12 @@ public final class Lane {
     private long liveCount;
     private long retainedFrom = NEVER;
 
-    /** An empty lane that is in memory as a whole. */
+    /** An empty lane that is never paged. */
     public Lane() {
         this(LaneMemory.unlimited());
     }
 
-    /** An empty lane that shares its memory with others. */
+    /** An empty lane with a shared memory budget. */
     public Lane(LaneMemory memory) {
         this(new ChunkTable(memory));
     }
@@ -56,11 +56,11 @@ public final class Lane {
     }
 
     /**
-     * Appends an entry, which is retained if the lane does that.
+     * Appends an entry, and retains it if the lane has retention.
      *
      * @param needers how many subscriptions need it
-     * @param lengthBytes of its record and pieces, 0 if that is not known; used if it is retained
-     * @param cameMs milliseconds since 1970; used if it is retained
+     * @param lengthBytes of its record and large-message chunks, 0 if unknown; for retention only
+     * @param cameMs arrival time in milliseconds since 1970; for retention only
      * @return its sequence
      */
     public long append(long position, int recordIndex, int needers, long expirationMs, long lengthBytes, long cameMs) {
@@ -92,16 +92,16 @@ public final class Lane {
     }
 
     /**
-     * Uses up sequences without entries, when a state is restored.
+     * Skips sequences without adding live entries, while a checkpoint is restored.
      *
-     * @param sequence the next one to be given
-     * @param nearPosition a position like those that follow, so that the addresses stay small
+     * @param sequence the next sequence to assign
+     * @param nearPosition a position close to those that follow, to keep the deltas small
      */
     public void skipTo(long sequence, long nearPosition) {
         while (liveCount > 0 && nextSequence < sequence) {
             long from = nextSequence;
             append(nearPosition, 0, 0, 0);
-            if (chunk(from) == null) { // the chunk was full and dead: nothing between here and the next one matters
+            if (chunk(from) == null) { // the chunk was full and was dropped, so skip to the next one
                 nextSequence = Math.min(sequence, endOfChunk(from));
             }
         }
@@ -113,28 +113,28 @@ public final class Lane {
         return chunks.endOfChunk(sequence);
     }
 
-    /** The chunk of a sequence, null if it is gone or not yet there. */
+    /** The chunk of a sequence; null if it was dropped or does not exist yet. */
     @Nullable
     Chunk chunk(long sequence) {
         return chunks.chunk(sequence);
     }
 
-    /** The same, or null if the subscription of a slot surely needs nothing in it. */
+    /** The same, but null without a read if the page has nothing pending for the slot. */
     @Nullable
     Chunk chunkFor(int slot, long sequence) {
         return chunks.summary(sequence) instanceof Page page && page.isFinished(slot) ? null : chunk(sequence);
     }
 
-    /** The chunk that holds an entry, or null if it is gone or not yet there. */
+    /** The chunk that holds an entry; null if there is none. */
     @Nullable
     Chunk chunkWith(long sequence) {
         return chunks.chunkWith(sequence);
     }
 
     /**
-     * One subscription less needs the entry.
+     * Drops one reference to an entry.
      *
-     * @return the position of its batch if nobody needs it now, else {@link #NONE}
+     * @return the position of its batch if that was the last reference, else {@link #NONE}
      */
     long release(long sequence) {
         Chunk chunk = chunkWith(sequence);
@@ -169,9 +169,9 @@ public final class Lane {
         retainedFrom = retainedFrom == NEVER ? NEVER : nextSequence;
     }
 
-    // Retaining
+    // Retention
 
-    /** The subscription of a slot needs a retained entry again. */
+    /** Makes a retained entry pending again for a slot. */
     void unacknowledge(int slot, long sequence) {
         Chunk chunk = Objects.requireNonNull(chunkWith(sequence));
         int i = (int) (sequence - chunk.firstSequence);
@@ -182,21 +182,21 @@ public final class Lane {
         chunk.unacknowledge(slot, i);
     }
 
-    /** Retains what comes from now on; what is retained already stays. */
+    /** Starts retention at the next entry, unless it is already on. */
     public void retain() {
         retainedFrom = Math.min(retainedFrom, nextSequence);
     }
 
-    /** Restores where retention begins, before the first entry from there on. */
+    /** Restores the start of retention; call it before adding the entries from there on. */
     public void restoreRetainedFrom(long sequence) {
         retainedFrom = sequence;
     }
 
     /**
-     * Lets go of the oldest entry that it retains, and retains from the next one on.
+     * Ends the retention of the oldest retained entry.
      *
-     * @return the position of the entry's batch if nobody needs it now, {@link #NONE} if a subscription does
-     * @throws IllegalStateException if there is none
+     * @return the position of the entry's batch, or {@link #NONE} if a subscription still needs it
+     * @throws IllegalStateException if no entry is retained
      */
     public long letGo() {
         long sequence = retainedFrom;
@@ -210,7 +210,7 @@ public final class Lane {
         return release(sequence);
     }
 
-    /** Does not retain any more; everything must have been let go. */
+    /** Turns retention off; {@link #letGo} must have released every entry. */
     public void endRetention() {
         if (hasRetained()) {
             throw new IllegalStateException("entries from " + retainedFrom + " on are still retained");
@@ -218,27 +218,27 @@ public final class Lane {
         retainedFrom = NEVER;
     }
 
-    /** Whether there is something to let go, be it needed by a subscription as well or not. */
+    /** Whether any entry has a retention reference. */
     public boolean hasRetained() {
         return retainedFrom < nextSequence;
     }
 
-    /** Whether an entry is there and would be without any subscription. */
+    /** Whether an entry has a retention reference. */
     public boolean isRetained(long sequence) {
         return sequence >= retainedFrom && sequence < nextSequence;
     }
 
-    /** The first entry that it retains, or the next one to come; {@link #NEVER} if it does not retain. */
+    /** The first retained sequence, or the next sequence if there is none; {@link #NEVER} without retention. */
     public long retainedFrom() {
         return retainedFrom;
     }
 
-    /** How many entries are there only because they are retained. */
+    /** Number of entries that only retention keeps. */
     public long retainedCount() {
         return totals.retainedCount;
     }
 
-    /** How long the records of these are together, as far as that is known. */
+    /** Total known length of the entries that only retention keeps. */
     public long retainedBytes() {
         return totals.retainedBytes;
     }
@@ -248,53 +248,49 @@ public final class Lane {
         return liveCount - totals.retainedCount;
     }
 
-    /** How long the record of a retained entry is, with its pieces; 0 if that is not known, or it is not retained. */
+    /** Length of a retained entry, including large-message chunks; 0 if unknown or not retained. */
     public long lengthOf(long sequence) {
         Chunk chunk = isRetained(sequence) ? chunkWith(sequence) : null;
         return chunk == null ? 0 : chunk.lengthBytes((int) (sequence - chunk.firstSequence));
     }
 
-    /** When a retained entry came: milliseconds since 1970, rounded up to seconds; 0 if it is not retained. */
+    /** Arrival time in milliseconds since 1970, rounded up to seconds; 0 if the entry is not retained. */
     public long cameMs(long sequence) {
         Chunk chunk = isRetained(sequence) ? chunkWith(sequence) : null;
         return chunk == null ? 0 : chunk.cameMs((int) (sequence - chunk.firstSequence));
     }
 
-    /** How many retained entries came without their length. */
+    /** Number of retained entries of unknown length. */
     public long unmeasuredCount() {
         return totals.unmeasuredCount;
     }
 
-    /**
-     * The first retained entry from a sequence on that came without its length.
-     *
-     * @return its sequence, or −1
-     */
+    /** The first retained entry of unknown length at or after a sequence; −1 if there is none. */
     public long nextUnmeasured(long from) {
         return totals.nextUnmeasured(this, from);
     }
 
-    /** Tells the length of a retained entry that came without; nothing happens if it is not retained, or known. */
+    /** Sets the length of a retained entry, unless it is already known. */
     public void measure(long sequence, long lengthBytes) {
         totals.measure(this, sequence, lengthBytes);
     }
 
     // Paging
 
-    /** Whether an entry lies on a page, and so is needed for good: by a durable subscription, or because it is retained. */
+    /** Whether an entry is paged out, which implies that a durable subscription or retention needs it. */
     public boolean isOnPage(long sequence) {
         return chunks.summary(sequence) instanceof Page;
     }
 
-    /** Whether a checkpoint is to keep its full chunks: some are on pages, or there is too much in memory. */
+    /** Whether the next checkpoint should page the full chunks: some are paged already, or memory is exceeded. */
     public boolean isToBePaged() {
         return chunks.isToBePaged();
     }
 
     /**
-     * How the lane is now, for a checkpoint that keeps its full chunks.
+     * Captures the lane for a checkpoint that pages its full chunks.
      *
-     * @param volatileNeeds progress of subscriptions that will be gone after a restart
+     * @param volatileNeeds progress of the non-durable subscriptions
      */
     public LaneImage image(List<LaneProgress> volatileNeeds) {
         LaneImage image = new LaneImage(this, volatileNeeds, chunks.span());
@@ -308,7 +304,7 @@ public final class Lane {
         return image;
     }
 
-    /** Restores the next chunk from what a {@link LaneImage} wrote of it. */
+    /** Restores the next chunk from an item that {@link LaneImage} wrote. */
     public void restore(boolean onPage, ByteBuffer in) {
         ChunkSummary chunk = onPage ? Page.read(in) : ChunkCodec.read(in);
         chunks.restore(chunk);
@@ -316,27 +312,19 @@ public final class Lane {
         nextSequence = chunk.firstSequence + chunk.count;
     }
 
-    /** Restores what is counted of retained entries, after the chunks. */
+    /** Restores the retained totals; call it after the chunks. */
     public void restoreRetained(long count, long bytes, long unmeasured) {
         totals.retainedCount = count;
         totals.retainedBytes = bytes;
         totals.unmeasuredCount = unmeasured;
     }
 
-    /**
-     * The sequence that the next message will get.
-     *
-     * @return 0 or more
-     */
+    /** The sequence that the next message will get. */
     public long nextSequence() {
         return nextSequence;
     }
 
-    /**
-     * How many entries somebody needs.
-     *
-     * @return 0 or more
-     */
+    /** Number of referenced entries. */
     public long liveCount() {
         return liveCount;
     }
@@ -347,66 +335,46 @@ public final class Lane {
         return first == null ? nextSequence : first.firstSequence;
     }
 
-    /**
-     * Lowest entry from a sequence on that somebody needs.
-     *
-     * @return its sequence, or −1
-     */
+    /** The first referenced entry at or after a sequence; −1 if there is none. */
     public long nextLive(long from) {
         return LaneSearch.nextLive(this, from);
     }
 
-    /** Told where entries are that somebody needs. */
+    /** Receives the positions of live entries. */
     @FunctionalInterface
     public interface NeedVisitor {
         /**
-         * So many lie between two positions, both inside.
+         * Reports {@code count} entries between two positions, inclusive.
          *
-         * @return false to be told of each of them
+         * @return false to receive them one by one
          */
         boolean visit(long lowestPosition, long highestPosition, long count);
     }
 
-    /** Visits where everything is that somebody needs, chunk by chunk. */
+    /** Visits the positions of all live entries, chunk by chunk. */
     public void visitNeeds(NeedVisitor visitor) {
         LaneSearch.visitNeeds(chunks, visitor);
     }
 
-    /**
-     * Where an entry's record is.
-     *
-     * @return position of its batch, {@link #NONE} if the entry is gone
-     */
+    /** The position of an entry's batch; {@link #NONE} if the entry is gone. */
     public long positionOf(long sequence) {
         Chunk chunk = chunkWith(sequence);
         return chunk == null ? NONE : chunk.position((int) (sequence - chunk.firstSequence));
     }
 
-    /**
-     * Which record of its batch an entry is.
-     *
-     * @return its index, −1 if the entry is gone
-     */
+    /** The index of an entry's record in its batch; −1 if the entry is gone. */
     public int recordIndexOf(long sequence) {
         Chunk chunk = chunkWith(sequence);
         return chunk == null ? -1 : chunk.recordIndex((int) (sequence - chunk.firstSequence));
     }
 
-    /**
-     * When an entry expires.
-     *
-     * @return milliseconds since 1970, 0 for never or if it is gone
-     */
+    /** Expiration time in milliseconds since 1970; 0 for never or if the entry is gone. */
     public long expirationOf(long sequence) {
         Chunk chunk = chunkWith(sequence);
         return chunk == null ? 0 : chunk.expirationMs((int) (sequence - chunk.firstSequence));
     }
 
-    /**
-     * Says why the entry that was appended last was moved here.
-     *
-     * @param number 1 or more
-     */
+    /** Sets the move reason of the last entry; the number must be positive. */
     public void setMoveReasonOfLast(int number) {
         Chunk chunk = chunkWith(nextSequence - 1);
         if (chunk != null) {
@@ -414,40 +382,24 @@ public final class Lane {
         }
     }
 
-    /**
-     * Why an entry was moved here.
-     *
-     * @return as {@link #setMoveReasonOfLast} said; 0 if it was sent here, or is gone
-     */
+    /** The number set by {@link #setMoveReasonOfLast}; 0 if the entry was not moved or is gone. */
     public int moveReasonOf(long sequence) {
         Chunk chunk = chunkWith(sequence);
         return chunk == null ? 0 : chunk.moveReason((int) (sequence - chunk.firstSequence));
     }
 
-    /**
-     * Lowest entry from a sequence on that a subscription needs and that has expired.
-     *
-     * @return its sequence, or −1
-     */
+    /** The first expired entry at or after a sequence that a subscription needs; −1 if there is none. */
     public long nextExpired(long from, long nowMs) {
         return LaneSearch.nextExpired(this, from, nowMs);
     }
 
-    /**
-     * How many subscriptions need an entry, and one more if it is retained.
-     *
-     * @return 0 if it is gone
-     */
+    /** How many subscriptions need an entry, plus one if it is retained; 0 if it is gone. */
     public int referencesOf(long sequence) {
         Chunk chunk = chunkWith(sequence);
         return chunk == null ? 0 : chunk.references((int) (sequence - chunk.firstSequence));
     }
 
-    /**
-     * Says that an entry's record was appended again somewhere else.
-     *
-     * @param sequence an entry that is there
-     */
+    /** Points an existing entry to its relocated record. */
     public void relocate(long sequence, long position, int recordIndex) {
         Chunk chunk = chunkWith(sequence);
         if (chunk == null) {
@@ -456,12 +408,7 @@ public final class Lane {
         chunk.setAddress((int) (sequence - chunk.firstSequence), position, recordIndex);
     }
 
-    /**
-     * A copy of how the lane is now, that another thread may read while this one changes. It costs about as much as the
-     * lane has chunks, not entries.
-     *
-     * @return a lane that nobody changes
-     */
+    /** A read-only snapshot for another thread. Its cost depends on the number of chunks, not entries. */
     public Lane frozen() {
         Lane copy = new Lane(chunks.frozen());
         copy.nextSequence = nextSequence;
@@ -470,37 +417,36 @@ public final class Lane {
         return copy;
     }
 
-    /** Told of entries that were looked for. */
+    /** Receives the results of {@link #visitBetween}. */
     @FunctionalInterface
     public interface EntryVisitor {
-        /** An entry that somebody needs. */
         void visit(long sequence, long position, int recordIndex);
     }
 
     /**
-     * Looks for needed entries whose batches lie in a range of positions. Goes on until one chunk was searched, or some
-     * hundred were passed over because they have nothing there, so that a long lane takes several calls.
+     * Visits live entries whose batches lie in a range of positions. A call searches one chunk or skips a few hundred,
+     * so a long lane takes several calls.
      *
-     * @param fromSequence 0, or where the call before left off
-     * @param lowPosition first position, inside
-     * @param highPosition first position behind
-     * @return where to go on, −1 at the end
+     * @param fromSequence 0, or the result of the previous call
+     * @param lowPosition inclusive
+     * @param highPosition exclusive
+     * @return the sequence to resume at, −1 at the end
      */
     public long visitBetween(long fromSequence, long lowPosition, long highPosition, EntryVisitor visitor) {
         return LaneSearch.visitBetween(this, fromSequence, lowPosition, highPosition, visitor);
     }
 
-    /** Forgets what a subscription did here, when it is deleted. */
+    /** Clears the marks of a deleted subscription. */
     void clearMarks(int slot) {
         chunks.forEach(each -> {
             if (each instanceof Chunk chunk) {
-                chunk.clearMarks(slot); // what stays on pages lies before the next subscription that gets the slot
+                chunk.clearMarks(slot); // marks on pages precede the slot's next subscription
             }
         });
     }
 
     /**
-     * Counts what is retained the long way.
+     * Recounts the retained entries.
      *
      * @throws IllegalStateException if the running counts disagree
      */
@@ -508,16 +454,12 @@ public final class Lane {
         totals.assertInvariants(this);
     }
 
-    /**
-     * Bytes on the heap, about.
-     *
-     * @return an estimate that counts arrays and headers
-     */
+    /** Estimated heap size, including arrays and object headers. */
     public long footprintBytes() {
         return chunks.footprintBytes();
     }
 
-    /** The part of that which the chunks from the one with a sequence on take. */
+    /** Estimated heap size of the chunks from a sequence on. */
     public long footprintBytesFrom(long sequence) {
         return chunks.footprintBytesFrom(sequence);
     }

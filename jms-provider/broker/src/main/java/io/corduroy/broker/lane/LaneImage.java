@@ -13,18 +13,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lane at the moment of a checkpoint that keeps its full chunks. What has not changed since an earlier one is only
- * referred to, so that a deep backlog is written once and not with every checkpoint.
+ * A snapshot of a lane for a checkpoint that pages its full chunks. Unchanged chunks refer to earlier checkpoints, so a
+ * deep backlog is written only once.
  *
- * <p>Made on the partition's thread, written on another one, and settled on the first when the checkpoint has succeeded.
+ * <p>Created on the partition's thread, written on the checkpoint thread, and settled on the partition's thread.
  */
 public final class LaneImage {
-    /** What one of a regular backlog takes on a page, generously. */
+    /** Generous estimate for a regular backlog on a page. */
     private static final int BYTES_PER_ENTRY = 4;
 
     private final Lane lane;
     private final List<LaneProgress> volatileNeeds;
-    /** In order: a page for what an older checkpoint keeps, a copy of everything else. */
+    /** In order: a page for each chunk in an older checkpoint, a frozen copy for the others. */
     private final List<ChunkSummary> chunks;
 
     private final List<Fresh> fresh = new ArrayList<>();
@@ -34,14 +34,14 @@ public final class LaneImage {
     private final long retainedBytes;
     private final long unmeasuredCount;
 
-    // What writing found out.
-    /** Where pages are now that were taken over, by their place in the list. */
+    // Results of writeTo
+    /** New locations of the pages copied from older checkpoints, by index in {@link #chunks}. */
     private @Nullable KeptEntry[] newPlaces = {};
 
     private long onlyRetainedCount;
     private long onlyRetainedBytes;
 
-    /** A chunk that no checkpoint keeps as it is. */
+    /** A chunk that has no up-to-date page. */
     private static final class Fresh {
         final Chunk original;
         final int changes;
@@ -57,17 +57,12 @@ public final class LaneImage {
         }
     }
 
-    /** Where the items of a checkpoint are written. */
+    /** Receives checkpoint items. */
     public interface Items {
-        /**
-         * Begins an item.
-         *
-         * @param onPage what {@link Lane#restore} is to be told of it
-         * @return with room for so many bytes
-         */
+        /** Begins an item, and returns a buffer with room for it; {@code onPage} is for {@link Lane#restore}. */
         ByteBuffer begin(boolean onPage, int atMostBytes);
 
-        /** An empty buffer of so many bytes at least, until it is asked for again. */
+        /** An empty buffer of at least the given size, valid until the next call. */
         ByteBuffer scratch(int bytes);
     }
 
@@ -96,7 +91,7 @@ public final class LaneImage {
         }
     }
 
-    /** Adds up how many bytes of it each older checkpoint keeps. */
+    /** Adds the bytes that this lane references in each older checkpoint. */
     public void countKept(Map<Long, Long> bytesByGeneration) {
         for (ChunkSummary each : chunks) {
             if (each instanceof Page page) {
@@ -105,7 +100,7 @@ public final class LaneImage {
         }
     }
 
-    /** About how many bytes it will keep anew. */
+    /** Estimated size of the new pages. */
     public long freshBytes() {
         long count = 0;
         for (Fresh each : fresh) {
@@ -115,12 +110,12 @@ public final class LaneImage {
     }
 
     /**
-     * Chooses older checkpoints to take everything over from: the smallest first, as long as each keeps no more than all
-     * that is written then. So there are never more of them than their size has binary digits, nothing is copied more often than
-     * that, and what is hardly needed any more goes.
+     * Chooses the older checkpoints to merge into this one: smallest first, while each is no larger than the total
+     * written so far. The number of checkpoints and the rewrites of each page are thus logarithmic in the size, and
+     * mostly dead checkpoints are freed.
      *
-     * @param keptBytes as {@link #countKept} added up for all lanes
-     * @param freshBytes the same of {@link #freshBytes}
+     * @param keptBytes the result of {@link #countKept} for all lanes
+     * @param freshBytes the sum of {@link #freshBytes} for all lanes
      */
     public static Set<Long> toEmpty(Map<Long, Long> keptBytes, long freshBytes) {
         List<Map.Entry<Long, Long>> smallestFirst = new ArrayList<>(keptBytes.entrySet());
@@ -138,9 +133,9 @@ public final class LaneImage {
     }
 
     /**
-     * Writes the chunks for {@link Lane#restore}, without what only volatile subscriptions need.
+     * Writes the chunks for {@link Lane#restore}, without the references of non-durable subscriptions.
      *
-     * @param emptied generations from which everything is taken over
+     * @param emptied generations whose pages move to this checkpoint
      */
     public void writeTo(Sink sink, Items items, Set<Long> emptied) throws IOException {
         newPlaces = new KeptEntry[emptied.isEmpty() ? 0 : chunks.size()];
@@ -181,7 +176,7 @@ public final class LaneImage {
         of.page.put(items.begin(true, Page.MAX_BYTES), of.page.place);
     }
 
-    /** Returns whether there were any. */
+    /** Returns whether the chunk changed. */
     private boolean dropVolatileNeeds(Chunk chunk) {
         boolean any = false;
         for (LaneProgress progress : volatileNeeds) {
@@ -205,7 +200,7 @@ public final class LaneImage {
         return nextSequence;
     }
 
-    /** Where retention begins, {@link Lane#NEVER} without. */
+    /** The start of retention; {@link Lane#NEVER} without retention. */
     public long retainedFrom() {
         return retainedFrom;
     }
@@ -215,17 +210,17 @@ public final class LaneImage {
         return retainedCount + onlyRetainedCount;
     }
 
-    /** The same. */
+    /** See {@link #retainedCount}. */
     public long retainedBytes() {
         return retainedBytes + onlyRetainedBytes;
     }
 
-    /** The same. */
+    /** See {@link #retainedCount}. */
     public long unmeasuredCount() {
         return unmeasuredCount;
     }
 
-    /** The checkpoint has succeeded: the lane's chunks may leave the memory as far as they have not changed since. */
+    /** Makes unchanged chunks evictable after the checkpoint has succeeded. */
     public void settle() {
         for (int i = 0; i < newPlaces.length; i++) {
             KeptEntry place = newPlaces[i];
@@ -233,7 +228,7 @@ public final class LaneImage {
                 ((Page) chunks.get(i)).place = place;
             }
         }
-        for (int i = fresh.size() - 1; i >= 0; i--) { // what is consumed next stays longest
+        for (int i = fresh.size() - 1; i >= 0; i--) { // the oldest is consumed next: evict it last
             Fresh each = fresh.get(i);
             if (each.page != null) {
                 lane.chunks.onKept(each.original, each.page, each.changes);

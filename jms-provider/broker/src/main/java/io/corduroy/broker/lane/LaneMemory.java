@@ -7,14 +7,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 
 /**
- * What the full chunks of a partition's lanes take of the memory. When it is more than allowed, those leave that the
- * newest checkpoint keeps as they are and of which nothing is taken; who asks for one of their entries has them read again.
+ * The memory budget for the full chunks of a partition's lanes. When it is exceeded, chunks that have an up-to-date
+ * page and no taken entries are evicted. They are read back on access.
  *
- * <p>Chunks only leave within {@link #trim}: in between whoever has one at hand may change it.
+ * <p>Only {@link #trim} evicts, so between trims a caller may hold and change a chunk.
  */
 public final class LaneMemory {
     private static final long UNBOUNDED = Long.MAX_VALUE;
-    /** Looked at in a {@link #trim} at most. */
+    /** Maximum candidates that one {@link #trim} examines. */
     private static final int LOOKS = 1_024;
 
     private final int chunkShift;
@@ -24,23 +24,23 @@ public final class LaneMemory {
     private long allowedBytes;
     private long reads;
     private long usedBytes;
-    /** After the last checkpoint. */
+    /** Bytes in use after the last checkpoint. */
     private long keptBytes;
 
-    /** Reads what checkpoints keep. */
+    /** Reads pages from checkpoints. */
     @FunctionalInterface
     public interface Reader {
-        /** Blocks on the disk, if the system does not have it in memory. */
+        /** May block on disk I/O. */
         ByteBuffer read(KeptEntry entry) throws IOException;
     }
 
-    /** A chunk that was kept once, or read again; by now it may have changed or gone. */
+    /** An eviction candidate; the chunk may have changed or been dropped since. */
     private record Candidate(ChunkTable chunks, long firstSequence) {}
 
     /**
-     * A bound for the lanes of a partition.
+     * A budget for the lanes of a partition.
      *
-     * @param allowedBytes for full chunks, about; while a checkpoint is written they grow beyond it
+     * @param allowedBytes approximate limit for full chunks; exceeded while a checkpoint is written
      * @param entriesPerChunk a power of two up to 4,096
      */
     public LaneMemory(long allowedBytes, int entriesPerChunk, Reader reader) {
@@ -54,19 +54,18 @@ public final class LaneMemory {
         this.withoutBound = allowedBytes == UNBOUNDED ? this : new LaneMemory(UNBOUNDED, entriesPerChunk, reader);
     }
 
-    /** For lanes that nobody pages. */
+    /** For lanes that are never paged. */
     public static LaneMemory unlimited() {
         return new LaneMemory(UNBOUNDED, Chunk.CAPACITY, entry -> {
             throw new IOException("nothing was kept");
         });
     }
 
-    /** Without a bound, for lanes that no checkpoint holds and for copies. */
+    /** An unbounded variant, for transient lanes and frozen copies. */
     public LaneMemory withoutBound() {
         return withoutBound;
     }
 
-    /** Reads what checkpoints keep. */
     public Reader reader() {
         return reader;
     }
@@ -76,12 +75,12 @@ public final class LaneMemory {
         return 1 << chunkShift;
     }
 
-    /** What full chunks may take before they are paged out. */
+    /** The limit above which full chunks are paged out. */
     public long allowedBytes() {
         return allowedBytes;
     }
 
-    /** Changes the bound of lanes that have one; the excess is paged out in time. */
+    /** Changes the limit of a bounded budget; later trims evict the excess. */
     public void setAllowedBytes(long value) {
         allowedBytes = value;
     }
@@ -90,18 +89,17 @@ public final class LaneMemory {
         return chunkShift;
     }
 
-    /** Whether full chunks take more than they are allowed. */
     public boolean isExceeded() {
         return usedBytes > allowedBytes;
     }
 
-    /** Whether there is so much more since the last checkpoint that it is time for another, after which chunks can leave. */
+    /** Whether usage has grown enough since the last checkpoint to need another, which makes chunks evictable. */
     public boolean wantsCheckpoint() {
         long before = Math.max(allowedBytes, keptBytes);
         return usedBytes > before && usedBytes - before > before / 2;
     }
 
-    /** What full chunks take now, about. */
+    /** Estimated heap size of the full chunks in memory. */
     public long usedBytes() {
         return usedBytes;
     }
@@ -116,12 +114,12 @@ public final class LaneMemory {
         chunk.countedBytes = 0;
     }
 
-    /** How often a chunk was read again. */
+    /** Number of page reads. */
     public long reads() {
         return reads;
     }
 
-    /** The chunk on a page, for looking at it. */
+    /** Reads the chunk on a page. */
     Chunk read(Page page) {
         reads++;
         try {
@@ -131,26 +129,26 @@ public final class LaneMemory {
         }
     }
 
-    /** A chunk is in memory and on a page. */
+    /** Registers a chunk that is in memory and has a page as an eviction candidate. */
     void onPaged(ChunkTable chunks, Chunk chunk) {
         if (allowedBytes != UNBOUNDED) {
             candidates.add(new Candidate(chunks, chunk.firstSequence));
         }
     }
 
-    /** A checkpoint has succeeded, and all that it kept was told. */
+    /** Call it after a checkpoint has succeeded and all its lane images are settled. */
     public void onCheckpointed() {
         candidates.removeIf(each -> !each.chunks.isPagedChunkInMemory(each.firstSequence));
         trim();
         keptBytes = usedBytes;
     }
 
-    /** Lets chunks leave if there is too much in memory. Call it when nobody is in the middle of something. */
+    /** Evicts chunks while the budget is exceeded. The caller must not hold a chunk. */
     public void trim() {
         for (int left = Math.min(LOOKS, candidates.size()); left > 0 && isExceeded(); left--) {
             Candidate next = candidates.remove();
             if (next.chunks.isPagedChunkInMemory(next.firstSequence) && !next.chunks.pageOut(next.firstSequence)) {
-                candidates.add(next); // something of it is taken
+                candidates.add(next); // it has taken entries
             }
         }
     }

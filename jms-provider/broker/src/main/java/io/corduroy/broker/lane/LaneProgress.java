@@ -3,10 +3,10 @@ package io.corduroy.broker.lane;
 import java.util.stream.LongStream;
 
 /**
- * How far one subscription is in one lane. What is acknowledged is durable; what is taken (in flight, or held back for
- * another reason) is volatile.
+ * The progress of one subscription in one lane. Acknowledgments are durable. The taken state (in flight or otherwise
+ * withheld) is volatile.
  *
- * <p>The bitmaps lie in the lane's chunks, under the subscription's slot, so that they go when a chunk goes.
+ * <p>The bitmaps are stored in the lane's chunks, under the subscription's slot, and are dropped with them.
  */
 public final class LaneProgress {
     private final Lane lane;
@@ -26,11 +26,10 @@ public final class LaneProgress {
     private boolean suspended;
 
     /**
-     * Progress of a subscription that wants what comes from now on.
+     * Progress of a new subscription.
      *
-     * @param lane the lane
-     * @param slot number of the subscription among those of the destination
-     * @param startSequence the first sequence that it is concerned with
+     * @param slot index of the subscription within its destination
+     * @param startSequence the first sequence that the subscription covers
      */
     public LaneProgress(Lane lane, int slot, long startSequence) {
         this.lane = lane;
@@ -39,19 +38,14 @@ public final class LaneProgress {
         this.lowestAvailable = startSequence;
     }
 
-    /**
-     * The lane.
-     *
-     * @return the lane this is about
-     */
     public Lane lane() {
         return lane;
     }
 
     /**
-     * Tells of an entry that was just appended.
+     * Accounts for an entry that was just appended.
      *
-     * @param wanted false: the subscription's selector does not match, so that it counts as acknowledged
+     * @param wanted false if the selector does not match; the entry then counts as acknowledged
      */
     public void onAppended(long sequence, boolean wanted) {
         if (wanted) {
@@ -64,11 +58,7 @@ public final class LaneProgress {
         }
     }
 
-    /**
-     * Whether the subscription still needs an entry.
-     *
-     * @return false if it is acknowledged, was before the subscription, or is not there
-     */
+    /** Whether an entry exists, is covered by the subscription and is not acknowledged. */
     public boolean isPending(long sequence) {
         Chunk chunk = sequence < startSequence || replay.isUnmarked(sequence) ? null : lane.chunkWith(sequence);
         if (chunk == null) {
@@ -79,11 +69,7 @@ public final class LaneProgress {
         return chunk.references(i) > 0 && (marks == null || !marks.isAcknowledged(i));
     }
 
-    /**
-     * Whether an entry is taken.
-     *
-     * @return false also if it is not pending
-     */
+    /** Whether an entry is pending and taken. */
     public boolean isTaken(long sequence) {
         Chunk chunk = lane.chunkWith(sequence);
         Marks marks = chunk == null ? null : chunk.marks(slot);
@@ -122,9 +108,9 @@ public final class LaneProgress {
     }
 
     /**
-     * Acknowledges an entry that is pending; it need not be taken.
+     * Acknowledges a pending entry, taken or not.
      *
-     * @return position of its batch if nobody needs it any more, else {@link Lane#NONE}
+     * @return the position of its batch if that was the last reference, else {@link Lane#NONE}
      */
     public long acknowledge(long sequence) {
         Chunk chunk = pendingChunk(sequence);
@@ -194,7 +180,7 @@ public final class LaneProgress {
         return -1;
     }
 
-    /** Entries without references count as acknowledged by all, whatever the bits say. */
+    /** Entries without references count as acknowledged, regardless of the bitmaps. */
     private int nextIn(Chunk chunk, int from, boolean untaken) {
         Marks marks = chunk.marks(slot);
         int i = from;
@@ -210,29 +196,17 @@ public final class LaneProgress {
         return chunk.count;
     }
 
-    /**
-     * How many entries are neither acknowledged nor gone.
-     *
-     * @return the subscription's depth in this lane
-     */
+    /** The subscription's depth in this lane. */
     public long pendingCount() {
         return pendingCount;
     }
 
-    /**
-     * How many entries are taken.
-     *
-     * @return at most the pending ones
-     */
+    /** How many of the pending entries are taken. */
     public long takenCount() {
         return takenCount;
     }
 
-    /**
-     * Everything below may have been delivered, says the log.
-     *
-     * @return a sequence; nothing at or above it may be delivered before the mark is raised
-     */
+    /** The logged sequence below which messages may have been delivered. Dispatch stops at it. */
     public long dispatchMark() {
         return dispatchMark;
     }
@@ -247,16 +221,11 @@ public final class LaneProgress {
         redeliveredBelow = Math.min(redeliveredBelow, sequence);
     }
 
-    /** Raises the mark. */
     public void raiseDispatchMark(long sequence) {
         dispatchMark = Math.max(dispatchMark, sequence);
     }
 
-    /**
-     * Everything pending below was possibly delivered in an epoch that is over.
-     *
-     * @return a sequence
-     */
+    /** Pending entries below this sequence may have been delivered in an earlier epoch. */
     public long redeliveredBelow() {
         return redeliveredBelow;
     }
@@ -271,7 +240,7 @@ public final class LaneProgress {
         flaggedBelow = Math.max(flaggedBelow, sequence);
     }
 
-    /** A new epoch begins: what may have been delivered until now comes back marked, and nothing is taken. */
+    /** Flags the entries below the dispatch mark as redelivered. */
     public void onEpochStarted() {
         redeliveredBelow = Math.max(redeliveredBelow, Math.min(dispatchMark, lane.nextSequence()));
     }
@@ -310,7 +279,7 @@ public final class LaneProgress {
         return true;
     }
 
-    /** How many entries {@link #unacknowledge} has brought back; volatile. */
+    /** How many entries {@link #unacknowledge} has restored; volatile. */
     public long rewoundCount() {
         return rewoundCount;
     }
@@ -329,7 +298,7 @@ public final class LaneProgress {
         return replay.end() - replay.next();
     }
 
-    /** Stops or resumes dispatch while the leader's record that starts a replay is on its way; volatile. */
+    /** Stops or resumes dispatch while the record that starts a replay is not yet applied; volatile. */
     public void suspend(boolean value) {
         suspended = value;
     }
@@ -339,7 +308,7 @@ public final class LaneProgress {
         return suspended || (replay.isActive() && (sequence < 0 || sequence >= replay.next()));
     }
 
-    /** Restores what a checkpoint says, once the entries are there. */
+    /** Restores the progress from a checkpoint; call it after the entries. */
     public void restore(long start, long mark, long redelivered) {
         startSequence = start;
         lowestAvailable = start;
@@ -347,7 +316,7 @@ public final class LaneProgress {
         redeliveredBelow = redelivered;
     }
 
-    /** Restores how many entries are pending, where they are not counted one by one. */
+    /** Restores the pending count of a paged lane, whose entries are not added one by one. */
     public void restorePendingCount(long count) {
         pendingCount = count;
     }
@@ -357,9 +326,9 @@ public final class LaneProgress {
     }
 
     /**
-     * How far the subscription is now, for another thread; what is taken is left out.
+     * A snapshot for another thread, without the taken state.
      *
-     * @param frozenLane what {@link Lane#frozen} gave for this progress' lane just now
+     * @param frozenLane a {@link Lane#frozen} copy of this lane from the same moment
      */
     public LaneProgress frozen(Lane frozenLane) {
         LaneProgress copy = new LaneProgress(frozenLane, slot, startSequence);
@@ -370,7 +339,7 @@ public final class LaneProgress {
         return copy;
     }
 
-    /** The first sequence that the subscription is concerned with. */
+    /** The first sequence that the subscription covers. */
     public long startSequence() {
         return startSequence;
     }
@@ -388,19 +357,19 @@ public final class LaneProgress {
         return found.build().toArray();
     }
 
-    /** The lane has forgotten all its entries. */
+    /** Resets the counts after {@link Lane#clear}. */
     public void onLaneCleared() {
         pendingCount = 0;
         takenCount = 0;
     }
 
-    /** The subscription is deleted: forgets its bits; the entries must have been acknowledged. */
+    /** Clears the bitmaps of a deleted subscription; all its entries must be acknowledged. */
     public void clear() {
         lane.clearMarks(slot);
     }
 
     /**
-     * Counts the pending entries the long way.
+     * Recounts the pending and taken entries.
      *
      * @throws IllegalStateException if the running counts disagree
      */
@@ -421,7 +390,6 @@ public final class LaneProgress {
         }
     }
 
-    /** For diagnostics. */
     @Override
     public String toString() {
         return "LaneProgress[pending " + pendingCount + ", taken " + takenCount + ", mark " + dispatchMark + "]";

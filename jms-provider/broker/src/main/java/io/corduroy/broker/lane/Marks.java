@@ -2,13 +2,13 @@ package io.corduroy.broker.lane;
 
 import java.util.Arrays;
 
-/** What one subscription did with the entries of one chunk: which it acknowledged, which are taken (in flight). */
+/** The acknowledged and taken (in flight) bitmaps of one subscription in one chunk. */
 final class Marks {
     private static final long[] NONE = {};
 
     private long[] acknowledged = NONE;
     private long[] taken = NONE;
-    /** A copy for another thread has the same words: they are copied before they change. */
+    /** Copy-on-write: a frozen copy shares the words. */
     private boolean acknowledgedIsShared;
 
     boolean isAcknowledged(int i) {
@@ -28,11 +28,11 @@ final class Marks {
     }
 
     void unacknowledge(int i) {
-        acknowledge(i); // makes the word exist, unshared
+        acknowledge(i); // allocates and unshares the word
         acknowledged[i >>> 6] &= ~(1L << i);
     }
 
-    /** What is acknowledged now; nothing is taken in it. */
+    /** A snapshot of the acknowledged bits only. */
     Marks frozen() {
         Marks copy = new Marks();
         copy.acknowledged = acknowledged;
@@ -40,12 +40,12 @@ final class Marks {
         return copy;
     }
 
-    /** As {@link #acknowledgedWords} gave it. */
+    /** Takes the result of {@link #acknowledgedWords}. */
     void restore(long[] words) {
         acknowledged = words;
     }
 
-    /** 64 entries in each; to be looked at only. */
+    /** 64 entries per word; the caller must not modify them. */
     long[] acknowledgedWords() {
         return acknowledged;
     }

@@ -4,20 +4,20 @@ import io.corduroy.broker.record.Varints;
 import io.corduroy.log.KeptEntry;
 import java.nio.ByteBuffer;
 
-/** A full chunk whose entries a checkpoint keeps, as they are: about 100 bytes for 4,096 of them. */
+/** Stands in for a full chunk that is stored in a checkpoint: about 100 bytes for 4,096 entries. */
 final class Page extends ChunkSummary {
-    /** Longest that {@link #put} writes. */
+    /** Upper bound of the bytes that {@link #put} writes. */
     static final int MAX_BYTES = 12 * Varints.MAX_BYTES;
 
-    /** On the heap, with its place. */
+    /** Heap size, including {@link #place}. */
     static final int FOOTPRINT_BYTES = 112;
 
-    /** Subscriptions of these slots need nothing here; known of the first 64. */
+    /** Bit mask of the slots below 64 that have nothing pending here. */
     private final long finishedSlots;
-    /** Changes when a later checkpoint takes it over. */
+    /** Changes when a later checkpoint copies the page. */
     KeptEntry place;
 
-    /** A chunk whose bounds are tight, and where it is kept. */
+    /** The chunk's bounds must be tight. */
     Page(Chunk chunk, KeptEntry place) {
         super(chunk.firstSequence);
         count = chunk.count;
@@ -35,12 +35,12 @@ final class Page extends ChunkSummary {
         this.place = place;
     }
 
-    /** Whether the subscription of a slot surely needs nothing here. */
+    /** Whether the slot is known to have nothing pending here. */
     boolean isFinished(int slot) {
         return slot < Long.SIZE && (finishedSlots & 1L << slot) != 0;
     }
 
-    /** Writes it down, as if it were kept elsewhere. */
+    /** Writes the summary with the given location. */
     void put(ByteBuffer out, KeptEntry where) {
         Varints.put(out, firstSequence);
         Varints.put(out, count);

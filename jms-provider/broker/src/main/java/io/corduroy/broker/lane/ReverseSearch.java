@@ -4,7 +4,7 @@ package io.corduroy.broker.lane;
 public final class ReverseSearch {
     private ReverseSearch() {}
 
-    /** The next lower sequence that may have an entry, or −1. It passes over a chunk that is gone in one step. */
+    /** The next lower sequence that may have an entry, or −1. Skips a dropped chunk in one step. */
     public static long before(Lane lane, long sequence) {
         return lane.chunks.summary(sequence) == null
                 ? lane.endOfChunk(sequence) - lane.endOfChunk(0) - 1
