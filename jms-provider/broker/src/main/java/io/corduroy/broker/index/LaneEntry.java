@@ -1,7 +1,7 @@
 package io.corduroy.broker.index;
 
 /**
- * The place of a message in a destination, by which acknowledgments and moves name it.
+ * Identifies a message in a destination, as acknowledgments and moves do.
  *
  * @param destination ID of the destination
  * @param lane number of the lane

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The entries that left their lanes last. A message's record does not hold its sequence, so nothing else links the two. */
+/** The most recently removed lane entries. Records hold no lane sequence, so only this links them to an entry. */
 public final class RemovedEntries {
     private static final int FIELDS = 3;
 
-    /** The most that {@link #write} takes for an entry. */
+    /** Upper bound of the bytes that {@link #write} uses per entry. */
     public static final int ENTRY_BYTES = FIELDS * Varints.MAX_BYTES;
 
     private final int capacity;
@@ -21,12 +21,12 @@ public final class RemovedEntries {
     private int size;
     private int next;
 
-    /** Remembers up to so many entries, of 24 bytes each. */
+    /** Each entry takes 24 bytes. */
     public RemovedEntries(int capacity) {
         this.capacity = capacity;
     }
 
-    /** Adds an entry, in the place of the oldest one if it is full. */
+    /** Adds an entry, replacing the oldest if the ring is full. */
     public void add(long address, int destination, int lane, long sequence) {
         put(address, (long) destination * LaneRange.LANES + lane, sequence);
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>When it is full it drops the zones of deleted segments, then merges windows, and only then forgets the oldest zones.
  */
 public final class ZoneMap {
-    /** The most that {@link #write} takes for a zone. */
+    /** Upper bound of the bytes that {@link #write} uses per zone. */
     public static final int ZONE_BYTES = 5 * Varints.MAX_BYTES;
 
     private static final int FINEST_WINDOW_BITS = 22;
@@ -58,12 +58,12 @@ public final class ZoneMap {
         }
     }
 
-    /** An index of up to so many zones, of about 64 bytes each. */
+    /** The capacity is in zones, of about 64 bytes each. */
     public ZoneMap(int capacity) {
         this.capacity = capacity;
     }
 
-    /** Lets it find out which segments still exist. */
+    /** Sets the source of the current segment list. */
     public void watch(Supplier<List<SegmentInfo>> existing) {
         segments = existing;
     }
