@@ -35,11 +35,11 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The way of a decision: into the open batch, and when its batch is committed into the state, in order. */
+/** Appends the leader's records to the log and applies them to the state, in order, once they are committed. */
 public final class Journal {
     private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
-    /** So much is written at once, whether somebody waits or not. */
+    /** More unwritten bytes than this end the linger. */
     private static final int PATIENT_BYTES = 256 << 10;
 
     public final RecordWriter write = new RecordWriter(this::level);
@@ -106,13 +106,13 @@ public final class Journal {
         }
     }
 
-    /** Appends a record that {@link #write} made; on a full log it waits, and then the partition {@link #isStuck}. */
+    /** Appends a record and requests a flush. If the log is full, the record is buffered; see {@link #isStuck}. */
     public void append(ByteBuffer record) {
         appendPatiently(record);
         patience.hurry();
     }
 
-    /** Appends a record that nobody waits for: it goes to the disk with the next one that somebody waits for, or a little later. */
+    /** Appends a record that may linger until the next flush; see {@link LingerPolicy}. */
     public void appendPatiently(ByteBuffer record) {
         requireLevel(record);
         overflow.append(nowMs, record, config.durability());
@@ -120,13 +120,13 @@ public final class Journal {
         patience.begin(nowMs);
     }
 
-    /** Appends a record about what waits at a destination, as durably as its settings say. */
+    /** Appends a record with the destination's durability and requests a flush. */
     public void append(ByteBuffer record, Destination destination) {
         appendPatiently(record, destination);
         patience.hurry();
     }
 
-    /** Appends a record about what waits at a destination that nobody waits for. */
+    /** Appends a record with the destination's durability; it may linger. */
     public void appendPatiently(ByteBuffer record, Destination destination) {
         requireLevel(record);
         overflow.append(nowMs, record, durabilityOf(destination));
@@ -139,7 +139,7 @@ public final class Journal {
         split(ranges, record, this::append);
     }
 
-    /** The same for a record about a destination, which does not hurry the flush. */
+    /** The same with the destination's durability; the records may linger. */
     public void appendPatiently(
             List<LaneRange> ranges, Function<List<LaneRange>, ByteBuffer> record, Destination destination) {
         split(ranges, record, each -> appendPatiently(each, destination));
@@ -166,9 +166,9 @@ public final class Journal {
     }
 
     /**
-     * Creates a destination with the node's settings for new ones, but for those given.
+     * Creates a destination with the configured defaults, overridden by the given settings.
      *
-     * @param owner the client of a temporary one, else 0
+     * @param owner the client of a temporary destination, else 0
      */
     public void createDestination(DestinationName name, long owner, Map<String, String> given) {
         Map<String, String> settings =
@@ -223,7 +223,7 @@ public final class Journal {
         return unappliedLayouts > 0 || !configured(name).layout().isEmpty();
     }
 
-    /** Creates this partition's share of a queue that is spread, with the settings that the queue has at its home. */
+    /** Creates a queue or stream partition here, with the settings from its home partition. */
     public void createShare(DestinationName name, DestinationSettings ofHome) throws InvalidArgumentException {
         if (ofHome.paused() && level() < ClusterLevel.L2) {
             throw new InvalidArgumentException(ClusterLevel.required("pausing", ClusterLevel.L2));
@@ -240,7 +240,7 @@ public final class Journal {
     }
 
     /**
-     * Appends a message to the partition's log, its bytes copied once.
+     * Appends a message to the durable log, copying its bytes once.
      *
      * @throws LogFullException if there is no room for it
      */
@@ -251,7 +251,7 @@ public final class Journal {
         if (transaction == 0) {
             patience.hurry();
         } else {
-            patience.begin(nowMs); // its commit will be waited for
+            patience.begin(nowMs); // the commit will request the flush
         }
     }
 
@@ -300,7 +300,7 @@ public final class Journal {
         to.append(nowMs, head, send.message(), durability);
     }
 
-    /** A message would pass those who wait, and one of them may have begun its transaction. */
+    /** A message must not overtake buffered records: one of them may begin its transaction. */
     private void requireNotStuck(PartitionLog to) {
         if (to == log && isStuck()) {
             throw new IllegalStateException("a message is appended while decisions wait for space");
@@ -308,7 +308,7 @@ public final class Journal {
     }
 
     /**
-     * Appends a piece to the log that its message will be in, its bytes copied once.
+     * Appends a large-message chunk to the log that its message will use, copying its bytes once.
      *
      * @throws LogFullException if there is no room for it
      */
@@ -324,7 +324,7 @@ public final class Journal {
         }
     }
 
-    /** The pieces of a send that will not come go. */
+    /** Discards the chunks of an abandoned send. */
     public void appendPiecesDropped(boolean persistent, long producer, long sequence) {
         ByteBuffer record = write.piecesDropped(producer, sequence);
         if (persistent) {
@@ -334,7 +334,7 @@ public final class Journal {
         }
     }
 
-    /** Appends again what somebody needs, with a new address: a message as it stood, timestamps relative to a base. */
+    /** Appends a copy of a live record; its timestamps stay relative to {@code baseTimestampMs}. */
     public void appendRelocated(
             LogKind name, int holder, long owner, int part, long item, ByteBuffer record, long baseTimestampMs) {
         PartitionLog to = name == LogKind.DURABLE ? log : transientLog;
@@ -350,13 +350,13 @@ public final class Journal {
         }
     }
 
-    /** Runs an action when everything appended so far is applied, which may be at once. */
+    /** Like {@link #onceApplied}, and requests a flush. */
     public void whenApplied(Runnable action) {
         onceApplied(action);
         hurry();
     }
 
-    /** Runs an action when everything appended so far is applied, which may be at once; nobody waits for it. */
+    /** Runs an action when everything appended so far is applied, which may be at once. Requests no flush. */
     public void onceApplied(Runnable action) {
         if (isAllApplied()) {
             action.run();
@@ -365,13 +365,13 @@ public final class Journal {
         }
     }
 
-    /** Answers Done when everything appended so far is applied. */
+    /** Like {@link #doneOnceApplied}, and requests a flush. */
     public void doneWhenApplied(AttachedClient.LinkSide link, long requestId) {
         doneOnceApplied(link, requestId);
         hurry();
     }
 
-    /** Answers Done when everything appended so far is applied; nobody waits for it. */
+    /** Responds with Done when everything appended so far is applied. Requests no flush. */
     public void doneOnceApplied(AttachedClient.LinkSide link, long requestId) {
         if (isAllApplied()) {
             link.done(requestId);
@@ -382,31 +382,30 @@ public final class Journal {
 
     // Flushing
 
-    /** Somebody waits for what was appended so far. */
+    /** Requests a flush of everything appended so far. */
     public void hurry() {
         if (!isAllApplied()) {
             patience.hurry();
         }
     }
 
-    /** Whether what was appended should go to the disk now. */
     public boolean isFlushDue() {
         return patience.isOver(nowMs) || log.endPosition() - log.writtenPosition() > PATIENT_BYTES;
     }
 
-    /** When it will, if nothing happens until then; {@link Long#MAX_VALUE} if nothing waits or it should now. */
+    /** When the linger ends; {@link Long#MAX_VALUE} if nothing lingers or a flush is already due. */
     public long flushDueMs() {
         return patience.dueMs(nowMs);
     }
 
-    /** The durable log's open batch is on its way to the disk, whole or in part. */
+    /** A flush of the durable log has started, up to the given position. */
     public void onFlushTaken(long endPosition) {
         if (endPosition >= log.endPosition()) {
             patience.end();
         }
     }
 
-    /** Applies what is committed; {@link #answer} is next, once senders have been told. */
+    /** Applies committed batches. The caller then confirms sends and calls {@link #answer}. */
     public void applyCommitted() {
         long commit = Math.min(replication.commitPosition(), log.writtenPosition());
         long applied = log.appliedPosition();
@@ -421,16 +420,16 @@ public final class Journal {
         }
         log.onApplied(applied);
         if (isAllApplied()) {
-            patience.end(); // also of those who began to wait during the flush
+            patience.end(); // also cancels flush requests made during the flush
         }
     }
 
-    /** Answers those who waited for what is applied. */
+    /** Sends the responses and runs the actions that waited for the applied records. */
     public void answer() {
         completions.run(appliedRecords);
     }
 
-    /** Applies what came to the transient log. */
+    /** Applies the new batches of the transient log. */
     public void applyTransient() {
         transientLog.sealForRead();
         long applied = transientLog.appliedPosition();
@@ -450,12 +449,12 @@ public final class Journal {
         }
     }
 
-    /** Runs an action when what is in the transient log is applied, at the end of this turn at the latest. */
+    /** Runs an action after the transient log is applied, at the end of this turn at the latest. */
     public void onceTransientApplied(Runnable action) {
         afterTransient.add(action);
     }
 
-    /** Whether the disk takes nothing more but what frees space. */
+    /** Whether the disk is full and accepts only records that free space. */
     public boolean isFull(LogKind name) {
         return (name == LogKind.DURABLE ? log : transientLog).admission() == Admission.RESERVE_ONLY;
     }
@@ -467,16 +466,16 @@ public final class Journal {
                 && log.deadBytesAwaitingCheckpoints() == 0;
     }
 
-    /** Whether something decided waits for space: nothing more should be decided until {@link #goOn} has found some. */
+    /** Whether records are waiting for disk space. Append nothing more until {@link #goOn} has drained them. */
     public boolean isStuck() {
         return !overflow.isEmpty();
     }
 
-    /** There may be space again. */
+    /** Retries the records that are waiting for disk space. */
     public void goOn() {
         if (isStuck()) {
             overflow.drain(nowMs);
-            patience.hurry(); // whoever waits has waited since before, and said so when there was nothing to flush
+            patience.hurry(); // earlier flush requests came when there was nothing to flush
         }
     }
 

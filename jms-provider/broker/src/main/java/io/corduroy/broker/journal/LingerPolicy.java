@@ -1,12 +1,11 @@
 package io.corduroy.broker.journal;
 
 /**
- * How long what was appended may wait for company on its way to the disk: not at all if somebody waits for it, else a few
- * milliseconds. An acknowledgment that its session does not wait for would otherwise cost a force of its own, and make the next
- * send wait for that one's end.
+ * Linger policy for group commit: records that no caller waits for are held for a few milliseconds. Otherwise an
+ * asynchronous acknowledgment would cost an extra fsync and delay the next send.
  */
 public final class LingerPolicy {
-    /** Longer than a blocking sender takes between two messages, and too short for anybody to see the difference. */
+    /** Longer than the gap between two blocking sends, but too short to notice. */
     public static final int MAX_MS = 5;
 
     private static final long NONE = Long.MAX_VALUE;
@@ -14,14 +13,14 @@ public final class LingerPolicy {
     private boolean hurried;
     private long sinceMs = NONE;
 
-    /** Something was appended that nobody waits for. */
+    /** Starts the linger, unless it is running. */
     void begin(long nowMs) {
         if (sinceMs == NONE) {
             sinceMs = nowMs;
         }
     }
 
-    /** Somebody waits. */
+    /** Requests an immediate flush. */
     void hurry() {
         hurried = true;
     }
@@ -30,17 +29,17 @@ public final class LingerPolicy {
         return hurried || (sinceMs != NONE && !isWithin(nowMs));
     }
 
-    /** Before it began is over as well: a clock that is set back by an hour must not make an hour of it. */
+    /** A time before the start ends the linger too, so that setting the clock back cannot extend it. */
     private boolean isWithin(long nowMs) {
         return nowMs >= sinceMs && nowMs - sinceMs < MAX_MS;
     }
 
-    /** When it will be over; {@link Long#MAX_VALUE} if it is over, or nothing waits. */
+    /** When the linger ends; {@link Long#MAX_VALUE} if it is over or has not begun. */
     long dueMs(long nowMs) {
         return isOver(nowMs) || sinceMs == NONE ? Long.MAX_VALUE : sinceMs + MAX_MS;
     }
 
-    /** Everything is on its way. */
+    /** A flush covers everything appended. */
     void end() {
         hurried = false;
         sinceMs = NONE;

@@ -66,7 +66,7 @@ final class NewLayouts {
         settings.put(LAYOUT, new ShareLayout(partitions, count, id).text());
     }
 
-    /** A topic whose name hashes to the right partition does without a layout. */
+    /** A topic whose name hashes to the right partition needs no layout. */
     private static boolean needsGathering(DestinationName name, int level, Effects shell) {
         return name.kind() == DestinationName.Kind.TOPIC
                 && level >= ClusterLevel.L3
@@ -82,7 +82,7 @@ final class NewLayouts {
         } else if (!listed.isEmpty()) {
             return listed;
         }
-        // A repartitioned queue keeps its duplicate IDs only if share 0 stays on the home.
+        // A repartitioned queue keeps its duplicate IDs only if queue partition 0 stays on the home partition.
         int first = name.kind().isQueue() && count > 1
                 ? shell.partitionOf(name)
                 : MetadataImage.partitionOf(name, available);

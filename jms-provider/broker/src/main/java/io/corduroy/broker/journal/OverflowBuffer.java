@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a decision waits for which the log has no room left, the reserve used up. It is as good as appended, and like
- * everything appended it can be lost with the process, for it is not committed, not applied and not answered before the
- * log has room again and takes it, in its order. Meanwhile nothing more is decided (decisions/0009), so that it stays small.
+ * Holds records while the log and its reserve are full. They are not committed, applied or confirmed before the log
+ * accepts them, in order, so a crash may lose them. The partition accepts no new work meanwhile (decisions/0009), which
+ * keeps the buffer small.
  */
 final class OverflowBuffer {
     private static final Logger LOG = LoggerFactory.getLogger(OverflowBuffer.class);
@@ -26,7 +26,7 @@ final class OverflowBuffer {
         this.log = log;
     }
 
-    /** Appends a record, or has it wait behind those that wait already. */
+    /** Appends a record to the log, or buffers it if the log is full or others are waiting. */
     void append(long nowMs, ByteBuffer record, Durability durability) {
         if (waiting.isEmpty() && placed(nowMs, record, durability)) {
             return;
@@ -48,7 +48,7 @@ final class OverflowBuffer {
         }
     }
 
-    /** Appends what there is room for now. */
+    /** Appends as many buffered records as fit. */
     void drain(long nowMs) {
         if (waiting.isEmpty()) {
             return;

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be answered once records are applied, in order, without an object per answer: a ring of a number (how many
- * records of this epoch must have been applied), a request and a target.
+ * Responses and actions that wait for records to be applied, in order. A ring of arrays avoids an object per response;
+ * each slot holds the required count of applied records in this epoch, a request ID and a target.
  */
 final class PendingResponses {
     private long[] ordinals = new long[64];
@@ -15,12 +15,12 @@ final class PendingResponses {
     private int head;
     private int size;
 
-    /** Answers Done to the request on the link when that many records are applied. */
+    /** Responds with Done when {@code ordinal} records are applied. */
     void addDone(long ordinal, AttachedClient.LinkSide link, long requestId) {
         add(ordinal, requestId, link);
     }
 
-    /** Runs an action when that many records are applied. */
+    /** Runs an action when {@code ordinal} records are applied. */
     void add(long ordinal, Runnable action) {
         add(ordinal, 0, action);
     }
@@ -53,7 +53,7 @@ final class PendingResponses {
         head = 0;
     }
 
-    /** Does what waited for no more than so many records. */
+    /** Completes the entries whose records are applied. */
     void run(long appliedRecords) {
         while (size > 0 && ordinals[head] <= appliedRecords) {
             Object target = targets[head];
@@ -69,7 +69,7 @@ final class PendingResponses {
         }
     }
 
-    /** Nothing will be answered: what was not committed may or may not be in the log. */
+    /** Drops all entries without a response: the outcome of uncommitted records is unknown. */
     void drop() {
         Arrays.fill(targets, null);
         size = 0;

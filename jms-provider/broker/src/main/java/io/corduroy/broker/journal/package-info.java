@@ -1,4 +1,4 @@
-/** Internal: appends records, applies them once committed and sends the responses. */
+/** Internal: appends records, applies them once committed and sends the responses, on the partition's thread. */
 @NullMarked
 package io.corduroy.broker.journal;
 
