@@ -18,13 +18,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the state is written down, and has it done: when the log has grown so much that a restart would read long,
- * when lanes take so much memory that some of them has to leave it, and when there is disk space to be had by it, for a dead segment is deleted only after two checkpoints.
+ * Starts a checkpoint when the log has grown enough to slow a restart, when lanes must be paged out, or when it frees
+ * disk space: a dead segment is deleted only after two checkpoints.
  */
 final class CheckpointScheduler {
-    /** A large state is written less often, so that it never makes up most of what is written. */
+    /** A large state is written less often, so that checkpoints never dominate disk writes. */
     private static final int GROWTH_PER_STATE = 4;
-    /** Under steady traffic two distances' worth of segments wait for their checkpoints anyway. */
+    /** Under steady traffic, two checkpoint distances of dead segments are always waiting. */
     private static final int DISTANCES_OF_DEAD_SEGMENTS = 4;
 
     /** Pageable state grows by this part of the heap share before a checkpoint begins, and by as much while it runs. */
@@ -60,7 +60,7 @@ final class CheckpointScheduler {
         pagingStepBytes = memoryBytes / PAGING_PART;
     }
 
-    /** Begins a checkpoint if one is worth it. */
+    /** Begins a checkpoint if one is due. */
     void consider(long nowMs) {
         if (underWay == null && nowMs >= notBeforeMs && isWorthwhile()) {
             begin();
@@ -76,12 +76,12 @@ final class CheckpointScheduler {
         }
     }
 
-    /** Whether pageable state grows faster than the disk takes it. */
+    /** Whether pageable state grows faster than checkpoints write it. */
     boolean isPagingBehind() {
         return underWay != null && excessBytes() - excessBytesAtBegin > pagingStepBytes;
     }
 
-    /** Heap that waits for a checkpoint to be freed. */
+    /** Heap that the next checkpoint would free. */
     private long excessBytes() {
         return footprint.pageableDelayedBytes()
                 + Math.max(
@@ -98,7 +98,7 @@ final class CheckpointScheduler {
         return dead > 0 && (log.admission() == Admission.RESERVE_ONLY || dead >= DISTANCES_OF_DEAD_SEGMENTS * distance);
     }
 
-    /** Begins a checkpoint of everything that is applied, unless one is under way. */
+    /** Begins a checkpoint of the applied state, unless one is running. */
     void begin() {
         if (underWay != null) {
             return;

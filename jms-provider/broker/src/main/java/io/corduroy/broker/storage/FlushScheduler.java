@@ -7,9 +7,12 @@ import io.corduroy.broker.port.Logs;
 import io.corduroy.log.FlushTask;
 import io.corduroy.log.PartitionLog;
 
-/** Has what was appended written and forced: one flush per log at a time, everything that came meanwhile in the next; and none for what nobody waits for, for a moment. */
+/**
+ * Schedules writes and fsyncs with group commit: one flush per log at a time, and the next covers everything appended
+ * meanwhile. Records that no caller waits for linger briefly.
+ */
 public final class FlushScheduler {
-    /** What the weaker durability may cost when the power fails. */
+    /** Bounds how much a power failure can lose under the weaker durability policies. */
     private static final int FORCE_INTERVAL_MS = 1_000;
 
     private final Logs logs;
@@ -21,10 +24,10 @@ public final class FlushScheduler {
     private boolean following;
 
     /**
-     * Begins with nothing under way.
+     * Creates an idle scheduler.
      *
      * @param replicated whether the log has other replicas
-     * @param forcing whether these count what is forced, and nothing else
+     * @param forcing whether only fsynced records count toward the quorum
      */
     public FlushScheduler(Logs logs, Journal journal, Effects shell, boolean replicated, boolean forcing) {
         this.replicated = replicated;
@@ -34,12 +37,12 @@ public final class FlushScheduler {
         this.shell = shell;
     }
 
-    /** What another replica leads is written at once, whoever waits for it there: the leader counts it. */
+    /** A follower flushes without lingering, because the leader counts its progress toward the quorum. */
     public void setFollowing(boolean isFollowing) {
         following = isFollowing;
     }
 
-    /** Begins those that are due and not under way. */
+    /** Starts the flushes that are due and not running. */
     public void begin() {
         if (following) {
             PartitionLog log = logs.durable();
@@ -72,7 +75,7 @@ public final class FlushScheduler {
         }
     }
 
-    /** What is written and not forced does not stay so for long. */
+    /** Whether the periodic fsync is due. */
     private boolean isForceDue(PartitionLog log) {
         return log.forcedPosition() < log.writtenPosition() && journal.nowMs() >= nextForceMs;
     }

@@ -7,7 +7,7 @@ import io.corduroy.broker.state.PartitionState;
 import io.corduroy.log.PartitionLog;
 import io.corduroy.log.RecordBatch;
 
-/** The part of a replica that does not lead: it folds into its state what is committed, so that it can lead at any time, and appends nothing. */
+/** Applies committed batches on a follower, so that it can become leader at any time. It appends nothing. */
 public final class FollowerApplier {
     private static final int BATCHES_PER_TURN = 256;
     private static final int READ_BYTES = 1 << 20;
@@ -25,12 +25,12 @@ public final class FollowerApplier {
         this.shell = shell;
     }
 
-    /** Applies what is committed and written here, a portion at a time. */
+    /** Applies a slice of the batches that are committed and written locally. */
     public void run() {
         long commit = Math.min(replication.commitPosition(), log.writtenPosition());
         for (int i = 0; i < BATCHES_PER_TURN && log.appliedPosition() < commit && !reading; i++) {
             RecordBatch batch = log.cached(log.appliedPosition());
-            if (batch == null) { // found at the start, or long ago
+            if (batch == null) { // written before the restart, or evicted
                 reading = true;
                 shell.submitRead(LogKind.DURABLE, log.read(log.appliedPosition(), READ_BYTES));
             } else {

@@ -11,7 +11,7 @@ import io.corduroy.log.CheckpointTask;
 import io.corduroy.log.MaintenanceTask;
 import io.corduroy.log.ReadTask;
 
-/** Keeps the logs short and ready: checkpoints, relocation, and what the logs do themselves with their segments. */
+/** Schedules checkpoints, relocation, and segment preparation and deletion. */
 public final class LogMaintenance {
     private static final int INTERVAL_MS = 1_000;
     /** A fast log fills several segments within the interval, and must not wait for the next one to be prepared. */
@@ -43,7 +43,7 @@ public final class LogMaintenance {
     }
 
     /**
-     * Relocates a portion.
+     * Relocates a slice of records.
      *
      * @return whether there is more to do at once
      */
@@ -61,7 +61,7 @@ public final class LogMaintenance {
         return Math.min(relocation.nextDueMs(), transientRelocation.nextDueMs());
     }
 
-    /** The next round is due. */
+    /** Makes the next round due now. */
     public void hurry() {
         nextRoundMs = journal.nowMs();
     }
@@ -70,7 +70,7 @@ public final class LogMaintenance {
         return nextRoundMs;
     }
 
-    /** Begins what is worth it, if a round is due or a log waits for its next segment. */
+    /** Starts maintenance if a round is due or a log is waiting for its next segment. */
     public void consider(boolean urgent) {
         checkpointing.considerPaging(journal.nowMs());
         long bytes = logs.durable().endPosition() + logs.transientLog().endPosition();
@@ -98,7 +98,7 @@ public final class LogMaintenance {
         }
     }
 
-    /** Begins a checkpoint of everything that is applied, unless one is under way. */
+    /** Begins a checkpoint of the applied state, unless one is running. */
     public void checkpoint() {
         checkpointing.begin();
     }
@@ -111,7 +111,7 @@ public final class LogMaintenance {
         checkpointing.onEnded(result, journal.nowMs());
     }
 
-    /** Paces the paging by another share of the heap. */
+    /** Adapts paging to a new heap share. */
     public void resize(long memoryBytes) {
         checkpointing.resize(memoryBytes);
     }

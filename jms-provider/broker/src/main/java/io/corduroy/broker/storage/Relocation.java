@@ -22,13 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Empties old segments of one log in which little is needed any more: finds who needs something there, reads it in the
- * order of its positions, and appends it again in the order of the lanes, so that one forgotten message does not keep a
- * segment. A crash in the middle is harmless: whoever was not told a new address has the old one.
+ * Compacts the old, mostly dead segments of one log, so that a few unconsumed messages do not pin a segment. It finds
+ * the holders of live records, reads the records in position order and appends them again in lane order. A crash is
+ * harmless: a holder keeps the old address until the new record is applied.
  *
- * <p>States: {@code IDLE} until a segment is worth it, {@code WALKING} through the lanes for a round's worth of holders,
- * {@code COPYING} their records, back to walking if the lanes are not through, else {@code SETTLING} until what was
- * appended is applied. All work is done in small portions, and no faster than the configured bytes per second.
+ * <p>States: {@code IDLE} until a segment qualifies, {@code WALKING} the lanes to collect a round of holders,
+ * {@code COPYING} their records, back to walking if lanes remain, else {@code SETTLING} until the new records are
+ * applied. Work runs in slices and is throttled to the configured bytes per second.
  */
 final class Relocation {
     private static final Logger LOG = LoggerFactory.getLogger(Relocation.class);
@@ -36,14 +36,14 @@ final class Relocation {
     private static final int LANES_PER_PORTION = 1_000;
     private static final int CHUNKS_PER_PORTION = 8;
     private static final int HOLDERS_PER_ROUND = 4_096;
-    /** What a record of its own batch takes beyond its bytes, generously. */
+    /** Generous overhead of a record that needs a new batch. */
     private static final int ROOM_BYTES = 256;
 
     private static final int BYTES_PER_APPEND = 1 << 20;
     private static final long THROTTLED_MS = 20;
-    /** Younger segments empty themselves. */
+    /** The newest segments are skipped: consumers usually drain them. */
     private static final int YOUNG_SEGMENTS = 2;
-    /** What could not be relocated is looked at again after this. */
+    /** Delay before a segment is tried again. */
     private static final long RETRY_MS = 30_000;
 
     private enum Phase {
@@ -53,10 +53,10 @@ final class Relocation {
         SETTLING
     }
 
-    /** Who needs a record of the segment, and where that is. */
+    /** A holder and the address of its record. */
     private record Found(int place, int holder, long owner, int part, long item, long position, int recordIndex) {}
 
-    /** A record on its way to the end of the log. */
+    /** A record that was read and is not yet appended. */
     private record Copy(Found found, ByteBuffer record, long baseTimestampMs) {}
 
     private final LogKind name;
@@ -71,10 +71,10 @@ final class Relocation {
     private Phase phase = Phase.IDLE;
     private long base;
     private long end;
-    /** When a segment is tried again; looked up only. */
+    /** Earliest retry by segment base position. */
     private final Map<Long, Long> notBeforeMs = new HashMap<>();
 
-    // Where the walk is: after all destinations come the pending sends, and then what is not due.
+    // Walk cursor: all destinations, then pending sends, then delayed messages.
     private long[] destinations = {};
     private int destinationIndex;
     private int laneIndex;
@@ -86,7 +86,7 @@ final class Relocation {
     private int copyIndex;
     private final List<Copy> copies = new ArrayList<>();
     private int copiedBytes;
-    /** Among the copies; 0 until they are complete and in order. */
+    /** Index into {@link #copies}; 0 until that list is complete and sorted. */
     private int appendIndex;
 
     private boolean reading;
@@ -111,7 +111,7 @@ final class Relocation {
         return name == LogKind.TRANSIENT;
     }
 
-    /** Begins with the oldest segment that is worth it, if nothing is under way. */
+    /** Starts on the oldest eligible segment, if idle. */
     void consider() {
         if (phase != Phase.IDLE || bytesPerSecond == 0) {
             return;
@@ -142,7 +142,7 @@ final class Relocation {
     }
 
     /**
-     * Does a portion of work.
+     * Does a slice of work.
      *
      * @return whether there is more to do at once
      */
@@ -158,8 +158,8 @@ final class Relocation {
     }
 
     /**
-     * Whether a record may be appended. On a full disk it may, as long as the reserve stays for acknowledgments: each
-     * segment that is emptied gives back more than it took.
+     * Whether a record may be appended. On a full disk it may if the reserve for acknowledgments stays intact, because
+     * each emptied segment frees more than its relocation takes.
      */
     private boolean hasRoomFor(int recordBytes) {
         return switch (log.admission()) {
@@ -170,12 +170,12 @@ final class Relocation {
         };
     }
 
-    /** Whether {@link #run} will have something to do when time has passed. */
+    /** Whether {@link #run} has throttled work left. */
     boolean isWaitingForTime() {
         return phase == Phase.WALKING || (phase == Phase.COPYING && !reading);
     }
 
-    /** When to come back if it is waiting for time. */
+    /** When to resume throttled work. */
     long nextDueMs() {
         return isWaitingForTime() ? journal.nowMs() + THROTTLED_MS : Long.MAX_VALUE;
     }
@@ -310,7 +310,7 @@ final class Relocation {
         }
     }
 
-    /** Appends as much as the log has room for; the rest when it has room again. Returns whether there is more to do at once. */
+    /** Appends as many records as fit; the others wait for space. Returns whether there is more to do at once. */
     private boolean append() {
         if (appendIndex == 0) {
             copies.sort(Comparator.comparingInt(copy -> copy.found().place()));
@@ -345,13 +345,13 @@ final class Relocation {
             consider();
         };
         if (isTransient()) {
-            settled.run(); // what is found again before the end of this turn is copied in vain, not wrongly
+            settled.run(); // a record found again in this turn is harmlessly copied twice
         } else {
             journal.whenApplied(settled);
         }
     }
 
-    /** A read has ended; whether it was this one's is known by its position. */
+    /** A read has ended; its position shows whether this class requested it. */
     void onRead(ReadTask.Result result) {
         if (!reading
                 || copyIndex >= found.size()

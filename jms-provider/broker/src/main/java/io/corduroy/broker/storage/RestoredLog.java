@@ -10,15 +10,15 @@ import io.corduroy.log.OpenedLog;
 import io.corduroy.log.PartitionLog;
 import java.io.IOException;
 
-/** Records in an offline log that it is an earlier copy, before any client can reach it (decisions/0041). */
+/** Marks an offline log as restored from a backup, before any client can reach it (decisions/0041). */
 public final class RestoredLog {
     private static final int ROOM_BYTES = 64 << 10;
 
     private RestoredLog() {}
 
     /**
-     * Raises the log to cluster level 3 and appends the record, in a new epoch. Blocks until both are fsynced. Doing it
-     * again is harmless.
+     * Raises the log to cluster level 3 and appends the record, in a new epoch. Blocks until both are fsynced.
+     * Repeating it is harmless.
      *
      * @param opened not read yet; the caller closes it
      */

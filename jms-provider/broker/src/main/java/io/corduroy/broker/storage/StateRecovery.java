@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Makes the state again out of the newest checkpoint and what the log holds after it. */
+/** Rebuilds the state from the newest checkpoint and the log after it. */
 public final class StateRecovery {
     private final int partition;
     private final PartitionLog log;
@@ -23,7 +23,7 @@ public final class StateRecovery {
     }
 
     /**
-     * Reads all of it.
+     * Reads the checkpoint and replays the log.
      *
      * @param opened the log
      * @throws IOException if it cannot be read
@@ -39,7 +39,7 @@ public final class StateRecovery {
     /**
      * Reads the checkpoint only.
      *
-     * @param replicas takes what it keeps for {@code Replication}
+     * @param replicas receives the entry that belongs to {@code Replication}
      */
     public void restore(OpenedLog opened, Consumer<ByteBuffer> replicas) throws IOException {
         StateReader reader = new StateReader(state);
@@ -73,7 +73,7 @@ public final class StateRecovery {
         return low;
     }
 
-    /** What only volatile subscriptions needed when the checkpoint was made is needed by nobody now. */
+    /** Releases the records that only non-durable subscriptions needed at the time of the checkpoint. */
     private void forgetVolatileNeeds() {
         List<SegmentInfo> segments = log.segments();
         long[] needed = new long[segments.size()];

@@ -1,4 +1,4 @@
-/** Internal: flushes, checkpoints, compaction and recovery of a partition's logs. */
+/** Internal: schedules a partition's flushes, checkpoints and compaction on its thread, and recovers its state. */
 @NullMarked
 package io.corduroy.broker.storage;
 
