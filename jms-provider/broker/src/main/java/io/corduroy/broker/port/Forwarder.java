@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Does for a partition what involves other partitions. Each callback runs once, with the reason if the work failed. A
+ * Runs work that involves other partitions. Each callback runs once, with the reason if the work failed. A
  * {@code PartitionShell} runs it on the partition's thread and never within the call.
  */
 public interface Forwarder {
@@ -21,11 +21,12 @@ public interface Forwarder {
     void checkShare(DestinationName queue, int partition, Consumer<Optional<String>> whenEnded);
 
     /**
-     * Reads a destination's settings from its home, and cancels any repartitioning or deletion that is under way.
+     * Reads a destination's settings from its home partition, and cancels any repartitioning or deletion in progress.
      *
-     * @param partition where a share is to be created; an added one first gets the wildcard subscribers of a topic
+     * @param partition the log partition that will hold a new queue or stream partition; an added one first gets the
+     *     wildcard subscribers of a topic
      * @param create whether to create a missing destination first
-     * @param whenEnded gets no map if the home did not answer, and an empty one if the destination does not exist
+     * @param whenEnded gets no map if the home did not respond, and an empty one if the destination does not exist
      */
     void confirmLayout(
             DestinationName name, int partition, boolean create, Consumer<Optional<Map<String, String>>> whenEnded);
@@ -33,22 +34,22 @@ public interface Forwarder {
     /** Whether {@link #confirmLayout} works with a home on a partition. Below cluster level 2, its leader may be too old. */
     boolean canConfirmOn(int partition);
 
-    /** Reads the statistics of a queue's fullest share; empty if the queue is missing or its partitions did not respond. */
+    /** Reads the statistics of the fullest queue partition; empty if the queue is missing or did not respond. */
     void readFullestShare(DestinationName queue, Consumer<Optional<Map<String, String>>> whenEnded);
 
     /** Makes one call of an operation to a partition, which may be the caller. */
     void call(int partition, OperationCall call, Map<String, String> arguments, Consumer<Reply> whenEnded);
 
     /**
-     * Deletes a durable subscription on all shares, if the first share that has it is on the partition. Fails with {@link
-     * ErrorCode#SUBSCRIPTION_UNKNOWN} if it is elsewhere, and with {@link ErrorCode#DESTINATION_UNKNOWN} if no operation can
-     * reach the partition's share.
+     * Deletes a durable subscription on all stream partitions, if the first that has it is on the given log partition.
+     * Fails with {@link ErrorCode#SUBSCRIPTION_UNKNOWN} if it is elsewhere, and with
+     * {@link ErrorCode#DESTINATION_UNKNOWN} if no operation can reach that stream partition.
      *
-     * @param ticket comes back as {@link OperationCall#TICKET} with the partition's own steps
+     * @param ticket returned as {@link OperationCall#TICKET} with this log partition's steps
      */
     void unsubscribe(AdminRequest deletion, int partition, String ticket, Consumer<Reply> whenEnded);
 
-    /** Creates the missing shares of a destination. */
+    /** Creates the missing queue or stream partitions of a destination. */
     void openShares(DestinationName name, Consumer<Reply> whenEnded);
 
     /**

@@ -9,7 +9,7 @@ public record Logs(PartitionLog durable, PartitionLog transientLog) {
         return name == LogKind.DURABLE ? durable : transientLog;
     }
 
-    /** Which of them holds the messages of a lane. */
+    /** The log that holds the messages of a lane. */
     public static LogKind nameOf(int lane) {
         return lane < LaneRange.FIRST_VOLATILE ? LogKind.DURABLE : LogKind.TRANSIENT;
     }
