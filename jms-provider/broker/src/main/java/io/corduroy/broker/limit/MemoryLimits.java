@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides on the leader, before anything is appended, whether a request may grow the state. Each {@code admit} method
- * returns the text of the refusal, or null after charging the request. Applying a record is never refused, so
- * replicas with different heaps stay equal.
+ * returns the error text, or null after charging the request. Applying a record is never rejected, so replicas with
+ * different heaps stay equal.
  */
 public final class MemoryLimits {
     private static final Logger LOG = LoggerFactory.getLogger(MemoryLimits.class);
@@ -46,7 +46,7 @@ public final class MemoryLimits {
     private final Map<Limit, MemoryPool> pools = new EnumMap<>(Limit.class);
     private final List<MemoryPool> all;
 
-    /** By destination, as far as it was needed since the last measurement. */
+    /** Cached by destination until the next measurement. */
     private final Map<Destination, Long> unpagedBytes = new HashMap<>();
 
     private final WarningRate backlogWarnings = new WarningRate();
@@ -83,7 +83,7 @@ public final class MemoryLimits {
         all = List.copyOf(pools.values());
     }
 
-    /** Derives the limits from another share of the heap. */
+    /** Recomputes the limits for a new heap share. */
     public void resize(long memoryBytes) {
         for (Limit limit : Limit.values()) {
             pool(limit).setLimitBytes(limit.bytesOf(memoryBytes));
@@ -95,7 +95,7 @@ public final class MemoryLimits {
         return admit(Limit.DESTINATIONS, bytes, mayUseReserve);
     }
 
-    /** A producer or consumer of a connection that has so many open. */
+    /** A producer or consumer of a connection that already has {@code openCount} open. */
     public @Nullable String admitEndpoint(long bytes, int openCount) {
         return admit(Limit.SESSIONS, bytes, openCount < SMALL);
     }
@@ -172,8 +172,8 @@ public final class MemoryLimits {
     }
 
     /**
-     * In the pool's reserve a destination may have as much as is still free. So the largest backlog stops growing first, and
-     * each further one leaves half of the rest to the others.
+     * Once the pool is in its reserve, a destination may use as much as is still free. The largest backlog thus stops
+     * growing first, and each further one leaves half of the remainder to the others.
      */
     private @Nullable String unpagedRefusal(Destination destination, int number, long depth) {
         MemoryPool pool = pool(Limit.UNPAGED_BACKLOGS);
@@ -237,9 +237,9 @@ public final class MemoryLimits {
     }
 
     /**
-     * Everything admitted so far is appended.
+     * Call it when all admitted requests are appended.
      *
-     * @param onceApplied runs an action when that is applied, from when on measurements see it
+     * @param onceApplied runs an action when they are applied and so become visible to measurements
      */
     public void onTurnEnd(Consumer<Runnable> onceApplied) {
         for (MemoryPool pool : all) {

@@ -13,7 +13,7 @@ final class MemoryPool {
     private static final int RESERVE_PART = 8;
     /** Near the limit, this part of it is admitted between two measurements. */
     private static final int STEP_PART = 64;
-    /** While it refuses, measuring visits this many objects per millisecond: a few percent of the thread. */
+    /** While the pool rejects requests, measuring visits this many objects per millisecond: a few percent CPU. */
     private static final int OBJECTS_PER_MS = 100;
     /** Otherwise it is measured this many times less often, to notice growth that no request announced. */
     private static final int IDLE_FACTOR = 1_000;
@@ -42,7 +42,7 @@ final class MemoryPool {
         this.measurement = measurement;
     }
 
-    /** What exceeds the new limit stays, and nothing is admitted until it has gone. */
+    /** Existing state above the new limit stays; requests are rejected until usage falls. */
     void setLimitBytes(long value) {
         limitBytes = value;
         untilMeasurementBytes = 0;
@@ -66,14 +66,14 @@ final class MemoryPool {
         intervalMs = admits == Admits.ALL ? IDLE_FACTOR * (1 + costMs) : costMs;
     }
 
-    /** A request was admitted that takes this much once it is applied. */
+    /** Charges an admitted request with the bytes that it takes once applied. */
     void charge(long bytes) {
         thisTurnBytes += bytes;
         unappliedBytes += bytes;
         expect(bytes);
     }
 
-    /** A request was admitted that may take this much: brings the next measurement forward. */
+    /** Brings the next measurement forward for an admitted request that may take this much. */
     void expect(long bytes) {
         untilMeasurementBytes -= bytes;
     }

@@ -3,7 +3,7 @@ package io.corduroy.broker.limit;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Lets a warning through once a minute for each destination, and for at most 100 destinations a minute. */
+/** Rate-limits a warning to once a minute per destination, and to 100 destinations a minute. */
 public final class WarningRate {
     private static final int INTERVAL_MS = 60_000;
     private static final int MAX_DESTINATIONS = 100;

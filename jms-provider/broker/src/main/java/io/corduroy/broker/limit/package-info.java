@@ -1,4 +1,4 @@
-/** Limits on the heap that client input can occupy in a partition. Internal; not a supported API. */
+/** Limits the heap that client input can occupy, on the partition's thread. Internal; not a supported API. */
 @NullMarked
 package io.corduroy.broker.limit;
 
