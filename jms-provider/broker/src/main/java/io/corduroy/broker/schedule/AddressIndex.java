@@ -20,7 +20,7 @@ final class AddressIndex {
     private static final int INDEX_BITS = 16;
     private static final int OFFSET_SHIFT = 40;
 
-    /** What a window costs beyond its keys, in keys. */
+    /** The overhead of a window, in keys. */
     private static final int WINDOW_WEIGHT = 16;
 
     private final Collection<Run> runs;
@@ -30,7 +30,6 @@ final class AddressIndex {
     private final @Nullable CachedPage[] pages = new CachedPage[Schedule.MAX_PAGES_PER_RUN];
     private long weight;
 
-    /** A message and its place. */
     record Found(Run run, int index, DelayedMessage message) {}
 
     private record CachedPage(Run run, int number, SchedulePage page) {}

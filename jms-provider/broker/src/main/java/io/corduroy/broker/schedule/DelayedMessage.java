@@ -6,7 +6,7 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that is not due yet: where its record is, and where it goes.
+ * A message that is not due yet: the address of its record and its target lane.
  *
  * @param ordinal orders messages of the same due time; local to a replica
  * @param subscriptionsBelow durable subscriptions with lower numbers existed when it was sent

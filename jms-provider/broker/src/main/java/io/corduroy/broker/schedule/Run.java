@@ -14,9 +14,9 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delayed messages that arrived one after another, sorted by due time and cut into pages. Pages never change: a
- * cursor passes the messages that became due, and a bitmap marks those that were removed ahead of it. Once a
- * checkpoint keeps the pages, only the page under the cursor stays in memory.
+ * Consecutively added delayed messages, sorted by due time and split into immutable pages. A cursor advances over the
+ * messages that became due, and a bitmap marks those removed ahead of it. Once a checkpoint stores the pages, only the
+ * page under the cursor stays in memory.
  */
 final class Run {
     static final Comparator<Run> BY_HEAD = Comparator.comparing(Run::head, DelayedMessage.DELIVERY_ORDER);
@@ -25,9 +25,9 @@ final class Run {
     private final LaneMemory.Reader reader;
     private final boolean restored;
     private final BitSet removed;
-    /** Empty once a checkpoint keeps them. */
+    /** Empty once a checkpoint stores them. */
     private SchedulePage[] pages;
-    /** Empty until then. */
+    /** Page locations; empty until a checkpoint stores the pages. */
     private @Nullable KeptEntry[] places;
 
     private int next;
@@ -80,7 +80,7 @@ final class Run {
         return new Run(summary, reader, false, new BitSet(), pages, new KeptEntry[0]);
     }
 
-    /** A copy with a cursor of its own; it shares the pages. */
+    /** A copy with an independent cursor; it shares the pages. */
     Run copy() {
         Run copy = new Run(summary, reader, restored, (BitSet) removed.clone(), pages, places);
         copy.next = next;

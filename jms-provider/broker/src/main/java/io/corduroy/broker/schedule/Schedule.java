@@ -39,7 +39,7 @@ public final class Schedule {
     private final TreeSet<DelayedMessage> buffer = new TreeSet<>(DelayedMessage.DELIVERY_ORDER);
     private final PriorityQueue<Run> runs = new PriorityQueue<>(Run.BY_HEAD);
     private final AddressIndex index;
-    /** Built when relocation first asks. */
+    /** Built on first use by relocation. */
     private @Nullable TreeMap<Long, DelayedMessage> bufferByAddress;
 
     private long bufferBytes;
@@ -50,7 +50,7 @@ public final class Schedule {
      * An empty schedule.
      *
      * @param pageSize messages per page, kept within 1 to 512; a run has as many pages, 2 to 64
-     * @param reader reads the pages that checkpoints keep
+     * @param reader reads pages from checkpoints
      */
     public Schedule(int pageSize, LaneMemory.Reader reader) {
         this.pageSize = Math.max(1, Math.min(MAX_PAGE_SIZE, pageSize));
@@ -64,7 +64,7 @@ public final class Schedule {
         return nextOrdinal;
     }
 
-    /** Adds a message whose ordinal and address no other has. */
+    /** Adds a message; its ordinal and address must be unique. */
     public void add(DelayedMessage message) {
         nextOrdinal = Math.max(nextOrdinal, message.ordinal() + 1);
         buffer.add(message);
@@ -199,9 +199,9 @@ public final class Schedule {
     }
 
     /**
-     * Gives the message at an address a new one; its place in the delivery order stays.
+     * Changes the address of a message; its place in the delivery order stays.
      *
-     * @return the message as it was
+     * @return the message with its old address
      * @throws IllegalStateException if there is none
      */
     public DelayedMessage relocate(long address, long position, int recordIndex) {
@@ -220,7 +220,7 @@ public final class Schedule {
         return message;
     }
 
-    /** Visits where the records are, run by run. */
+    /** Visits the positions of the records, run by run. */
     public void visitNeeds(Lane.NeedVisitor needs) {
         buffer.forEach(message -> needs.visit(message.position(), message.position(), 1));
         for (Run run : runs) { // an address lies within its batch, and so in the same segment
@@ -232,7 +232,7 @@ public final class Schedule {
 
     // Checkpoints
 
-    /** The schedule as it is now, for another thread to write. */
+    /** A snapshot for the checkpoint thread. */
     public ScheduleImage image() {
         return new ScheduleImage(this, new ArrayList<>(runs), new ArrayList<>(buffer), pageSize, reader);
     }
@@ -257,7 +257,7 @@ public final class Schedule {
         }
     }
 
-    /** Heap taken by pages that no checkpoint keeps yet. */
+    /** Heap taken by pages that no checkpoint stores yet. */
     public long unkeptBytes() {
         return unkeptBytes;
     }

@@ -13,7 +13,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A schedule at one moment: taken on the partition's thread, written on another, and settled on the first. */
+/** A schedule snapshot: created and settled on the partition's thread, written on the checkpoint thread. */
 public final class ScheduleImage {
     private final Schedule schedule;
     private final List<FrozenRun> runs = new ArrayList<>();
@@ -34,17 +34,16 @@ public final class ScheduleImage {
         }
     }
 
-    /** Takes checkpoint items. */
+    /** Receives checkpoint items. */
     @FunctionalInterface
     public interface Items {
         /** Begins an item, and returns a buffer with room for it; {@code onPage} is for {@link Schedule#restore}. */
         ByteBuffer begin(boolean onPage, int atMostBytes) throws IOException;
     }
 
-    /** Takes messages one by one. */
+    /** Receives messages in delivery order. */
     @FunctionalInterface
     public interface Visitor {
-        /** The next message in delivery order. */
         void visit(DelayedMessage message) throws IOException;
     }
 
@@ -57,7 +56,7 @@ public final class ScheduleImage {
         this.reader = reader;
     }
 
-    /** Visits all messages in delivery order. If checkpoints keep pages, call it on the partition's thread only. */
+    /** Visits all messages in delivery order. If any are paged out, call it on the partition's thread only. */
     public void forEach(Visitor visitor) throws IOException {
         PriorityQueue<Run> merge = new PriorityQueue<>(Run.BY_HEAD);
         runs.forEach(each -> merge.add(each.copy.copy()));
@@ -73,7 +72,7 @@ public final class ScheduleImage {
         }
     }
 
-    /** Adds up how many bytes of it each older checkpoint keeps. */
+    /** Adds the bytes that this schedule references in each older checkpoint. */
     public void countKept(Map<Long, Long> bytesByGeneration) {
         for (FrozenRun each : runs) {
             Run run = each.copy;
@@ -86,13 +85,13 @@ public final class ScheduleImage {
         }
     }
 
-    /** About how many bytes it will keep for the first time. */
+    /** Estimated size of the new pages. */
     public long freshBytes() {
         return runs.stream().mapToLong(each -> each.copy.unkeptBytes()).sum();
     }
 
     /**
-     * Has the pages of the runs kept, and writes one item for each run and for each page of the buffer.
+     * Stores the pages of the runs, and writes one item for each run and for each page of the buffer.
      *
      * @param emptied generations whose pages move to this checkpoint
      */

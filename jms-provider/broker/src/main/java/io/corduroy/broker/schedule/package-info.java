@@ -1,4 +1,7 @@
-/** Delayed messages in the order of their due times, paged to checkpoints. Internal; not a supported API. */
+/**
+ * Delayed messages by due time, paged to checkpoints. Only the partition's thread uses these classes, except for
+ * images. Internal; not a supported API.
+ */
 @NullMarked
 package io.corduroy.broker.schedule;
 
