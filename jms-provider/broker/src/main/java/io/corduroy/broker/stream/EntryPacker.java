@@ -51,7 +51,7 @@ final class EntryPacker {
         return true;
     }
 
-    /** Leaves out the next offset. */
+    /** Skips the next offset. */
     void skip() {
         skipped++;
         count++;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Reads that wait until their stream changes or a time has come. */
+/** Reads that wait until their stream changes or a deadline passes. */
 final class ParkedReads {
     private final TreeSet<PendingRead> byTime = new TreeSet<>(
             Comparator.<PendingRead>comparingLong(read -> read.dueMs).thenComparingLong(read -> read.number));

@@ -55,7 +55,7 @@ public final class StreamReads {
     private final Access access;
     private final int maxResponseBytes;
     private final long maxRequests;
-    /** The next step of each read or search. A read that ends takes its step out. */
+    /** The next step of each read or search. A completed read removes its step. */
     private final Map<Object, Runnable> ready = new LinkedHashMap<>();
 
     private final ParkedReads parked = new ParkedReads(this::schedule);

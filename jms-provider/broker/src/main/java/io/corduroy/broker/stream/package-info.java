@@ -1,4 +1,4 @@
-/** Reads streams by offset and finds offsets by time, without subscriptions or log writes. Internal. */
+/** Reads streams by offset or time on the partition's thread, without subscriptions or log writes. Internal. */
 @NullMarked
 package io.corduroy.broker.stream;
 
