@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads spans of the applied log in order, without those parts whose segments were deleted, up to a limit of bytes. */
+/** Reads spans of the applied log in order, up to a byte limit, and skips deleted segments. */
 final class LogScan implements Runnable {
     static final long MAX_BYTES = 1L << 30;
     private static final int BYTES_PER_STEP = 1 << 20;
@@ -25,7 +25,7 @@ final class LogScan implements Runnable {
         void visit(RecordBatch batch, int index, int type);
     }
 
-    /** @param whenDone is told whether it got through within the limit */
+    /** @param whenDone receives whether the scan finished within the limit */
     LogScan(LogWork work, List<Span> spans, Visitor visitor, Consumer<Boolean> whenDone) {
         this.work = work;
         this.spans = new ArrayDeque<>(spans.stream()

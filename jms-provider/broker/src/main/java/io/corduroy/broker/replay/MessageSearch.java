@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Finds the records of a JMSMessageID on this partition, and the lane entries that refer or lately referred to them. */
+/** Finds the records of a JMSMessageID on this partition, and the current or recently removed entries for them. */
 final class MessageSearch {
     private static final int LANES_PER_STEP = 64;
 
@@ -106,7 +106,7 @@ final class MessageSearch {
         MessageRecord message = new MessageRecord();
         message.read(record.slice(), storedMs);
         if (message.identity(work.state.logId()).equals(id)) {
-            // Only the head is kept, so that the batch can leave the memory.
+            // Only the header is kept, so that the batch can be evicted.
             byte[] head = new byte[record.remaining() - message.message().remaining()];
             record.get(head);
             MessageRecord found = new MessageRecord();

@@ -20,7 +20,7 @@ import io.corduroy.protocol.ReplayPoint;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects what one partition's log says about a message, and states what it no longer says. */
+/** Collects the events of a message from one partition's log, and reports gaps in that history. */
 final class MessageTrace {
     private final LogWork work;
     private final PartitionState state;
@@ -66,7 +66,7 @@ final class MessageTrace {
         search.scan(search.entries.isEmpty() ? List.of() : spans, this::visit, this::readTransactions);
     }
 
-    /** No record about the message lies before it. */
+    /** Lower bound of the positions of records about the message. */
     private long firstPosition() {
         return search.copies.get(0).relocated() ? 0 : search.copies.get(0).position();
     }

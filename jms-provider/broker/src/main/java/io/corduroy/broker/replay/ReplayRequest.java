@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One rewind or fork of one share, from the request to the response: validates it, finds its start, then counts or runs it. */
+/** One rewind or fork of a queue or stream partition: validates the request, finds the start, then counts or runs. */
 final class ReplayRequest {
     private final LogWork work;
     private final PartitionState state;
@@ -78,7 +78,7 @@ final class ReplayRequest {
             fail(ErrorCode.INVALID_SELECTOR, StreamSelectors.NO_POSITION);
             return;
         }
-        // A record that discards retained messages may be on its way.
+        // A record that discards retained messages may be appended but not yet applied.
         afterApplied(() -> defect().ifPresentOrElse(
                         text -> fail(ErrorCode.INVALID_ARGUMENT, text),
                         () -> start.find(
@@ -238,14 +238,14 @@ final class ReplayRequest {
         });
     }
 
-    /** The target's share on this partition that corresponds to the source. */
+    /** The target's queue partition on this log partition that corresponds to the source. */
     private @Nullable Destination forkTarget() {
         DestinationName name =
                 new DestinationName(DestinationName.Kind.QUEUE, request.required(AdminArgument.FORK_NAME));
         if (name.isOutbox() || name.name().equals(source.name().name())) {
             return null;
         }
-        // The shares of a source without a recorded layout all have number 0, and a partition holds one of them.
+        // Without a recorded layout, all queue partitions have number 0, and a log partition holds one of them.
         for (int share = source.name().share(); share < Spread.MOST; share++) {
             Destination found = state.destination(name.withShare(share));
             if (found != null) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Drives the replays that the log holds to their end, whichever leader started them. Each has one record in flight. */
+/** Drives logged replays to completion, whichever leader started them. Each has one record in flight. */
 final class ReplayRunner {
     private final LogWork work;
     private final Map<Replay, Run> runs = new LinkedHashMap<>();

@@ -10,11 +10,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Takes the result of a request.
+ * Receives the result of a request.
  *
  * @param verb defines the columns
- * @param rows takes the rows
- * @param failure takes the error code and its text instead
+ * @param rows receives the rows
+ * @param failure receives the error code and text instead
  */
 public record Response(
         AdminVerb verb, Consumer<List<Map<String, String>>> rows, BiConsumer<ErrorCode, String> failure) {

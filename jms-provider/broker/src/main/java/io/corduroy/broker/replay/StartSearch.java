@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
-/** Turns a {@link ReplayPoint} into the first sequence of each lane of a destination that retains. */
+/** Resolves a {@link ReplayPoint} to the first sequence of each lane of a retaining destination. */
 final class StartSearch {
     private static final int LANES = LaneRange.FIRST_VOLATILE;
     private static final int READS_PER_STEP = 2_048;
@@ -169,7 +169,7 @@ final class StartSearch {
         return low;
     }
 
-    /** Within the second in question, only the records tell which messages are earlier. */
+    /** Arrival times are rounded to seconds, so the last second is resolved by reading the records. */
     private void refine(Runnable then) {
         for (int reads = 0; reads < READS_PER_STEP; reads++) {
             if (unresolved.isEmpty()) {

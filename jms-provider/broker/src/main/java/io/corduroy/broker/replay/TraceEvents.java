@@ -25,7 +25,7 @@ final class TraceEvents {
     private final List<Event> events = new ArrayList<>();
     private long omitted;
 
-    /** A row in the making. */
+    /** A row under construction. */
     static final class Event {
         private final Map<AdminColumn, String> cells = new LinkedHashMap<>();
         private long address = Long.MAX_VALUE;

@@ -38,7 +38,7 @@ final class TransactionTrace implements LogScan.Visitor {
                 .toList();
     }
 
-    /** Whether a transaction is known to have had no effect, so far or for good. */
+    /** Whether a transaction is known to be rolled back or still open. */
     boolean isIneffective(long id) {
         return rolledBack.contains(id) || state.transactions().get(id) != null;
     }

@@ -1,4 +1,4 @@
-/** Internal: the leader's part of rewind, fork and trace. */
+/** Internal: the leader's part of rewind, fork and trace. Runs on the partition's thread. */
 @NullMarked
 package io.corduroy.broker.replay;
 
