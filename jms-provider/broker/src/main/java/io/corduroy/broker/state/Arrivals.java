@@ -8,7 +8,7 @@ import io.corduroy.protocol.message.DuplicateDetection;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** How messages come: into a lane, into a schedule until they are due, or into the transaction that they were sent in. */
+/** Applies messages: each enters a lane, the schedule of delayed messages, or its transaction. */
 final class Arrivals {
     private final Lanes lanes;
     private final Schedules schedules;
@@ -16,7 +16,7 @@ final class Arrivals {
     private final Destinations destinations;
     private final OpenTransactions transactions;
     private final Duplicates duplicates;
-    // What is being applied: one of each for all, so that a message costs no object.
+    // Reused for every record, to avoid an allocation per message.
     final MessageRecord message = new MessageRecord();
     private final PieceRecord piece = new PieceRecord();
     private StateListener listener = StateListener.NOBODY;
@@ -44,7 +44,7 @@ final class Arrivals {
         message.read(record, batch.baseTimestampMs());
         Producer producer = attachments.producers.get(message.producer());
         if (producer == null) {
-            return; // closed meanwhile: nobody waits for a confirmation
+            return; // closed meanwhile, so no confirmation is due
         }
         if (producer.accept(message.sequence())) {
             long position = batch.position();
@@ -115,7 +115,7 @@ final class Arrivals {
         lanes.records(lane).add(position, index);
     }
 
-    /** When the message that is being applied may be delivered, 0 at once. */
+    /** The due time of the current message; 0 if it is not delayed. */
     private long dueMs() {
         return message.deliveryDelayMs() == 0 ? 0 : message.deliveryTimeMs();
     }
@@ -125,7 +125,7 @@ final class Arrivals {
         return name == null ? null : DuplicateId.of(name);
     }
 
-    /** A message is there, now or later, unless it was before. */
+    /** Enqueues or schedules the current message, unless it is a duplicate. */
     private void arrive(Destination destination, int lane, long position, int index, Client sender, long logId) {
         DuplicateId id = duplicateId();
         if (id != null && !duplicates.accept(destination, lane, id)) {

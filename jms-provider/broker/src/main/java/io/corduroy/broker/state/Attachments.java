@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who is attached: the clients, and the producers of their sessions. */
+/** The attached clients and the producers of their sessions. */
 final class Attachments {
-    /** A partition gives out fewer than 2^10 client numbers, and as many producer numbers, per millisecond. */
+    /** A partition assigns fewer than 2^10 client numbers, and as many producer numbers, per millisecond. */
     private static final int TIME_SHIFT = 10;
 
     private static final long MIN_SKIP = 1L << 32;
@@ -18,7 +18,7 @@ final class Attachments {
     long nextClient = 1;
     long nextProducer = 1;
 
-    /** Below all client and producer numbers given since the latest restore, and above all earlier ones; 0 if there was none. */
+    /** Separates the client and producer numbers before the latest restore from those after it; 0 if there was none. */
     long restoreNumber;
 
     final NumberMap<Client> clients = new NumberMap<>();
@@ -60,7 +60,7 @@ final class Attachments {
         return restoreNumber != 0 && client != 0 && (client <= restoreNumber || client >= nextClient);
     }
 
-    /** A log that reaches level 3 before its first client numbers its clients from a start of its own. */
+    /** A log that reaches level 3 before its first client derives the first client number from its log ID. */
     void onLevel3(long logId) {
         if (nextClient == 1) {
             nextClient = firstClientOf(logId);
@@ -82,7 +82,7 @@ final class Attachments {
         clientsByInstance.put(client.instance(), client);
     }
 
-    /** The client is gone; its producers stay until {@link #removeProducers}, after the end of its transactions. */
+    /** Removes a client. Its producers stay until {@link #removeProducers}, after its transactions have ended. */
     @Nullable
     Client remove(long number) {
         Client client = clients.remove(number);

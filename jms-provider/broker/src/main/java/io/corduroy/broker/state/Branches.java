@@ -15,15 +15,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is durable of branches of global transactions that this partition keeps: which transactions are prepared under them, and
- * how the latest ended. An operator's decision is kept until it is forgotten on purpose, since the transaction manager has to
- * hear of it; its own it need hear of only if the answer was lost.
+ * The durable state of the XA branches that this partition coordinates: prepared transactions and recent outcomes. A
+ * heuristic outcome is kept until it is explicitly forgotten, because the transaction manager must learn of it. An
+ * ordinary outcome is needed only if the response was lost.
  */
 public final class Branches {
-    /** As many ordinary outcomes are kept, the newest. */
+    /** Number of recent ordinary outcomes to keep. */
     static final int OUTCOMES_AT_MOST = 1_024;
 
-    /** For look-ups, and in the order of the transactions' numbers within a branch. */
+    /** For look-ups only; each list is sorted by transaction ID. */
     private final Map<BranchId, List<Transaction>> prepared = new HashMap<>();
 
     private final Map<BranchId, Outcome> outcomes = new LinkedHashMap<>(); // oldest first
@@ -32,9 +32,9 @@ public final class Branches {
     final Map<BranchId, String> owners = new LinkedHashMap<>();
 
     /**
-     * How one ended.
+     * The outcome of a branch.
      *
-     * @param number of a transaction of it, which no other branch has
+     * @param number the ID of one of its transactions, which is unique to the branch
      */
     public record Outcome(BranchId branch, long number, BranchState state) {}
 
@@ -49,7 +49,7 @@ public final class Branches {
         parts.sort(Comparator.comparingLong(Transaction::id));
     }
 
-    /** Takes away the transactions that are prepared under a branch, in the order of their numbers. */
+    /** Removes and returns the transactions prepared under a branch, sorted by ID. */
     List<Transaction> take(BranchId branch) {
         List<Transaction> parts = prepared.remove(branch);
         return parts == null ? List.of() : parts;
@@ -81,14 +81,13 @@ public final class Branches {
         return new Outcome(BranchFields.get(in), number, state);
     }
 
-    // Looking
+    // Queries
 
     /** The user who prepared a branch; empty if none is recorded. */
     public String owner(BranchId branch) {
         return owners.getOrDefault(branch, "");
     }
 
-    /** What a branch has come to. */
     public BranchState state(BranchId branch) {
         Outcome outcome = heuristic.get(branch);
         if (prepared.containsKey(branch)) {
@@ -103,17 +102,16 @@ public final class Branches {
         return prepared.getOrDefault(branch, List.of());
     }
 
-    /** What an operator has decided about a branch and nobody has forgotten. */
+    /** The heuristic outcome of a branch; null if there is none or it was forgotten. */
     public @Nullable Outcome heuristic(BranchId branch) {
         return heuristic.get(branch);
     }
 
-    /** How many operator's decisions are kept. */
     public int heuristicCount() {
         return heuristic.size();
     }
 
-    /** Visits operators' decisions, oldest first. */
+    /** Visits the heuristic outcomes, oldest first. */
     public void forEachHeuristic(Consumer<Outcome> visitor) {
         heuristic.values().forEach(visitor);
     }

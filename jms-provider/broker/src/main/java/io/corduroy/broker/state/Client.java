@@ -4,7 +4,7 @@ import io.corduroy.protocol.ClientInstanceId;
 import io.corduroy.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** A client instance that is attached to the partition, connected at the moment or expected back. */
+/** A client instance that is attached to the partition: connected, or expected to reconnect. */
 public final class Client {
     private final long number;
     private final ClientInstanceId instance;
@@ -15,12 +15,12 @@ public final class Client {
     final NumberMap<Outcome> outcomesBySession = new NumberMap<>();
 
     /**
-     * Outcomes of closed sessions are kept this long, since a client whose link is lost while it closes a session asks
-     * once more about the commit before that.
+     * Number of closed sessions whose outcomes are kept: a client that loses its link while closing a session asks
+     * again about the last commit.
      */
     private static final int CLOSED_SESSIONS = 64;
 
-    /** How the latest transaction of a session ended; a closed one has no further ones. */
+    /** The outcome of a session's latest transaction. */
     record Outcome(int session, long number, boolean committed, boolean closed) {}
 
     Client(long number, ClientInstanceId instance, boolean resumable, String clientId) {
@@ -30,7 +30,7 @@ public final class Client {
         this.clientId = clientId;
     }
 
-    /** Remembers how a session's transaction ended, unless it is an older one. */
+    /** Records a transaction's outcome, unless the session has a newer one. */
     void remember(int session, long transaction, boolean committed) {
         Outcome latest = outcomesBySession.get(session);
         if (latest == null || latest.number() <= transaction) {
@@ -38,7 +38,7 @@ public final class Client {
         }
     }
 
-    /** Forgets how sessions ended that were closed long ago: a connection may open a session per message. */
+    /** Marks a session closed and evicts the oldest closed one: a connection may open a session per message. */
     void closeSession(int session) {
         Outcome latest = outcomesBySession.get(session);
         if (latest == null || latest.closed()) {
@@ -65,7 +65,7 @@ public final class Client {
     }
 
     /**
-     * What became of a session's transaction.
+     * The outcome of a session's transaction.
      *
      * @return {@link ErrorCode#TRANSACTION_ROLLED_BACK} or, if it is not remembered, TRANSACTION_UNKNOWN; null if it
      *     was committed
@@ -84,7 +84,7 @@ public final class Client {
         return outcome == null ? 0 : outcome.number();
     }
 
-    /** Whether the state has anything of a session. */
+    /** Whether a session has a producer, or an outcome and is not closed. */
     public boolean knowsSession(int session) {
         Outcome latest = outcomesBySession.get(session);
         return producersBySession.get(session) != null || (latest != null && !latest.closed());

@@ -8,7 +8,7 @@ import io.corduroy.protocol.LaneRange;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** What becomes of the messages of a subscription: handed out, acknowledged, released, moved or removed. */
+/** Applies dispatch marks, acknowledgments, releases, moves and removals to subscriptions. */
 final class Consumption {
     private final Lanes lanes;
     private final Moves moves;
@@ -93,12 +93,12 @@ final class Consumption {
         }
     }
 
-    /** Counts a delivery that has failed; it is available again at once, or when it is due. */
+    /** Counts a failed delivery; the message is available again at once, or at the due time. */
     void release(Subscription subscription, LaneRange range, long dueMs) {
         lanes.countAndGiveBack(subscription, range, dueMs, listener);
     }
 
-    /** Moves to the end of a queue; without that queue they stay. */
+    /** Moves messages to the end of a queue; they stay if the queue does not exist. */
     void move(MoveReason reason, Subscription from, List<LaneRange> ranges, DestinationName to) {
         Destination target = destinations.get(to);
         if (target == null) {

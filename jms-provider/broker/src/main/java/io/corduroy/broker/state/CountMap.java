@@ -12,7 +12,6 @@ public final class CountMap {
     private int[] counts = new int[8];
     private int size;
 
-    /** An empty one. */
     public CountMap() {}
 
     /** The count of a key, 0 if it has none. */
@@ -72,7 +71,7 @@ public final class CountMap {
         return false;
     }
 
-    /** The keys, rising: a new array. */
+    /** The keys in ascending order, in a new array. */
     public long[] sortedKeys() {
         long[] sorted = new long[size];
         int n = 0;

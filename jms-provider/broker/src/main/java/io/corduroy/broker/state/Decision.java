@@ -3,12 +3,12 @@ package io.corduroy.broker.state;
 import java.util.List;
 
 /**
- * A commit that was decided here, remembered until all others have confirmed it. A rollback needs no memory: what is not
- * remembered was rolled back.
+ * A commit that this partition coordinated, kept until all participants acknowledge it. Rollbacks are not kept
+ * (presumed abort).
  *
- * @param transaction the partition's number of it
- * @param name what the others call it
- * @param others the other partitions that have a part in it
+ * @param transaction this partition's transaction ID
+ * @param name the cluster-wide name
+ * @param others the other participating partitions
  */
 public record Decision(long transaction, TransactionName name, List<Integer> others) {
     public Decision {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A queue or topic: its lanes, created when the first message comes, and its subscriptions. */
+/** A queue or topic: its lanes, each created with its first message, and its subscriptions. */
 public final class Destination {
     private boolean grouped;
     private final int id;
@@ -105,7 +105,7 @@ public final class Destination {
         return slowest == null ? "" : "; " + slowest.describe() + " is " + most + " messages behind";
     }
 
-    /** What its home tells clients, so that they find the shares; empty if there can be no other. */
+    /** The settings that clients need to find the queue or stream partitions; empty if there can be only one. */
     public Map<String, String> settingsForClients() {
         if (settings.partitions() == 1 && !hasLayout() && !settings.stream()) {
             return Map.of();
@@ -120,12 +120,12 @@ public final class Destination {
         return !settings.layout().isEmpty();
     }
 
-    /** Whether this is a home's entry that only records the layout, because share 0 is on another partition. */
+    /** Whether this entry only records the layout, because queue or stream partition 0 is on another log partition. */
     public boolean isOnlyLayoutOn(int partition) {
         return hasLayout() && name.share() == 0 && !ShareLayout.startsOn(settings.layout(), partition);
     }
 
-    /** Messages that were sent here and may not be delivered yet: no subscription has them before that. */
+    /** Number of delayed messages, which no subscription sees before they are due. */
     public int scheduledCount() {
         return (int) Math.min(Integer.MAX_VALUE, delayedCount());
     }
@@ -146,7 +146,7 @@ public final class Destination {
         }
     }
 
-    /** Messages that somebody still has to consume, each counted once however many subscriptions need it, and delayed ones. */
+    /** Number of unconsumed and delayed messages, each counted once however many subscriptions need it. */
     public long waitingCount() {
         long count = delayedCount();
         for (Lane lane : lanes) {
@@ -164,7 +164,7 @@ public final class Destination {
         discardingCount += change;
     }
 
-    /** Messages that are there only because they are retained. */
+    /** Number of messages that only retention keeps. */
     public long retainedCount() {
         long count = 0;
         for (Lane lane : lanes) {
@@ -173,7 +173,7 @@ public final class Destination {
         return count;
     }
 
-    /** How long the records of these are, with their pieces, as far as that is known. */
+    /** Total known length of those messages, including large-message chunks. */
     public long retainedBytes() {
         long bytes = 0;
         for (Lane lane : lanes) {
@@ -182,7 +182,7 @@ public final class Destination {
         return bytes;
     }
 
-    /** How many retained entries came without their length. */
+    /** Number of retained entries of unknown length. */
     public long unmeasuredCount() {
         long count = 0;
         for (Lane lane : lanes) {
@@ -216,7 +216,7 @@ public final class Destination {
         return settings.stream() ? Streams.LANE : priority;
     }
 
-    /** What happened here since the node started. */
+    /** Message counters since the node started. */
     public Traffic traffic() {
         return traffic;
     }
@@ -236,12 +236,12 @@ public final class Destination {
         }
     }
 
-    /** Subscriptions in the order of their creation, those that are volatile included. */
+    /** Durable and non-durable subscriptions, in creation order. */
     public List<Subscription> subscriptions() {
         return subscriptions;
     }
 
-    /** Whether a persistent message has to survive a restart here: it is retained, or somebody is owed it. */
+    /** Whether persistent messages must survive a restart, for retention or a durable subscription. */
     public boolean keepsPersistentMessages() {
         return settings.retains() || hasDurableSubscription();
     }
@@ -251,12 +251,11 @@ public final class Destination {
         grouped = true;
     }
 
-    /** Whether a durable message that was ever here may have had a group. */
+    /** Whether any durable message here may ever have had a group. */
     public boolean hasHadGroups() {
         return grouped;
     }
 
-    /** Whether a message has to survive a restart for somebody here. */
     public boolean hasDurableSubscription() {
         for (int i = 0; i < subscriptions.size(); i++) {
             if (subscriptions.get(i).isDurable()) {
@@ -266,7 +265,7 @@ public final class Destination {
         return false;
     }
 
-    /** Whether the partition's log has a message that somebody here needs, for a restart or not. */
+    /** Whether any subscription, durable or not, needs a message in the durable log. */
     public boolean hasMessagesInLog() {
         for (int number = 0; number < Lanes.FIRST_TRANSIENT; number++) {
             Lane lane = lanes[number];
@@ -282,7 +281,7 @@ public final class Destination {
         return lanes[number];
     }
 
-    /** The lane of a number; if nothing was ever sent to it, it begins with that sequence. */
+    /** The lane of a number, created with the given first sequence if it is missing. */
     Lane lane(int number, long firstSequence) {
         Lane lane = lanes[number];
         if (lane == null) {
@@ -299,7 +298,6 @@ public final class Destination {
         return lane;
     }
 
-    /** Told of lanes. */
     @FunctionalInterface
     interface LaneVisitor {
         void visit(int number, Lane lane);
@@ -323,7 +321,7 @@ public final class Destination {
         return used.nextClearBit(0);
     }
 
-    /** Adds a subscription that is concerned with what comes from now on. */
+    /** Adds a subscription that starts at the end of each lane. */
     void add(Subscription subscription) {
         subscriptions.add(subscription);
         for (int number = 0; number < lanes.length; number++) {

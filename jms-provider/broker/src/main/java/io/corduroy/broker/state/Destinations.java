@@ -18,7 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Which queues and topics there are, and who has subscribed to them. */
+/** The partition's queues, topics and subscriptions. */
 final class Destinations {
     private final Lanes lanes;
     private final LaneMemory laneMemory;
@@ -38,7 +38,7 @@ final class Destinations {
     private final Map<Long, SortedSet<Integer>> idsByOwner = new HashMap<>();
     private final Map<SubscriptionName, List<Subscription>> subscriptionsByName = new HashMap<>();
 
-    /** Durable and non-durable subscriptions have name spaces of their own (Jakarta Messaging 3.1, 4.2). */
+    /** Durable and non-durable subscriptions have separate name spaces (Jakarta Messaging 3.1, 4.2). */
     private record SubscriptionName(boolean durable, String clientId, String name) {
         static SubscriptionName of(SubscriptionSpec spec) {
             return new SubscriptionName(spec.kind().isDurable(), spec.clientId(), spec.name());
@@ -106,7 +106,7 @@ final class Destinations {
         return List.copyOf(subscriptionsByName.getOrDefault(SubscriptionName.of(spec), List.of()));
     }
 
-    /** Volatile subscriptions of higher numbers have been there. */
+    /** The next non-durable subscription ID; these count down from −1. */
     int nextVolatileSubscription() {
         return nextVolatileSubscription;
     }
@@ -178,7 +178,7 @@ final class Destinations {
         topicHistory.onDeleted(destination.name());
         for (int number = 0; number < LaneRange.LANES; number++) {
             Lane lane = destination.laneIfPresent(number);
-            // Dropping a lane visits all large messages of the partition, which a short one is not worth.
+            // Dropping a lane visits all large messages of the partition, which is too costly for a short lane.
             if (lane != null && lane.liveCount() > laneMemory.entriesPerChunk()) {
                 lanes.drop(destination, number, lane);
             }
@@ -192,7 +192,7 @@ final class Destinations {
         }
     }
 
-    /** Temporary destinations go with their client. */
+    /** Deletes a client's temporary destinations. */
     void deleteOwnedBy(Client client) {
         SortedSet<Integer> owned = idsByOwner.remove(client.number());
         if (owned != null) {
@@ -216,7 +216,7 @@ final class Destinations {
         subscriptions.put(subscription.id(), subscription);
         subscription.destination().add(subscription);
         if (!subscription.spec().name().isEmpty()) {
-            // All shares of a subscription have one owner.
+            // A subscription has the same owner on all stream partitions.
             subscriptionsNamed(subscription.spec()).forEach(other -> subscription.user = other.user);
             subscriptionsByName
                     .computeIfAbsent(SubscriptionName.of(subscription.spec()), name -> new ArrayList<>(1))
@@ -224,7 +224,7 @@ final class Destinations {
         }
     }
 
-    /** Makes a subscription that is no record and no part of what is durable. */
+    /** Creates a non-durable subscription, which is neither logged nor checkpointed. */
     Subscription addVolatile(
             Destination destination, SubscriptionSpec spec, String selector, ClientInstanceId subscriber) {
         Subscription subscription = new Subscription(

@@ -28,7 +28,7 @@ public final class DispatchHistory {
         this.state = state;
     }
 
-    /** Whether the log allows for a client holding messages of a subscription. */
+    /** Whether, according to the log, a client may hold messages of a subscription. */
     public boolean mayHold(Client client, Subscription subscription) {
         Registrations known = byClient.get(client.number());
         return known == null || known.subscriptions.get(subscription.id()) > 0;

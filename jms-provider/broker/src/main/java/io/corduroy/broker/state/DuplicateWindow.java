@@ -5,20 +5,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The latest duplicate identifiers of each destination. Memory is bounded twice: by the setting of each destination, and for all
- * together; beyond that, those destinations lose their oldest that have had no new one for longest.
+ * The most recent duplicate IDs of each destination, bounded by the destination's setting and by a total. Above the
+ * total, the least recently updated destination loses its oldest IDs.
  */
 final class DuplicateWindow {
     /** About 7 MB. */
     private static final int MOST_OF_ALL = 250_000;
 
     private final int mostOfAll;
-    /** By destination, the one that had a new one last at the end; each with its oldest first. */
+    /** By destination, least recently updated first. */
     private final Map<Integer, IdRing> byDestination = new LinkedHashMap<>();
 
     private int count;
 
-    /** Told of identifiers. */
     @FunctionalInterface
     interface Visitor {
         void visit(int destination, Set<DuplicateId> ids);
@@ -38,10 +37,10 @@ final class DuplicateWindow {
     }
 
     /**
-     * Adds an identifier as the latest of a destination.
+     * Adds an ID as the newest of a destination.
      *
-     * @param most how many the destination remembers, 1 or more
-     * @return false if it was there: nothing changes then
+     * @param most the destination's window size, 1 or more
+     * @return false, without a change, if the ID was present
      */
     boolean add(int destination, DuplicateId id, int most) {
         if (contains(destination, id)) {
@@ -87,18 +86,17 @@ final class DuplicateWindow {
         }
     }
 
-    /** A destination remembers nothing any more. */
+    /** Removes all IDs of a destination. */
     void forget(int destination) {
         IdRing ids = byDestination.remove(destination);
         count -= ids == null ? 0 : ids.size();
     }
 
-    /** Visits all, in the order in which they have to be added to get the same window. */
+    /** Visits all IDs in the order that rebuilds the same window. */
     void forEach(Visitor visitor) {
         byDestination.forEach(visitor::visit);
     }
 
-    /** How many there are. */
     int count() {
         return count;
     }

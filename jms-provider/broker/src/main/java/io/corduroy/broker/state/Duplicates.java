@@ -1,24 +1,23 @@
 package io.corduroy.broker.state;
 
 /**
- * Which messages were there already, by the identifiers that applications have given them. What came to the partition's log
- * decides about what comes to it, so that every replica and every replay agrees; what came to the transient log is known until
- * the node ends, and counts only where nothing durable depends on it.
+ * Duplicate detection by application-assigned IDs. Durable messages are checked only against the durable log, so that
+ * all replicas and replays agree. IDs from the transient log last until the node stops and never affect durable state.
  */
 final class Duplicates {
     final DuplicateWindow durable = new DuplicateWindow();
     private final DuplicateWindow transientToo = new DuplicateWindow();
 
-    /** Whether a message of this identifier is known to have come; a send need not be appended then. */
+    /** Whether an ID has been seen, so that the send need not be appended. */
     boolean isKnown(Destination destination, DuplicateId id) {
         return destination.settings().duplicateIds() > 0
                 && (durable.contains(destination.id(), id) || transientToo.contains(destination.id(), id));
     }
 
     /**
-     * A message comes to its destination.
+     * Records the ID of an arriving message.
      *
-     * @return false if one of the same identifier did: this one must not
+     * @return false if it is a duplicate and must be dropped
      */
     boolean accept(Destination destination, int lane, DuplicateId id) {
         int most = destination.settings().duplicateIds();

@@ -4,8 +4,8 @@ import io.corduroy.selector.Evaluation;
 import io.corduroy.selector.Selector;
 
 /**
- * Decides which selectors of a topic's subscriptions are evaluated while a batch is applied, which cannot be interrupted.
- * The other subscriptions take the message unread, and the leader filters them in steps.
+ * Decides which subscription selectors are evaluated while a batch is applied, which cannot be interrupted. The other
+ * subscriptions take the message unfiltered, and the leader filters it later in steps.
  *
  * <p>Durable subscriptions are replicated state. Their decisions depend only on the batch and on each other, so all
  * replicas agree.

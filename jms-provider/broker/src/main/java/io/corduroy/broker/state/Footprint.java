@@ -9,8 +9,8 @@ import io.corduroy.protocol.LaneRange;
 import io.corduroy.protocol.SubscriptionSpec;
 
 /**
- * Estimates the heap that a state takes, by kind. The figures include the leader's dispatch state and the frozen
- * copies that exist while a checkpoint is written.
+ * Estimates the heap that a state takes, by kind. The estimates include the leader's dispatch state and the snapshots
+ * that exist while a checkpoint is written.
  */
 public final class Footprint {
     public static final int TRANSACTION_BYTES = 2_000;
@@ -39,7 +39,6 @@ public final class Footprint {
         private long bytes;
         private long objects;
 
-        /** Nothing yet. */
         public Usage() {}
 
         /** Counts one object. */
@@ -57,33 +56,32 @@ public final class Footprint {
         }
     }
 
-    /** Estimates for a state, as it is when asked. */
     public Footprint(PartitionState state) {
         this.state = state;
     }
 
-    /** What a destination of this name takes. */
+    /** Heap size of a destination with this name. */
     public static long destinationBytes(String name) {
         return DESTINATION_BYTES + (long) NAME_BYTES_PER_CHAR * name.length();
     }
 
-    /** What a subscription of a topic takes. */
+    /** Heap size of a topic subscription. */
     public static long subscriptionBytes(SubscriptionSpec spec, String selector) {
         long characters = (long) spec.name().length() + spec.clientId().length();
         return SUBSCRIPTION_BYTES + NAME_BYTES_PER_CHAR * characters + selectorBytes(selector);
     }
 
-    /** What a parsed selector takes. */
+    /** Heap size of a parsed selector. */
     public static long selectorBytes(String selector) {
         return (long) SELECTOR_BYTES_PER_CHAR * selector.length();
     }
 
-    /** What a further, empty lane of a destination takes. */
+    /** Heap size of an additional empty lane. */
     public static long laneBytes(Destination destination) {
         return LANE_BYTES + (long) PROGRESS_BYTES * destination.subscriptions().size();
     }
 
-    /** What a send of an open transaction takes. */
+    /** Heap size of a send in an open transaction. */
     public static long sendBytes(boolean hasDuplicateId) {
         return SEND_BYTES + (hasDuplicateId ? DUPLICATE_ID_BYTES : 0L);
     }
@@ -112,7 +110,7 @@ public final class Footprint {
         return usage;
     }
 
-    /** What is known about queued messages, beyond the chunks that the backlog memory covers and {@link #unpagedBacklogs}. */
+    /** The message index, excluding the chunks that the lane memory covers and {@link #unpagedBacklogs}. */
     public Usage messageIndex() {
         Usage usage = new Usage();
         state.destinations.all.forEach(destination -> {
@@ -197,7 +195,7 @@ public final class Footprint {
         return usage;
     }
 
-    /** The part of that which the next checkpoint frees. */
+    /** The part of {@link #delayed} that the next checkpoint frees. */
     public long pageableDelayedBytes() {
         Schedule schedule = state.schedules.of(false);
         return state.level >= ClusterLevel.L2 ? schedule.unkeptBytes() : 0;

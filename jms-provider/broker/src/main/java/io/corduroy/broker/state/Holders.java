@@ -10,8 +10,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who needs which record: entries of lanes, sends of undecided transactions, messages that are not due, large messages. Found by position for relocation, and
- * told the new address when a relocated record is applied.
+ * The holders that reference records: lane entries, sends of undecided transactions, delayed messages and large
+ * messages. Relocation finds them by position and updates their addresses.
  */
 public final class Holders {
     private final Lanes lanes;
@@ -26,7 +26,7 @@ public final class Holders {
         this.transactions = transactions;
     }
 
-    /** Told of what needs a record. */
+    /** Receives holders. */
     @FunctionalInterface
     public interface Visitor {
         /** A holder, as {@link RelocatedRecord} names it, and the address of the record that it needs. */
@@ -46,7 +46,7 @@ public final class Holders {
         }
     }
 
-    /** Visits the pieces of large messages, finished or not, whose batches lie in a range of positions. */
+    /** Visits the chunks of large messages, finished or not, whose batches lie in a range of positions. */
     public void visitPieces(boolean transientLog, long lowPosition, long highPosition, Visitor visitor) {
         lanes.largeMessages(transientLog).forEach(message -> {
             if (!message.mayLieBetween(lowPosition, highPosition)) {
@@ -69,10 +69,10 @@ public final class Holders {
     }
 
     /**
-     * Visits messages that may not be delivered yet and whose batches lie in a range of positions, up to a number of them.
+     * Visits up to {@code atMost} delayed messages whose batches lie in a range of positions.
      *
-     * @param fromSlot 0, or where the call before left off
-     * @return where to go on, −1 at the end
+     * @param fromSlot 0, or the result of the previous call
+     * @return where to resume, −1 at the end
      */
     public int visitScheduled(
             boolean transientLog, int fromSlot, long lowPosition, long highPosition, int atMost, Visitor visitor) {
@@ -102,11 +102,7 @@ public final class Holders {
         return transaction == null ? null : transaction.durableSends();
     }
 
-    /**
-     * Where the record is that a holder needs.
-     *
-     * @return position of its batch, {@link Lane#NONE} if it does not need it any more
-     */
+    /** The batch position of a holder's record; {@link Lane#NONE} if the holder no longer needs it. */
     public long positionOf(boolean transientLog, int holder, long owner, int part, long item) {
         if (holder == RelocatedRecord.ENTRY) {
             Lane lane = lane(owner, part);
@@ -123,7 +119,7 @@ public final class Holders {
         return sends == null || item >= sends.count ? Lane.NONE : sends.positions[(int) item];
     }
 
-    /** Visits where everything durable is that is still needed, once per record. */
+    /** Visits the position of every reference to the durable log. */
     public void visitNeeds(Lane.NeedVisitor needs) {
         destinations.all.forEach(destination -> destination.forEachLaneInLog((number, lane) -> lane.visitNeeds(needs)));
         LongConsumer visitor = position -> needs.visit(position, position, 1);

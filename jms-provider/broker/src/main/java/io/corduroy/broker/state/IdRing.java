@@ -31,7 +31,7 @@ final class IdRing extends AbstractSet<DuplicateId> {
         return false;
     }
 
-    /** Adds an ID that it does not contain. */
+    /** Adds an ID that is not yet in the ring. */
     void addNewest(DuplicateId id) {
         if (size == chain.length) {
             resize();

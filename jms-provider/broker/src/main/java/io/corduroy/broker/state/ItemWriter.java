@@ -12,7 +12,7 @@ abstract class ItemWriter {
     private static final int ENTRY_BYTES = 256 << 10;
 
     private List<ByteBuffer> entries = new ArrayList<>();
-    /** Where the item goes that was begun last. */
+    /** The buffer for the current item. */
     ByteBuffer out = ByteBuffer.allocate(1_024);
 
     /** The state version being written. */
@@ -27,7 +27,7 @@ abstract class ItemWriter {
         this.version = version;
     }
 
-    /** Begins an item; what follows its type has up to so many bytes, beyond a handful of numbers. */
+    /** Begins an item of up to {@code atMostBytes}, not counting its type and a few numbers. */
     final void begin(int type, int atMostBytes) {
         if (type > StateWriter.PAGED_PROGRESS && version < 2) {
             throw new IllegalStateException("checkpoint item " + type + " does not exist in state version " + version);
@@ -57,14 +57,14 @@ abstract class ItemWriter {
         }
     }
 
-    /** Entries that are full. */
+    /** Removes and returns the full entries. */
     final List<ByteBuffer> takeFullEntries() {
         List<ByteBuffer> full = entries;
         entries = new ArrayList<>();
         return full;
     }
 
-    /** All entries, with the last item written. */
+    /** Removes and returns all entries, including the partly filled one. */
     final List<ByteBuffer> takeEntries() {
         if (out.position() > 0) {
             entries.add(out.flip());

@@ -14,7 +14,7 @@ public final class KeyHash {
     /** The first slot to try in a table of {@code mask + 1} slots, a power of two. */
     public static int home(long key, int mask) {
         long sequence = Subscription.sequenceOf(key);
-        // The top bits of the product spread consecutive runs evenly.
+        // The top bits of the product distribute consecutive runs evenly.
         long mixed = Long.rotateRight(key & ~RUN_BITS, Long.SIZE - Long.numberOfLeadingZeros(RUN_BITS)) * MULTIPLIER;
         return (int) ((mixed >>> Long.numberOfLeadingZeros(mask)) + (sequence & (RUN - 1))) & mask;
     }

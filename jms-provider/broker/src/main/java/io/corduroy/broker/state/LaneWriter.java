@@ -11,23 +11,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Writes the lanes of a state, which are nearly all of it when there is a backlog; the items are drawn in {@link StateWriter}. */
+/** Writes the lanes of a snapshot, the bulk of a state with a backlog; {@link StateWriter} describes the items. */
 final class LaneWriter extends ItemWriter implements LaneImage.Items {
     private static final int ENTRIES_PER_ITEM = 4_096;
 
     private final CheckpointState.Sink sink;
     private ByteBuffer scratch = ByteBuffer.allocate(0);
 
-    /** A lane at the moment of a snapshot, and the durable subscriptions to it. */
+    /** A frozen lane and its durable subscriptions. */
     record FrozenLane(int destination, int number, Lane lane, List<FrozenProgress> durable) {}
 
-    /** How far a subscription was. */
+    /** A subscription's progress in a frozen lane. */
     record FrozenProgress(int subscription, LaneProgress progress) {}
 
-    /** A lane whose full chunks are kept, and the durable subscriptions to it. */
+    /** A lane whose full chunks are paged, and its durable subscriptions. */
     record PagedLane(int destination, int number, LaneImage image, List<PagedProgress> durable) {}
 
-    /** How far a subscription was. */
+    /** A subscription's progress in a paged lane. */
     record PagedProgress(
             int subscription, long startSequence, long dispatchMark, long redeliveredBelow, long pendingCount) {
         static PagedProgress of(int subscription, LaneProgress progress) {
@@ -133,7 +133,7 @@ final class LaneWriter extends ItemWriter implements LaneImage.Items {
                     .toArray();
         }
 
-        /** The lowest one from a sequence on, or −1. The sequences of successive calls must not fall. */
+        /** The first one at or after a sequence, or −1. The argument must not decrease between calls. */
         long next(long from) {
             if (lane.isRetained(from)) {
                 return from;
@@ -253,7 +253,7 @@ final class LaneWriter extends ItemWriter implements LaneImage.Items {
         }
     }
 
-    /** Lengths of runs among the entries that somebody durable needs: needed, not needed, needed … */
+    /** Alternating run lengths of pending and acknowledged entries, among those that the checkpoint holds. */
     private static List<Long> runsOf(Lane lane, LaneProgress progress, List<FrozenProgress> durable) {
         List<Long> runs = new ArrayList<>();
         boolean needed = true;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What messages do: enter lanes, are acknowledged, come back. Keeps the logs' liveness right meanwhile. */
+/** Enqueues, acknowledges and returns messages, and keeps the logs' live record counts up to date. */
 final class Lanes {
     /** Lanes from here on hold messages of the transient log. */
     static final int FIRST_TRANSIENT = LaneRange.FIRST_VOLATILE;
@@ -22,7 +22,7 @@ final class Lanes {
     private final NeededRecords transientRecords;
     private final SelectorView view = new SelectorView();
     final TopicRoutes routes = new TopicRoutes();
-    /** Told when a message enters a destination that drops its oldest ones; the leader sets it. */
+    /** Called when a message enters a destination with {@code drop-oldest}; set by the leader. */
     Consumer<Destination> overflowWatcher = destination -> {};
 
     private boolean[] wanted = new boolean[8];
@@ -32,7 +32,7 @@ final class Lanes {
     private boolean inView;
 
     final FanOutBudget fanOut = new FanOutBudget();
-    /** When the batch came that is being applied. */
+    /** Timestamp of the batch being applied. */
     private long appliedMs;
 
     Lanes(Liveness durable, Liveness transientLive) {
@@ -41,14 +41,14 @@ final class Lanes {
     }
 
     /**
-     * Transient lanes of different epochs share no sequence: a client that was there before a restart may still claim or
-     * acknowledge what it got then, and must not hit another message by it.
+     * Each epoch uses distinct transient sequences. After a restart a client may still claim or acknowledge an old
+     * sequence, which must not match another message.
      */
     void onEpochStarted(long epoch) {
         firstTransientSequence = epoch << TRANSIENT_SEQUENCE_BITS;
     }
 
-    /** A batch is being applied: what enters lanes by it comes now. */
+    /** Starts a batch; its timestamp is the arrival time of the entries that it adds. */
     void onApplying(long timeMs) {
         appliedMs = timeMs;
         fanOut.onBatch();
@@ -73,17 +73,17 @@ final class Lanes {
         return lane >= FIRST_TRANSIENT;
     }
 
-    /** What is needed of the log that a lane's messages are in. */
+    /** The reference counts of the log that holds a lane's messages. */
     NeededRecords records(int lane) {
         return lane < FIRST_TRANSIENT ? durable : transientRecords;
     }
 
-    /** Messages of one of the logs whose bodies are in pieces. */
+    /** The large messages of one log. */
     LargeMessages largeMessages(boolean transientLog) {
         return (transientLog ? transientRecords : durable).large();
     }
 
-    /** Appends a message whose bytes need not be in memory: dispatch asks the selectors. */
+    /** Appends a message without reading it; selectors are evaluated at dispatch. */
     void enqueueUnread(
             Destination destination,
             int laneNumber,
@@ -136,8 +136,8 @@ final class Lanes {
     /**
      * Appends a message to a lane of a destination.
      *
-     * @param recordBytes of its record, 0 if that is not known
-     * @param message for the selectors; null if dispatch is to ask them
+     * @param recordBytes record length, 0 if unknown
+     * @param message for the selectors; null to evaluate them at dispatch
      * @param logId for the selectors, part of the JMSMessageID
      */
     void enqueue(
@@ -161,8 +161,8 @@ final class Lanes {
     }
 
     /**
-     * Appends a message that has become due. The selectors are asked when it is dispatched, for its bytes need not be
-     * in memory; only those subscriptions get it that were there when it was sent.
+     * Appends a message that has become due, for the subscriptions that existed when it was sent. Selectors are
+     * evaluated at dispatch, because the message may not be in memory.
      */
     void enqueue(Destination destination, DelayedMessage message) {
         DelayedMessage.Sender sender = message.sender();
@@ -309,7 +309,7 @@ final class Lanes {
         subscription.signalSettled(lane, sequence);
     }
 
-    /** Lets go of what a lane retains below a sequence. */
+    /** Ends the retention of a lane's entries below a sequence. */
     void letGo(Destination destination, int number, long end) {
         Lane lane = destination.laneIfPresent(number);
         while (lane != null && lane.hasRetained() && lane.retainedFrom() < end) {
@@ -322,7 +322,7 @@ final class Lanes {
         }
     }
 
-    /** Acknowledges up to so many messages that are not taken; returns whether there may be more. */
+    /** Acknowledges up to {@code atMost} messages that are not taken; returns whether there may be more. */
     boolean releaseSome(Subscription subscription, int atMost) {
         int left = atMost;
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
@@ -336,8 +336,8 @@ final class Lanes {
     }
 
     /**
-     * Empties a lane of a destination that is being deleted, page by page instead of entry by entry. Only the taken entries
-     * are acknowledged singly, because their holders must hear of it.
+     * Empties a lane of a destination that is being deleted, page by page instead of entry by entry. Only taken entries
+     * are acknowledged singly, because dispatch must be notified of them.
      */
     void drop(Destination destination, int number, Lane lane) {
         for (Subscription each : destination.subscriptions()) {
@@ -353,7 +353,7 @@ final class Lanes {
         destination.subscriptions().forEach(each -> progress(each, number).onLaneCleared());
     }
 
-    /** Everything is acknowledged, for the subscription ends. */
+    /** Acknowledges all messages of a subscription that is being deleted. */
     void releaseAll(Subscription subscription) {
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
             LaneProgress progress = subscription.lane(lane);
@@ -378,7 +378,7 @@ final class Lanes {
         }
     }
 
-    /** The same for what a client has got: whatever a leader's clock says, it rests no more. */
+    /** Takes delivered messages and clears their redelivery delays, regardless of the leader's clock. */
     void takeDelivered(Subscription subscription, LaneRange range) {
         take(subscription, range);
         LaneProgress progress = progress(subscription, range.lane());
@@ -389,7 +389,7 @@ final class Lanes {
         }
     }
 
-    /** With a due time they stay taken until a leader says that it has come. */
+    /** Counts a failed delivery. With a due time, the messages stay taken until the leader ends the delay. */
     void countAndGiveBack(Subscription subscription, LaneRange range, long dueMs, StateListener listener) {
         LaneProgress progress = progress(subscription, range.lane());
         for (long s = progress.nextPending(range.firstSequence());
@@ -405,7 +405,7 @@ final class Lanes {
         }
     }
 
-    /** What had to rest no longer than until a time is available again. */
+    /** Makes messages available again whose redelivery delay ends at or before a time. */
     void endRest(Subscription subscription, LaneRange range, long timeMs) {
         LaneProgress progress = progress(subscription, range.lane());
         for (long s = progress.nextPending(range.firstSequence());

@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * The body of a message that came in pieces: where they are. Held once, however many subscriptions need the message; 10
- * bytes per piece.
- */
+/** The chunk addresses of a large message, shared by all subscriptions; 10 bytes per chunk. */
 public final class LargeMessage {
     private final long producer;
     private final long sequence;
@@ -15,13 +12,13 @@ public final class LargeMessage {
     private long bodyBytes;
     private long[] positions = new long[4];
     private char[] recordIndexes = new char[4];
-    /** No piece lies outside of these two. */
+    /** Inclusive bounds of the chunk positions. */
     private long lowestPosition = Long.MAX_VALUE;
 
     private long highestPosition = -1;
-    /** Whether the message does not exist yet. */
+    /** Whether the closing send has not been applied yet. */
     boolean open = true;
-    /** By which addresses of its record it is referred to; rarely more than one. */
+    /** One for each referenced address of its record; rarely more than one. */
     final List<LargeMessages.Reference> references = new ArrayList<>(1);
 
     LargeMessage(long producer, long sequence) {
@@ -29,37 +26,36 @@ public final class LargeMessage {
         this.sequence = sequence;
     }
 
-    /** Who sent it. */
     public long producer() {
         return producer;
     }
 
-    /** The number of its send. */
+    /** The producer sequence of its send. */
     public long sequence() {
         return sequence;
     }
 
-    /** Whether its message does not exist yet, and perhaps never will. */
+    /** Whether the closing send has not been applied yet; it may never arrive. */
     public boolean isOpen() {
         return open;
     }
 
-    /** How many pieces are there. */
+    /** Number of chunks. */
     public int pieces() {
         return count;
     }
 
-    /** The length of all of them. */
+    /** Total length of the chunks. */
     public long bodyBytes() {
         return bodyBytes;
     }
 
-    /** The position of the batch that holds a piece. */
+    /** The position of the batch that holds a chunk. */
     public long positionOf(int piece) {
         return positions[piece];
     }
 
-    /** The index of a piece's record in its batch. */
+    /** The index of a chunk's record in its batch. */
     public int recordIndexOf(int piece) {
         return recordIndexes[piece];
     }
@@ -81,17 +77,17 @@ public final class LargeMessage {
         highestPosition = Math.max(highestPosition, position);
     }
 
-    /** What a checkpoint says of its length, when its pieces were added without theirs. */
+    /** Sets the total length after chunks were added without their lengths. */
     void restoreLength(long bytes) {
         bodyBytes = bytes;
     }
 
-    /** Whether it may have pieces in a range of positions. */
+    /** Whether it may have chunks in a range of positions. */
     boolean mayLieBetween(long lowPosition, long highPositionBehind) {
         return lowestPosition < highPositionBehind && highestPosition >= lowPosition;
     }
 
-    /** Finds out again where the first and the last of its pieces are, after some have moved. */
+    /** Recomputes the position bounds after relocation. */
     void tightenBounds() {
         lowestPosition = Long.MAX_VALUE;
         highestPosition = -1;

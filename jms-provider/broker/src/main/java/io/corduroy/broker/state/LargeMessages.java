@@ -10,11 +10,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of one log whose bodies came in pieces, and the pieces that wait for their message.
+ * The large messages of one log, including incomplete ones.
  *
- * <p>A producer has one open body at most. Its closing send binds the pieces to the address of the message's record; from
- * then on they live as long as something refers to that record: an entry of a lane, a send of an undecided transaction, a
- * scheduled message. A message that moves to another queue keeps its record, and so its pieces.
+ * <p>A producer has at most one open body. Its closing send binds the chunks to the address of the message record. They
+ * then stay live while a lane entry, a send of an undecided transaction or a delayed message references that record. A
+ * message that moves to another queue keeps its record, and so its chunks.
  */
 public final class LargeMessages {
     /** The producer number under which the chunks of a copied dead letter wait for their message. */
@@ -26,13 +26,13 @@ public final class LargeMessages {
     // For look-ups only, never iterated.
     private final Map<Address, Reference> byAddress = new HashMap<>();
 
-    /** Where a message's record is. */
+    /** The address of a message record. */
     record Address(long position, int recordIndex) {}
 
-    /** A lane's entry that refers to it. */
+    /** A lane entry that references a large message. */
     record Entry(int destination, int lane, long sequence) {}
 
-    /** What refers to a large message by one address of its record. */
+    /** The references to one address of a large message's record. */
     static final class Reference {
         final Address address;
         final LargeMessage message;
@@ -54,12 +54,12 @@ public final class LargeMessages {
         this.liveness = liveness;
     }
 
-    // Pieces
+    // Chunks
 
     /**
-     * A piece is there. The first one of a later send ends what the producer has open; a repetition changes nothing.
+     * Adds a chunk. The first chunk of a later send drops the producer's open body; a repeated chunk is ignored.
      *
-     * @return whether it was the next one
+     * @return whether it was the next chunk
      */
     boolean add(long producer, long sequence, int piece, int lengthBytes, long position, int recordIndex) {
         LargeMessage open = openByProducer.get(producer);
@@ -94,7 +94,7 @@ public final class LargeMessages {
         return openByProducer.get(producer);
     }
 
-    /** The producer will not finish what it has open. */
+    /** Drops the producer's open body. */
     void dropOpen(long producer) {
         LargeMessage open = openByProducer.remove(producer);
         if (open != null) {
@@ -102,7 +102,7 @@ public final class LargeMessages {
         }
     }
 
-    /** The producer will not finish the body of that send. */
+    /** Drops the producer's open body if it belongs to the given send. */
     void dropOpen(long producer, long sequence) {
         LargeMessage open = openByProducer.get(producer);
         if (open != null && open.sequence() == sequence) {
@@ -126,11 +126,11 @@ public final class LargeMessages {
     // Messages
 
     /**
-     * A send is applied: binds its pieces to its record, and ends the body of an earlier send that was not finished.
-     * {@link #settle} follows when everybody who refers to the record does.
+     * Binds the chunks of an applied send to its record, and drops an unfinished earlier body. Call {@link #settle}
+     * after adding all references to the record.
      *
-     * @param pieces how many it has, 0 for a message that is whole
-     * @throws IllegalStateException if its pieces are not all there
+     * @param pieces the chunk count, 0 for an ordinary message
+     * @throws IllegalStateException if chunks are missing
      */
     void bind(long producer, long sequence, int pieces, long position, int recordIndex) {
         LargeMessage open = openByProducer.get(producer);
@@ -149,7 +149,7 @@ public final class LargeMessages {
         refer(new Address(position, recordIndex), open);
     }
 
-    /** A send was applied: if nobody refers to its record, its pieces go. */
+    /** Releases the chunks of an applied send if nothing references its record. */
     void settle(long position, int recordIndex) {
         Reference reference = find(position, recordIndex);
         if (reference != null) {
@@ -186,13 +186,13 @@ public final class LargeMessages {
         return find(position, recordIndex) != null;
     }
 
-    /** How long the body is that belongs to a record and is not part of it; 0 for most records. */
+    /** The total length of a record's chunks; 0 for an ordinary message. */
     public long bodyBytesAt(long position, int recordIndex) {
         Reference reference = find(position, recordIndex);
         return reference == null ? 0 : reference.message.bodyBytes();
     }
 
-    /** A send or a scheduled message refers to a record, which may be any. */
+    /** Adds the reference of a pending send or delayed message; ignores ordinary records. */
     void onHeld(long position, int recordIndex) {
         Reference reference = find(position, recordIndex);
         if (reference != null) {
@@ -200,7 +200,7 @@ public final class LargeMessages {
         }
     }
 
-    /** It does not any more. */
+    /** Reverses {@link #onHeld}. */
     void onReleased(long position, int recordIndex) {
         Reference reference = find(position, recordIndex);
         if (reference != null) {
@@ -209,7 +209,7 @@ public final class LargeMessages {
         }
     }
 
-    /** A lane's entry refers to a record, which may be any. */
+    /** Adds the reference of a lane entry; ignores ordinary records. */
     void onEntry(long position, int recordIndex, int destination, int lane, long sequence) {
         Reference reference = find(position, recordIndex);
         if (reference != null) {
@@ -217,7 +217,7 @@ public final class LargeMessages {
         }
     }
 
-    /** The entry is needed no more. */
+    /** Reverses {@link #onEntry}. */
     void onEntryGone(long position, int recordIndex, int destination, int lane, long sequence) {
         Reference reference = find(position, recordIndex);
         if (reference != null) {
@@ -237,7 +237,7 @@ public final class LargeMessages {
         }
     }
 
-    /** What refers to a record refers to a copy of it from now on. */
+    /** Moves the reference of a pending send or delayed message to the relocated record. */
     void onRelocated(long oldPosition, int oldRecordIndex, long position, int recordIndex) {
         Reference reference = find(oldPosition, oldRecordIndex);
         if (reference != null) {
@@ -246,7 +246,7 @@ public final class LargeMessages {
         }
     }
 
-    /** As above, of a lane's entry. */
+    /** Moves the reference of a lane entry to the relocated record. */
     void onEntryRelocated(
             long oldPosition,
             int oldRecordIndex,
@@ -264,13 +264,13 @@ public final class LargeMessages {
         }
     }
 
-    // Copies from the other log
+    // Dead letters copied from the durable log
 
     void addCopied(int piece, int lengthBytes, long position, int recordIndex) {
         add(COPIER, 0, piece, lengthBytes, position, recordIndex);
     }
 
-    /** Binds the copied chunks, if any, to a record. Copies of the same message share one body. */
+    /** Binds the copied chunks, if any, to a record. Dead letters of the same message share one body. */
     void bindCopied(long producer, long sequence, long position, int recordIndex) {
         LargeMessage copied = open(COPIER);
         if (copied == null) {
@@ -291,15 +291,15 @@ public final class LargeMessages {
         dropOpen(COPIER);
     }
 
-    // Looking
+    // Queries
 
     public boolean isEmpty() {
         return all.isEmpty();
     }
 
     /**
-     * The message of a lane's entry, null if that has no pieces, or the entry is not needed any more: what a lane then says of its
-     * record may be another entry's.
+     * The large message of a lane entry. Null for an ordinary message, or for a released entry, whose address in the
+     * lane may be that of another entry.
      */
     public @Nullable LargeMessage of(long position, int recordIndex, int destination, int lane, long sequence) {
         Reference reference = find(position, recordIndex);
@@ -327,7 +327,7 @@ public final class LargeMessages {
         });
     }
 
-    // Relocating pieces
+    // Relocating chunks
 
     long positionOf(long producer, long sequence, int piece) {
         LargeMessage message = of(producer, sequence);
@@ -361,9 +361,9 @@ public final class LargeMessages {
     // Checking
 
     /**
-     * Checks what must hold between applies.
+     * Checks the invariants that hold between batches.
      *
-     * @throws IllegalStateException if it does not
+     * @throws IllegalStateException if one is violated
      */
     void assertInvariants() {
         forEach(message -> {

@@ -6,9 +6,9 @@ import io.corduroy.broker.record.MoveReason;
 import io.corduroy.protocol.LaneRange;
 
 /**
- * Moves messages to the end of a queue: the entry there refers to the same bytes, so that the message keeps its
- * JMSMessageID and nothing is copied. It begins there as if it had just been sent; what is moved because it expired or
- * could not be consumed does not expire any more, or it would vanish unseen.
+ * Moves messages to the end of a queue. The new entry references the same record, so the message keeps its JMSMessageID
+ * and nothing is copied. It starts as if newly sent. Expired messages and dead letters lose their expiration time, or
+ * they would vanish unseen.
  */
 final class Moves {
     private final Lanes lanes;
@@ -17,7 +17,7 @@ final class Moves {
         this.lanes = lanes;
     }
 
-    /** Moves what is pending of the range. */
+    /** Moves the pending messages of a range. */
     void move(MoveReason reason, Subscription from, LaneRange range, Destination target) {
         LaneProgress progress = from.lane(range.lane());
         if (progress == null) {
@@ -51,7 +51,7 @@ final class Moves {
         }
     }
 
-    /** Removes what is pending of the range, for it goes nowhere. */
+    /** Discards the pending messages of a range. */
     void remove(MoveReason reason, Subscription from, LaneRange range) {
         LaneProgress progress = from.lane(range.lane());
         for (long s = progress == null ? -1 : progress.nextPending(range.firstSequence());
@@ -71,7 +71,7 @@ final class Moves {
         }
     }
 
-    /** The target is gone: what was taken for the move is available again. */
+    /** Makes the messages available again, because the target of the move was deleted. */
     void stay(Subscription subscription, LaneRange range) {
         LaneProgress progress = subscription.lane(range.lane());
         for (long s = progress == null ? -1 : progress.nextPending(range.firstSequence());

@@ -5,7 +5,7 @@ import io.corduroy.broker.lane.Lane;
 import io.corduroy.broker.record.RelocatedRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Counts which records of one log somebody needs; who needs that of a large message needs its pieces as well. */
+/** Counts the references to the records of one log. A reference to a large message also keeps its chunks. */
 final class NeededRecords {
     private final Liveness liveness;
     private final LargeMessages large;
@@ -22,13 +22,13 @@ final class NeededRecords {
         return large;
     }
 
-    /** A lane's entry needs a record of the batch. */
+    /** Adds the reference of a lane entry. */
     void addEntry(long position, int recordIndex, int destination, int lane, long sequence) {
         liveness.addLive(position);
         large.onEntry(position, recordIndex, destination, lane, sequence);
     }
 
-    /** The entry does not need it any more. */
+    /** Removes the reference of a lane entry. */
     void removeEntry(long position, int recordIndex, int destination, int lane, long sequence) {
         large.onEntryGone(position, recordIndex, destination, lane, sequence);
         if (removed != null) {
@@ -37,13 +37,13 @@ final class NeededRecords {
         liveness.removeLive(position);
     }
 
-    /** No entry of a lane needs its record any more. They are not remembered for traces. */
+    /** Removes the references of a whole lane, without recording them for traces. */
     void removeEntries(Lane entries, int destination, int lane) {
         large.onLaneGone(destination, lane);
         entries.visitNeeds(liveness::removeLive);
     }
 
-    /** The entry needs a copy of it instead. */
+    /** Moves the reference of a lane entry to the relocated record. */
     void relocateEntry(
             long oldPosition,
             int oldRecordIndex,
@@ -57,19 +57,19 @@ final class NeededRecords {
         liveness.removeLive(oldPosition);
     }
 
-    /** A send or a scheduled message needs a record of the batch. */
+    /** Adds the reference of a pending send or delayed message. */
     void add(long position, int recordIndex) {
         liveness.addLive(position);
         large.onHeld(position, recordIndex);
     }
 
-    /** It does not need it any more. */
+    /** Reverses {@link #add}. */
     void remove(long position, int recordIndex) {
         large.onReleased(position, recordIndex);
         liveness.removeLive(position);
     }
 
-    /** It needs a copy of it instead. */
+    /** Moves such a reference to the relocated record. */
     void relocate(long oldPosition, int oldRecordIndex, long position, int recordIndex) {
         liveness.addLive(position);
         large.onRelocated(oldPosition, oldRecordIndex, position, recordIndex);

@@ -8,24 +8,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Things by number, without boxing. Iterates in rising order of the numbers, so that equal contents are visited
- * equally wherever they are.
+ * A map with unboxed {@code long} keys. It iterates in ascending key order, which is the same on all replicas.
  *
- * @param <V> the things
+ * @param <V> the value type
  */
 public final class NumberMap<V> {
     private long[] keys = new long[8];
     private @Nullable Object[] values = new Object[8];
     private int size;
 
-    /** An empty one. */
     public NumberMap() {}
 
-    /**
-     * The thing of a number.
-     *
-     * @return null if there is none
-     */
+    /** The value of a key; null if there is none. */
     @SuppressWarnings("unchecked")
     public @Nullable V get(long key) {
         return (V) values[slotOf(key)];
@@ -44,11 +38,7 @@ public final class NumberMap<V> {
         }
     }
 
-    /**
-     * Removes a number.
-     *
-     * @return what it had, null if nothing
-     */
+    /** Removes a key and returns its value; null if there was none. */
     @SuppressWarnings("unchecked")
     public @Nullable V remove(long key) {
         int slot = slotOf(key);
@@ -79,7 +69,7 @@ public final class NumberMap<V> {
         return size == 0;
     }
 
-    /** Visits all in rising order of the numbers; the visitor may add and remove. */
+    /** Visits the values in ascending key order; the visitor may add and remove. */
     @SuppressWarnings("unchecked")
     public void forEach(Consumer<? super V> visitor) {
         for (long key : sortedKeys()) {
@@ -90,7 +80,7 @@ public final class NumberMap<V> {
         }
     }
 
-    /** Those that match, in rising order of the numbers. Only they are sorted. */
+    /** The matching values in ascending key order. Only the matches are sorted. */
     @SuppressWarnings("unchecked")
     public List<V> select(Predicate<? super V> filter) {
         TreeMap<Long, V> found = new TreeMap<>();
@@ -103,7 +93,7 @@ public final class NumberMap<V> {
         return List.copyOf(found.values());
     }
 
-    /** The numbers, rising: a new array. */
+    /** The keys in ascending order, in a new array. */
     public long[] sortedKeys() {
         long[] sorted = new long[size];
         int n = 0;

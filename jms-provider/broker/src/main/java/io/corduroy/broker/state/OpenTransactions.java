@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Transactions that are not decided, and how they end: everything of one takes effect at once, or is undone. */
+/** The undecided transactions. Applies each commit or rollback atomically. */
 final class OpenTransactions {
     private final Lanes lanes;
     private final Schedules schedules;
@@ -23,7 +23,7 @@ final class OpenTransactions {
     LongConsumer whenEnded = id -> {};
     long nextTransaction = 1;
     final NumberMap<Transaction> open = new NumberMap<>();
-    /** Sends to the transient log by transaction: they come ahead of its first record, and are lost with the epoch. */
+    /** Transient sends by transaction ID. They may precede its first record, and are lost with the epoch. */
     final NumberMap<Transaction.Sends> transientSends = new NumberMap<>();
 
     final Preparations preparations;
@@ -57,7 +57,7 @@ final class OpenTransactions {
         }
     }
 
-    /** What was sent to the transient log in a transaction, which need not have begun. */
+    /** The transient sends of a transaction, whose begin record may not be applied yet. */
     Transaction.Sends transientSendsOf(long id) {
         Transaction.Sends sends = transientSends.get(id);
         if (sends == null) {
@@ -121,7 +121,7 @@ final class OpenTransactions {
         }
     }
 
-    /** Where a committed send goes; null if that is gone, or has had the message. */
+    /** The destination of a committed send; null if it was deleted or the message is a duplicate. */
     private @Nullable Destination comesTo(Transaction.Sends sends, int send) {
         Destination destination = destinations.get(sends.destinations[send]);
         DuplicateId id = sends.duplicateId(send);
@@ -130,7 +130,7 @@ final class OpenTransactions {
         return isDuplicate ? null : destination;
     }
 
-    /** Everything that is prepared under a branch ends, and so does a transaction that is all of it without having been prepared. */
+    /** Ends the transactions prepared under a branch, or the unprepared transaction of a one-phase commit. */
     void applyBranchDecided(ByteBuffer record) {
         BranchState state = BranchFields.state(record);
         long unprepared = Varints.get(record);
@@ -157,7 +157,7 @@ final class OpenTransactions {
         }
     }
 
-    /** The client is gone: what it has not prepared is undone. */
+    /** Rolls back a detached client's transactions, except those that await an external decision. */
     void onClientGone(Client client) {
         open.forEach(transaction -> {
             if (transaction.client() == client && !preparations.outlivesItsClient(transaction)) {

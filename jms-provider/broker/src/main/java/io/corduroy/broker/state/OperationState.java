@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /** The unfinished administrative operations that this partition has decided, and the steps that it has prepared. */
 public final class OperationState {
-    /** Follows the name of a share in the error for a command that a prepared step blocks. */
+    /** Follows the destination name in the error for a command that a prepared step blocks. */
     public static final String BLOCKED = " is being changed by an administrator; try again";
 
     private final Map<String, DecidedOperation> decided = new TreeMap<>();
@@ -45,7 +45,7 @@ public final class OperationState {
         return byShare.getOrDefault(share, List.of());
     }
 
-    /** Whether a step keeps messages out of a share. */
+    /** Whether a prepared step blocks sends to a queue or stream partition. */
     public boolean blocks(DestinationName share) {
         return !prepared.isEmpty() && preparedOn(share).stream().anyMatch(PreparedStep::blocksShare);
     }

@@ -9,22 +9,21 @@ import io.corduroy.protocol.routing.TopicPattern;
 import java.util.Optional;
 
 /**
- * Says where a moved message comes from: the record still names the destination that it was sent to, and the lane knows
- * why it was moved. What was moved back to where it was sent to counts as never moved.
+ * Derives the origin of a moved message from the destination in its record and the move reason in the lane. A message
+ * moved back to its original destination counts as never moved.
  */
 public final class Origins {
     private final PartitionState state;
 
-    /** Of the messages of a partition. */
     public Origins(PartitionState state) {
         this.state = state;
     }
 
     /**
-     * The origin of a message that is in a lane of a destination.
+     * The origin of a lane entry.
      *
-     * @param message its record, as read
-     * @return an origin without a reason if it is where it was sent to
+     * @param message its decoded record
+     * @return an origin without a reason if the message is in its original destination
      */
     public Origin of(Destination destination, Lane lane, long sequence, MessageRecord message) {
         Optional<DestinationName> source = sourceOfOutbox(destination);

@@ -18,11 +18,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of one partition. {@link #apply} is the only door for durable facts: the leader, a follower and
- * recovery use it alike. Messages of the transient log come in by {@link #applyTransient}; they, and what
- * {@link #volatileChanges} does, are the leader's alone and no part of what a checkpoint holds.
+ * The state machine of one log partition. Only {@link #apply} changes durable state, on the leader, on followers and in
+ * recovery. {@link #applyTransient} and {@link #volatileChanges} change leader-only state, which checkpoints omit.
  *
- * <p>Each part knows its records; here it is said only which record is whose.
+ * <p>This class only routes each record to the part that applies it.
  */
 public final class PartitionState {
     final LaneMemory laneMemory;
@@ -67,7 +66,7 @@ public final class PartitionState {
      *
      * @param durable counts what is live in the partition's log
      * @param transientLive counts what is live in its transient log
-     * @param laneMemory bounds what lanes of the partition's log take
+     * @param laneMemory the memory budget for the lanes of the partition's log
      */
     public PartitionState(Liveness durable, Liveness transientLive, LaneMemory laneMemory) {
         this.laneMemory = laneMemory;
@@ -89,7 +88,7 @@ public final class PartitionState {
         schedules.whenDue = replays.forks::onDue;
     }
 
-    /** From now on the listener is told. */
+    /** Sets the listener and resets the traffic counters. */
     public void listen(StateListener listener) {
         arrivals.listen(listener);
         transactions.listen(listener);
@@ -108,7 +107,7 @@ public final class PartitionState {
     /**
      * Applies a committed batch of the partition's log.
      *
-     * @throws IllegalStateException if it holds something that makes no sense: the partition has to stop
+     * @throws IllegalStateException if a record is invalid; the partition must then stop
      */
     public void apply(RecordBatch batch) {
         lanes.onApplying(batch.baseTimestampMs());
@@ -130,7 +129,7 @@ public final class PartitionState {
         }
     }
 
-    /** Whether a batch says who has replicas, and nothing else: the log's replica has appended it, not this partition's leader. */
+    /** Whether a batch is a membership record, which the replication layer appends instead of the journal. */
     public static boolean isOfReplicas(RecordBatch batch) {
         return batch.recordCount() == 1
                 && batch.recordLength(0) > 0
@@ -150,7 +149,7 @@ public final class PartitionState {
                 traceIndex.onRelocated(record, logId);
             }
             default -> {
-                if (type >= 0) { // the others are about replicas, and not for here
+                if (type >= 0) { // negative types are membership records
                     traceIndex.onRecord(type, record.position(1));
                     horizons.beforeApply(type, record, batch.baseTimestampMs());
                     applyBody(type, record);
@@ -217,7 +216,7 @@ public final class PartitionState {
         }
     }
 
-    /** Applies a batch of the transient log: nothing but messages and pieces of them, new or relocated. */
+    /** Applies a batch of the transient log, which holds only messages and chunks, new or relocated. */
     public void applyTransient(RecordBatch batch) {
         lanes.fanOut.onBatch();
         for (int i = 0; i < batch.recordCount(); i++) {
@@ -281,7 +280,7 @@ public final class PartitionState {
         }
         attachments.onRestored(timeMs);
         groups.onRestored(timeMs);
-        dispatchHistory.setEpochEnding(false); // no client will say what it has not seen
+        dispatchHistory.setEpochEnding(false); // no client will report its unseen deliveries
     }
 
     private void applyClientDetached(long number) {
@@ -343,14 +342,14 @@ public final class PartitionState {
         return dispatchHistory;
     }
 
-    // What the leader does without a record
+    // Leader-only changes
 
-    /** What changes without a record. */
+    /** Changes that are not logged. */
     public VolatileChanges volatileChanges() {
         return volatileChanges;
     }
 
-    /** When the next delayed message of the log may be delivered: a DUE record is to be written then. */
+    /** When the next durable delayed message is due, which requires a DUE record. */
     public long nextDueMs() {
         return schedules.of(false).nextDueMs();
     }
@@ -360,12 +359,12 @@ public final class PartitionState {
         return schedules.of(true).nextDueMs();
     }
 
-    /** Delayed messages of the transient log enter their lanes, no more than so many. */
+    /** Enqueues up to {@code atMost} delayed messages of the transient log that are due. */
     public void releaseTransient(long timeMs, int atMost) {
         release(true, timeMs, atMost);
     }
 
-    // Looking
+    // Queries
 
     /** The cluster level recorded in the applied part of the log; the same on every replica. */
     public int level() {
@@ -384,12 +383,12 @@ public final class PartitionState {
         return attachments.client(instance);
     }
 
-    /** Whether a client number was given in a history that a restore has cut off, where sequences meant other messages. */
+    /** Whether a client number predates a restore, so that its sequences may refer to other messages. */
     public boolean isFromBeforeRestore(long client) {
         return attachments.isFromBeforeRestore(client);
     }
 
-    /** Whether a client number was given by the log that this one has replaced, as when a server starts with no data. */
+    /** Whether a client number is from a log that this one replaced, as when a server starts with no data. */
     public boolean isFromAnotherLog(long client) {
         return attachments.isFromAnotherLog(client, logId);
     }
@@ -429,12 +428,12 @@ public final class PartitionState {
         return named.isEmpty() ? null : named.get(0);
     }
 
-    /** A named subscription exists once for each share of its topic. */
+    /** A named subscription exists once for each stream partition of its topic. */
     public @Nullable Subscription subscription(SubscriptionSpec spec, int share) {
         return destinations.subscription(spec, share);
     }
 
-    /** The subscriptions of one name on all shares that this partition holds. */
+    /** The subscriptions of one name on all stream partitions that this log partition holds. */
     public List<Subscription> subscriptionsNamed(SubscriptionSpec spec) {
         return destinations.subscriptionsNamed(spec);
     }
@@ -443,7 +442,7 @@ public final class PartitionState {
         return destinations.subscriptions;
     }
 
-    /** Whether a message of this identifier is known to have come to a destination. */
+    /** Whether a destination has already seen a duplicate ID. */
     public boolean isDuplicate(Destination destination, DuplicateId id) {
         return duplicates.isKnown(destination, id);
     }
@@ -472,37 +471,37 @@ public final class PartitionState {
         return transactions.nextTransaction;
     }
 
-    /** Transactions over several partitions. */
+    /** Two-phase commit state. */
     public Preparations preparations() {
         return preparations;
     }
 
-    /** What is kept when it has been consumed. */
+    /** Retention of consumed messages. */
     public Retention retention() {
         return retention;
     }
 
-    /** Who needs which record. */
+    /** The references to records, for relocation. */
     public Holders holders() {
         return holders;
     }
 
-    /** Messages of one of the logs whose bodies are in pieces. */
+    /** The large messages of one log. */
     public LargeMessages largeMessages(boolean transientLog) {
         return lanes.largeMessages(transientLog);
     }
 
-    // Keeping
+    // Snapshots
 
-    /** The durable state as it is now; equal states give equal bytes. */
+    /** A snapshot of the durable state; equal states give equal bytes. */
     public StateSnapshot snapshot() {
         return new StateWriter(this, false).snapshot();
     }
 
     /**
-     * The same for a checkpoint, which keeps chunks of deep backlogs, so that they are not written again each time and may leave the memory.
+     * A snapshot for a checkpoint. It pages deep backlogs, so that they are written once and can be evicted.
      *
-     * @param hasRoom whether there is disk space for taking over what older checkpoints keep
+     * @param hasRoom whether there is disk space to merge older checkpoints
      */
     public StateSnapshot checkpoint(boolean hasRoom) {
         StateSnapshot snapshot = new StateWriter(this, true).snapshot();
@@ -512,19 +511,18 @@ public final class PartitionState {
         return snapshot;
     }
 
-    /** A checkpoint has succeeded: what it keeps may leave the memory. */
+    /** Makes the pages of a successful checkpoint evictable. */
     public void onCheckpointed(StateSnapshot written) {
         written.settle();
         laneMemory.onCheckpointed();
     }
 
-    /** What lanes take of the memory. */
     public LaneMemory laneMemory() {
         return laneMemory;
     }
 
     /**
-     * A digest of the durable state, to compare replicas, and replay with checkpoint and replay.
+     * A digest of the durable state, to compare replicas, or a full replay with recovery from a checkpoint.
      *
      * @return CRC32C of the state's bytes in the lower half, their length in the upper one
      */
@@ -533,9 +531,9 @@ public final class PartitionState {
     }
 
     /**
-     * Checks what must hold between applies.
+     * Checks the invariants that hold between batches.
      *
-     * @throws IllegalStateException if it does not
+     * @throws IllegalStateException if one is violated
      */
     public void assertInvariants() {
         destinations.assertInvariants();

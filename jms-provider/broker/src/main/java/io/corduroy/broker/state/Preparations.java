@@ -16,22 +16,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is durable of transactions that are decided in two phases: parts that are prepared here and their clients, though gone;
- * commits that others have to hear of; and names of transactions that must never be committed here, because somebody
- * was told so before this partition had heard of them.
+ * The durable state of two-phase commit: prepared transactions and their detached clients, commits that participants
+ * must learn of, and denied transactions. A transaction is denied, and can never commit here, if this partition
+ * reported a rollback before it knew the transaction.
  */
 public final class Preparations {
     /**
-     * As many denied names are kept, the newest. A name is needed only from the question of another partition until the
-     * client's late first words here; who is later than so many other failures is refused by its other partitions.
+     * Number of recent denials to keep. A denial matters only from a participant's query until the client's late first
+     * request. If it is evicted before that, the other partitions reject the client.
      */
     static final int DENIED_AT_MOST = 1_024;
 
-    /** All that are not decided, prepared or not. */
+    /** All undecided transactions, prepared or not. */
     private final NumberMap<Transaction> open;
 
     private final Attachments attachments;
-    /** Clients that are gone and have left a prepared part behind. */
+    /** Detached clients that still have a prepared transaction. */
     final NumberMap<Client> departed = new NumberMap<>();
 
     private final NumberMap<Decision> decisions = new NumberMap<>();
@@ -94,7 +94,7 @@ public final class Preparations {
         if (client != null) {
             client.remember(name.session(), name.number(), false);
         }
-        deny(name); // also for a client that is here: it may be forgotten, and come back
+        deny(name); // also for an attached client: it may be detached and attach again
     }
 
     static TransactionName name(ByteBuffer in) {
@@ -114,7 +114,7 @@ public final class Preparations {
         decisionsByName.put(decision.name(), decision);
     }
 
-    /** Its client is gone: whether the transaction stays, because another partition decides about it. */
+    /** Whether a detached client's transaction awaits an external decision; if so, the client is kept as departed. */
     boolean outlivesItsClient(Transaction transaction) {
         Prepared prepared = transaction.prepared();
         if (prepared == null || !prepared.isDecidedByOthers()) {
@@ -144,19 +144,19 @@ public final class Preparations {
         return found[0];
     }
 
-    // Looking
+    // Queries
 
-    /** Those that transaction managers decide about. */
+    /** The XA branches. */
     public Branches branches() {
         return branches;
     }
 
-    /** A commit that was decided here and is not yet confirmed by all. */
+    /** A commit that this partition coordinated and that not all participants have acknowledged. */
     public @Nullable Decision decision(TransactionName name) {
         return decisionsByName.get(name);
     }
 
-    /** Commits that were decided here and are not yet confirmed by all, in the order of their transactions. */
+    /** All such commits, by transaction ID. */
     public NumberMap<Decision> decisions() {
         return decisions;
     }
@@ -166,7 +166,7 @@ public final class Preparations {
         return denied.contains(name);
     }
 
-    /** Whether the client of a transaction is gone, and its prepared part alone is left. */
+    /** Whether the client of a prepared transaction has detached. */
     public boolean isLeftBehind(Transaction transaction) {
         return departed.get(transaction.client().number()) != null;
     }

@@ -3,21 +3,21 @@ package io.corduroy.broker.state;
 import java.util.Arrays;
 
 /**
- * A session as a producer: which of its sends the partition has. Sequences that were passed over (refused, or not
- * meant to be durable) are remembered, so that a repetition of them is not taken for something that is there.
+ * The sequences that the partition has stored for one session. Gaps (rejected or non-durable sends) are tracked, so
+ * that a retry of one is not mistaken for a duplicate.
  */
 public final class Producer {
-    /** No client has more sends unconfirmed, so none repeats a sequence that is further back. */
+    /** A client's maximum of unconfirmed sends, so it never retries an older sequence. */
     public static final int MAX_UNCONFIRMED = 8_192;
 
-    /** So many gaps are remembered in any case, and older ones are dropped each time that as many more have come. */
+    /** Minimum number of gaps kept; older ones are pruned each time that this many are added. */
     private static final int KEPT_GAPS = 512;
 
     private final long number;
     private final Client client;
     private final int session;
     private long lastSequence;
-    /** Pairs: first and last sequence of a gap, rising. At least half is in use: memory limits count only that part. */
+    /** Ascending pairs of first and last sequence. At least half is in use: memory limits count only that part. */
     private long[] gaps = {};
 
     private int gapCount;
@@ -69,7 +69,7 @@ public final class Producer {
         return low;
     }
 
-    /** Takes a sequence; false if it was there already. */
+    /** Records a sequence; returns false if it is a duplicate. */
     boolean accept(long sequence) {
         if (sequence > lastSequence) {
             if (sequence > lastSequence + 1) {

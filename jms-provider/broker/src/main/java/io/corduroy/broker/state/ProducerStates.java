@@ -9,7 +9,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The epoch and last five batches of each idempotent producer, per share (KIP-98). Times are those of log batches. */
+/**
+ * The epoch and last five batches of each idempotent producer, per stream partition (KIP-98). Times are those of log
+ * batches.
+ */
 public final class ProducerStates {
     /** The heap that one state takes, with its copy in a checkpoint. */
     public static final int STATE_BYTES = 450;
@@ -28,8 +31,8 @@ public final class ProducerStates {
     private final Map<Key, State> states = new LinkedHashMap<>();
 
     /**
-     * The share is a hash of its name (FNV-1a), which outlives its ID: a producer continues its sequence when the stream
-     * is deleted and created again. Only shares of one producer could collide.
+     * {@code share} is an FNV-1a hash of the stream partition's name, which outlives its ID: a producer continues its
+     * sequence when the stream is recreated. Only keys of the same producer can collide.
      */
     private record Key(long share, long producerId) {
         static Key of(Destination stream, BatchRecord batch) {

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the fields that records and the items of a checkpoint have in common, and refuses what cannot be. */
+/** Reads and validates the fields that records and checkpoint items have in common. */
 final class RecordFields {
 
     private static final SubscriptionSpec.Kind[] SUBSCRIPTION_KINDS = SubscriptionSpec.Kind.values();

@@ -65,7 +65,7 @@ public final class Replays {
         return forks.awaitsDelayed(fork);
     }
 
-    /** What a queue has that its forks would lose with it. */
+    /** Why deleting a queue would make its forks lose messages. */
     public Optional<String> obstacleToDeleting(Destination queue) {
         if (queue.isQueue() && isPinned(queue) && (queue.scheduledCount() > 0 || awaitsDelayed(queue))) {
             return Optional.of("delayed messages and is being rewound or forked; retry when that has finished");

@@ -7,9 +7,9 @@ import io.corduroy.protocol.DestinationSettings;
 import java.nio.ByteBuffer;
 
 /**
- * Which destinations keep what was consumed, so that it can be replayed: each entry of their lanes in the partition's log
- * is needed by the lane itself, from the moment it comes until a record lets go of it. Since that is a need like a
- * subscription's, relocation, checkpoints and the deletion of segments know nothing of it.
+ * The destinations that retain consumed messages for replay. Their durable lanes hold a reference to each entry from
+ * its arrival until a LET_GO record. It counts like a subscription's reference, so relocation, checkpoints and segment
+ * deletion need no special case.
  */
 public final class Retention {
     private final Lanes lanes;
@@ -24,17 +24,13 @@ public final class Retention {
         return destinations;
     }
 
-    /** A destination is there, with its settings. */
     void onCreated(Destination destination) {
         if (destination.settings().retains()) {
             destinations.put(destination.id(), destination);
         }
     }
 
-    /**
-     * Gives a destination other settings. If it begins to retain by them, what comes from now on is retained; if it ends,
-     * everything goes that only was.
-     */
+    /** Changes the settings. Turning retention on affects only new messages; turning it off discards retained ones. */
     void alter(Destination destination, DestinationSettings settings) {
         boolean before = destination.settings().retains();
         destination.alter(settings);
@@ -49,7 +45,7 @@ public final class Retention {
         }
     }
 
-    /** The destination retains nothing any more. */
+    /** Discards everything that the destination retains. */
     void onDeleted(Destination destination) {
         if (destinations.remove(destination.id()) != null) {
             destination.forEachLaneInLog((number, lane) -> {

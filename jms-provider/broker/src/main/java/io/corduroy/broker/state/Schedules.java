@@ -5,7 +5,7 @@ import io.corduroy.broker.schedule.DelayedMessage;
 import io.corduroy.broker.schedule.Schedule;
 import java.util.function.BiConsumer;
 
-/** Messages that may not be delivered yet: those of the partition's log, and those of the transient log. */
+/** The delayed messages of the durable log and of the transient log. */
 final class Schedules {
     /** With this much lane memory for each message of a page, a full buffer takes half as much as the lanes may. */
     private static final int LANE_BYTES_PER_PAGE_ROW = 16 << 10;
@@ -27,7 +27,7 @@ final class Schedules {
         return transientLog ? transientOnes : durable;
     }
 
-    /** Messages of a destination that is deleted. */
+    /** Removes the messages of a deleted destination. */
     void removeAll(Destination destination) {
         if (destination.delayedCount() > 0) {
             durable.removeAll(destination.id(), this::releaseRecord);
@@ -36,10 +36,10 @@ final class Schedules {
     }
 
     /**
-     * A message waits until it is due.
+     * Schedules a message.
      *
-     * @param subscriptionsBelow durable subscriptions of lower numbers are there already
-     * @param volatileAbove volatile subscriptions of higher numbers are there already
+     * @param subscriptionsBelow durable subscriptions with lower IDs already exist
+     * @param volatileAbove non-durable subscriptions with higher IDs already exist
      */
     void add(
             Destination destination,
@@ -69,7 +69,7 @@ final class Schedules {
                 destination.isQueue() ? null : new DelayedMessage.Sender(sender.instance(), sender.clientId())));
     }
 
-    /** Messages that may be delivered at a time enter their lanes, no more than so many. */
+    /** Enqueues up to {@code atMost} messages that are due at the given time. */
     void release(boolean transientLog, NumberMap<Destination> destinations, long timeMs, int atMost) {
         Schedule from = of(transientLog);
         for (int i = 0; i < atMost && !from.isEmpty() && from.nextDueMs() <= timeMs; i++) {

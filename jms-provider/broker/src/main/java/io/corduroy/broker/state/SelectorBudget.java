@@ -9,7 +9,6 @@ public final class SelectorBudget {
 
     private long left = PER_STEP;
 
-    /** A full budget. */
     public SelectorBudget() {}
 
     /** Starts a new step. */

@@ -27,7 +27,6 @@ public final class SelectorProgress {
     private @Nullable Map<Selector, Started> evaluations; // for look-ups only
     private long messageKey;
 
-    /** For a scan that has not started. */
     public SelectorProgress() {}
 
     /** Whether a selector is cheap enough on the message to be evaluated without interruption. */

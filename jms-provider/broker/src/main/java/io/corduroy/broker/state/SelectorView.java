@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** A message record as selectors see it; one view serves many messages, one after the other. */
+/** Presents a message record to selectors. An instance is reused for many messages. */
 public final class SelectorView implements MessageView {
     /** Stands for the header fields that are not in the encoded message. */
     private static final int RECORD_FIELDS_BYTES = 32;
@@ -24,7 +24,6 @@ public final class SelectorView implements MessageView {
     private int encodedHeaderBytes;
     private Origin origin = Origin.HERE;
 
-    /** A view of nothing yet. */
     public SelectorView() {}
 
     /**
@@ -42,7 +41,7 @@ public final class SelectorView implements MessageView {
         return this;
     }
 
-    /** Says where the message that it shows was sent to. */
+    /** Sets the origin of the current message. */
     public SelectorView movedFrom(Origin newOrigin) {
         origin = newOrigin.reason().equals(Origin.WILDCARD) ? Origin.HERE : newOrigin;
         return this;
@@ -61,7 +60,7 @@ public final class SelectorView implements MessageView {
         return decoded(selector, encoded.properties(selector.identifiers()));
     }
 
-    /** Continues the search for a selector's properties over about so many bytes; returns whether it has ended. */
+    /** Searches about {@code maxBytes} more for a selector's properties; returns whether the search has ended. */
     boolean search(PropertySearch search, int maxBytes) {
         return encoded.search(search, maxBytes);
     }
@@ -103,7 +102,7 @@ public final class SelectorView implements MessageView {
                 default -> properties.value(identifier);
             };
         } catch (MalformedMessageException e) {
-            return null; // the sender's bytes are no message: they have no such value, and the consumer will be told
+            return null; // a malformed message has no values; its consumer gets the error
         }
     }
 

@@ -13,14 +13,14 @@ interface SnapshotPart {
     /**
      * Writes the part; the same bytes each time.
      *
-     * @param emptied older checkpoints whose kept entries move to this one
+     * @param emptied older checkpoints whose pages move to this one
      */
     void writeTo(Sink sink, Set<Long> emptied) throws IOException;
 
-    /** Adds up how many bytes of it each older checkpoint keeps. */
+    /** Adds the bytes that this part references in each older checkpoint. */
     default void countKept(Map<Long, Long> bytesByGeneration) {}
 
-    /** About how many bytes it will keep for the first time. */
+    /** Estimated size of the new pages. */
     default long freshBytes() {
         return 0;
     }

@@ -1,8 +1,8 @@
 package io.corduroy.broker.state;
 
-/** What the leader wants to know while records are applied; nobody listens while a log is replayed. */
+/** Notifies the leader while records are applied. Recovery has no listener. */
 public interface StateListener {
-    /** Nobody listens. */
+    /** Ignores all events. */
     StateListener NOBODY = new StateListener() {
         @Override
         public void onSendApplied(Producer producer, long sequence) {}
@@ -22,16 +22,16 @@ public interface StateListener {
         }
     };
 
-    /** The send is there, or was there before. */
+    /** A send was applied, possibly as a duplicate. */
     void onSendApplied(Producer producer, long sequence);
 
-    /** The piece is there, or was there before. */
+    /** A large-message chunk was applied, possibly as a duplicate. */
     void onPieceApplied(Producer producer, long sequence, int piece);
 
     /** The durable part of a transaction has become visible. */
     void onCommitted(Transaction transaction);
 
-    /** A released message is to stay hidden until a time. */
+    /** A released message has a redelivery delay. */
     void onResting(Subscription subscription, int lane, long sequence, long dueMs);
 
     /** Whether a consumer holds a delivery, so that it stays taken when its acknowledgment is undone. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads into an empty state what {@link StateWriter} wrote, entry by entry. */
 public final class StateReader {
-    /** Volatile subscriptions of a time before the restart are gone: all that there will be are newer. */
+    /** Non-durable subscriptions do not survive a restart, so none predates a restored message. */
     private static final int NO_VOLATILE_SUBSCRIPTION = 0;
 
     private final PartitionState state;
@@ -30,11 +30,7 @@ public final class StateReader {
     private long lastPosition;
     private @Nullable LargeMessage large;
 
-    /**
-     * Reads into a state.
-     *
-     * @param state empty
-     */
+    /** The state must be empty. */
     public StateReader(PartitionState state) {
         this.state = state;
     }
@@ -42,7 +38,7 @@ public final class StateReader {
     /**
      * Reads the next entry.
      *
-     * @throws IllegalStateException if it is of another version, or is no part of a state
+     * @throws IllegalStateException if it is malformed or has an unsupported version
      */
     public void accept(ByteBuffer entry) {
         try {
@@ -382,7 +378,7 @@ public final class StateReader {
         long expirationMs = Varints.getZigzag(in);
         int subscriptionsBelow = Varints.getInt(in);
         DelayedMessage.Sender sender = null;
-        if (Varints.get(in) != 0) { // it may be gone: its names are what noLocal needs
+        if (Varints.get(in) != 0) { // the client may have detached; noLocal needs only its IDs
             ClientInstanceId instance = new ClientInstanceId(in.getLong(), in.getLong());
             sender = new DelayedMessage.Sender(instance, Varints.getString(in));
         }

@@ -12,14 +12,14 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
 /**
- * The durable state at a moment, for a checkpoint: taken on the partition's thread in the time that it takes to count its
- * chunks, and written down on another thread while the partition goes on.
+ * A snapshot of the durable state. It is taken on the partition's thread, in time proportional to the number of lane
+ * chunks, and written on the checkpoint thread while the partition continues.
  */
 public final class StateSnapshot implements CheckpointState {
     private final List<SnapshotPart> parts;
-    /** How much is needed of what older checkpoints keep. */
+    /** Bytes referenced in each older checkpoint, by generation. */
     private final TreeMap<Long, Long> keptBytes = new TreeMap<>();
-    /** Those of them that are not needed after this one. */
+    /** The generations that this checkpoint replaces. */
     private Set<Long> emptied = Set.of();
 
     private long writtenBytes;
@@ -29,7 +29,7 @@ public final class StateSnapshot implements CheckpointState {
         parts.forEach(part -> part.countKept(keptBytes));
     }
 
-    /** Takes over what small older checkpoints keep, so that there are never many. */
+    /** Merges small older checkpoints into this one, to bound their number. */
     void emptySmallOnes() {
         emptied = LaneImage.toEmpty(
                 keptBytes, parts.stream().mapToLong(SnapshotPart::freshBytes).sum());
@@ -52,7 +52,7 @@ public final class StateSnapshot implements CheckpointState {
         writtenBytes = counting.bytes;
     }
 
-    /** Counts what would be written again with the next one. */
+    /** Counts the bytes that the next checkpoint would write again, which excludes pages. */
     private static final class CountingSink implements Sink {
         private final Sink sink;
         private long bytes;
@@ -83,7 +83,7 @@ public final class StateSnapshot implements CheckpointState {
         parts.forEach(SnapshotPart::settle);
     }
 
-    /** How many bytes {@link #writeTo} wrote that are not kept; for the thread that was told that it has ended. */
+    /** Bytes that {@link #writeTo} wrote, excluding pages; read it only after the write has ended. */
     public long writtenBytes() {
         return writtenBytes;
     }

@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes a state as a sequence of items, packed into entries of a checkpoint. Equal durable states give equal bytes, however
- * they came about, so that the same bytes serve to compare replicas.
+ * Writes a state as a sequence of items, packed into entries of a checkpoint. Equal durable states give equal bytes,
+ * so the bytes also serve to compare replicas.
  *
- * <p>What a volatile subscription needs, and everything of the transient log, is not durable and left out. Every item
- * begins with its type; numbers and strings as in records:
+ * <p>Non-durable subscriptions and the transient log are omitted. Every item begins with its type; numbers and strings
+ * are encoded as in records:
  *
  * <pre>
  * 1 HEADER        version logId:8 epoch nextClient nextProducer nextDestination nextSubscription nextTransaction
@@ -33,7 +33,7 @@ import java.util.Set;
  * 5 SUBSCRIPTION  id destination kind clientId:s name:s noLocal selector:s unfiltered counts { key count }
  * 6 LANE          destination lane
  * 7 ENTRIES       count { 4 * sequence delta + 2 * was moved + has expiration, position delta:z, record index, [expiration],
- *                 [why it was moved] }
+ *                 [move reason] }
  * 8 LANE_END      nextSequence
  * 9 PROGRESS      subscription lane startSequence mark redeliveredBelow
  *                 runs { entries that it needs, entries that it does not }
@@ -42,25 +42,25 @@ import java.util.Set;
  *                 acknowledgments { subscription ranges { lane first length } }
  * 11 END          -
  * 12 SETTINGS     destination settings (if they are not the defaults)
- * 13 DELAYED_SEND transaction, which of its sends, due:z
+ * 13 DELAYED_SEND transaction, send index, due:z
  * 14 SCHEDULED    due:z position recordIndex recordBytes destination lane expiration:z subscriptionsBelow
  *                 sender (0, or 1 instance:8 8 clientId:s); in the order in which they will be delivered
  * 15 RESTING      subscription key until:z
- * 16 DEPARTED     number instance:8 8 clientId:s (a client that is gone; one of the transactions that follow is its)
+ * 16 DEPARTED     number instance:8 8 clientId:s (a detached client that owns one of the following transactions)
  * 17 PREPARED     transaction decider others { partition }
  * 18 DECISION     transaction instance:8 8 session number others { partition }
  * 19 DENIED       instance:8 8 session number; oldest first
  * 20 LARGE        producer sequence bodyBytes
  *                 records { position recordIndex, how many sends and scheduled messages refer to it,
- *                 entries { destination lane sequence } }; none while its send has not come
- * 21 PIECES       { position delta:z recordIndex } of the LARGE before, in their order; several if they are many
- * 22 RETAINED_FROM sequence: the lane before retains everything from there on
+ *                 entries { destination lane sequence } }; none before the closing send
+ * 21 PIECES       { position delta:z recordIndex } the chunks of the preceding LARGE, in order; may repeat
+ * 22 RETAINED_FROM sequence: the start of retention in the preceding LANE
  * 23 RETAINED     first sequence, count { position delta:z, 4 * record index + 2 * was moved + has expiration,
- *                 [expiration:z], [why it was moved], length, seconds since 1970 delta:z }; follows the ENTRIES of the lane
- * 24 DUPLICATES   destination count { 8 8 } oldest first; several if they are many; the destination that had a new one last comes last
- * 25 NAMED_SEND   transaction, which of its sends, duplicate id:8 8
+ *                 [expiration:z], [move reason], length, seconds since 1970 delta:z }; follows the ENTRIES of the lane
+ * 24 DUPLICATES   destination count { 8 8 } oldest first; may repeat; least recently updated destination first
+ * 25 NAMED_SEND   transaction, send index, duplicate id:8 8
  * 26 BRANCH       as BRANCH_PREPARED
- * 27 BRANCH_OUTCOME state, transaction, branch (of the one that was decided, as in BRANCH_DECIDED); oldest first
+ * 27 BRANCH_OUTCOME state, transaction, branch (as in BRANCH_DECIDED); oldest first
  * 36 REGISTRATIONS client count { subscription }; at least one for each client that attached at cluster level 2
  * 37 EPOCH_ENDING -
  * 60 ACCESS_POLICY, 61 CLIENT_OWNER, 62 SUBSCRIPTION_OWNER as their records
@@ -75,13 +75,13 @@ import java.util.Set;
  * 86 FORK_TARGET  destination
  * </pre>
  *
- * <p>A checkpoint, which nobody compares, has these instead of ENTRIES, RETAINED and PROGRESS for lanes that are
+ * <p>Checkpoints are never compared, and have these instead of ENTRIES, RETAINED and PROGRESS for lanes that are
  * {@linkplain LaneImage paged}:
  *
  * <pre>
- * 28 SLOT          subscription slot, before all lanes: by it chunks know whose marks they have
- * 29 PAGE          a full chunk, and where a checkpoint keeps it
- * 30 CHUNK         another chunk, in the order of both
+ * 28 SLOT          subscription slot, before all lanes: chunks store marks by slot
+ * 29 PAGE          a full chunk, and its location in a checkpoint
+ * 30 CHUNK         an inline chunk; PAGE and CHUNK items are in lane order
  * 31 RETAINED_COUNTS entries bytes unmeasured
  * 32 PAGED_PROGRESS subscription lane startSequence mark redeliveredBelow, how many entries are pending
  * </pre>
@@ -90,7 +90,7 @@ import java.util.Set;
  * a maximum length:
  *
  * <pre>
- * 50 SCHEDULE_RUN   a run of delayed messages, and where checkpoints keep its pages; with the next two instead of SCHEDULED
+ * 50 SCHEDULE_RUN   a run of delayed messages, and the locations of its pages; with the next two instead of SCHEDULED
  * 51 SCHEDULE_PAGE  length, a page of delayed messages that are in no run
  * 52 DELAYED_COUNT  destination, how many delayed messages it has
  * 53 MORE_SENDS     transaction sends { as in TRANSACTION }
@@ -188,7 +188,7 @@ final class StateWriter extends ItemWriter {
         this.pages = pages;
     }
 
-    /** What is small is written at once; lanes, transactions and the schedule are frozen, and streamed by the snapshot. */
+    /** Encodes the small parts at once; lanes, transactions and the schedule are frozen and streamed later. */
     StateSnapshot snapshot() {
         state.destinations.all.forEach(this::lanes);
         header();
@@ -290,7 +290,7 @@ final class StateWriter extends ItemWriter {
         }
     }
 
-    @SuppressWarnings("EnumOrdinal") // the kind's ordinal is its number in the log, as its Javadoc says
+    @SuppressWarnings("EnumOrdinal") // the ordinal is the stored value
     private void destination(Destination destination) {
         begin(DESTINATION, 3 * destination.name().name().length());
         Varints.put(out, destination.id());
@@ -308,7 +308,7 @@ final class StateWriter extends ItemWriter {
         }
     }
 
-    @SuppressWarnings("EnumOrdinal") // the kind's ordinal is its number in the log, as its Javadoc says
+    @SuppressWarnings("EnumOrdinal") // the ordinal is the stored value
     private void subscription(Subscription subscription) {
         if (!subscription.isDurable()) {
             return;
@@ -480,7 +480,7 @@ final class StateWriter extends ItemWriter {
         }
     }
 
-    /** What only a volatile subscription needs is left out, pieces and all. */
+    /** Omits a large message that only non-durable subscriptions need. */
     private void large(LargeMessage message) {
         List<LargeMessages.Reference> references = new ArrayList<>(1);
         int entries = 0;
@@ -516,7 +516,7 @@ final class StateWriter extends ItemWriter {
                 .toList();
     }
 
-    /** By a subscription that is, or because it is retained. */
+    /** Whether a durable subscription or retention needs the entry. */
     private boolean isNeededDurably(LargeMessages.Entry entry) {
         Destination destination = state.destinations.get(entry.destination());
         if (destination != null) {

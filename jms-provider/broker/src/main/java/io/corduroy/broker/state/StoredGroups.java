@@ -54,7 +54,7 @@ public final class StoredGroups {
         groups.remove(GroupRecord.read(in).name());
     }
 
-    /** Removes all members: the offsets that they would commit may be given to other messages. */
+    /** Removes all members: the offsets that they would commit may be reused for other messages. */
     void onRestored(long timeMs) {
         for (Stored group : groups.values()) {
             GroupView last = group.generation;

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who still has to consume what of a destination. A queue has one for all its consumers; a topic's subscriptions each
- * have their own progress through the same lanes.
+ * The consumption progress of a destination. A queue has one subscription for all its consumers; each subscription of a
+ * topic has separate progress through the same lanes.
  */
 public final class Subscription {
     private final int id;
@@ -23,11 +23,11 @@ public final class Subscription {
     private final @Nullable ClientInstanceId subscriber;
     private final @Nullable LaneProgress[] lanes = new LaneProgress[LaneRange.LANES];
     private final CountMap deliveryCounts = new CountMap();
-    /** Until when a released message rests, by key. */
+    /** The end of the redelivery delay, by {@link #key}. */
     private final TreeMap<Long, Long> restsUntilMs = new TreeMap<>();
 
     private @Nullable Watcher watcher;
-    /** By the log's messages, and by those of the transient log, which replay does not know. */
+    /** Separate flags for the durable and the transient log, because replay does not see the latter. */
     private boolean unfiltered;
 
     private boolean transientUnfiltered;
@@ -40,18 +40,17 @@ public final class Subscription {
 
     boolean startedLate;
 
-    /** Who delivers for a subscription and wants to know when there may be something to do. */
+    /** Notifies the subscription's dispatcher of possible work. */
     public interface Watcher {
         /** A message of a lane may have become available, or its dispatch mark was raised. */
         void onAvailable(int lane);
 
-        /** A delivery came back to its place, which may lie before what was looked at already. */
+        /** A message was returned; it may lie before the dispatcher's scan position. */
         void onReturned(int lane, long sequence);
 
-        /** A message is acknowledged or gone, with all that depended on it. */
+        /** A message was acknowledged or removed. */
         void onSettled(int lane, long sequence);
 
-        /** The subscription is gone. */
         void onDeleted();
     }
 
@@ -96,12 +95,12 @@ public final class Subscription {
         return slot;
     }
 
-    /** Before it has any lane. */
+    /** Call it before adding any lane. */
     void restoreSlot(int newSlot) {
         slot = newSlot;
     }
 
-    /** Empty for none. Of a topic's subscription; consumers of queues have their own. */
+    /** The selector of a topic subscription, or empty. Queue selectors belong to consumers. */
     public String selectorText() {
         return selectorText;
     }
@@ -114,7 +113,7 @@ public final class Subscription {
         return spec.kind().isDurable();
     }
 
-    /** Whether what happens to a message of this lane in this subscription is a record, or volatile. */
+    /** Whether changes to this subscription's messages in a lane are logged. */
     public boolean isDurable(int lane) {
         return isDurable() && !Lanes.isTransient(lane);
     }
@@ -135,7 +134,7 @@ public final class Subscription {
         }
     }
 
-    /** Whether messages of this client are left out (3.1, 4.6: same connection, or same client identifier). */
+    /** Whether noLocal excludes this sender (3.1, 4.6: same connection, or same client identifier). */
     boolean isLocal(@Nullable Client sender) {
         return sender != null && isLocal(sender.instance(), sender.clientId());
     }
@@ -146,7 +145,7 @@ public final class Subscription {
                         || (!spec.clientId().isEmpty() && spec.clientId().equals(clientId)));
     }
 
-    /** The deliveries of the epoch before are over. */
+    /** Flags the possible deliveries of the previous epoch as redelivered. */
     void onEpochStarted() {
         for (int lane = 0; lane < Lanes.FIRST_TRANSIENT; lane++) {
             LaneProgress progress = lanes[lane];
@@ -165,7 +164,7 @@ public final class Subscription {
         return lanes[number];
     }
 
-    /** Deliveries that were released and counted, of a message that is pending. */
+    /** Number of counted failed deliveries of a pending message. */
     public int releasedCount(int lane, long sequence) {
         return deliveryCounts.get(key(lane, sequence));
     }
@@ -191,7 +190,7 @@ public final class Subscription {
         return deliveryCounts;
     }
 
-    /** One number for lane and sequence. */
+    /** Packs a lane and a sequence into one number. */
     public static long key(int lane, long sequence) {
         return sequence << 5 | lane;
     }
@@ -206,7 +205,7 @@ public final class Subscription {
         return key >>> 5;
     }
 
-    /** Until when a message that was released is not delivered again; 0 for no such time. It may be over. */
+    /** When a message's redelivery delay ends, possibly in the past; 0 if it has none. */
     public long restsUntilMs(int lane, long sequence) {
         return restsUntilMs.getOrDefault(key(lane, sequence), 0L);
     }
@@ -223,14 +222,14 @@ public final class Subscription {
         return restsUntilMs.size();
     }
 
-    /** Told of what rests. */
+    /** Receives messages that have a redelivery delay. */
     @FunctionalInterface
     public interface RestVisitor {
-        /** A message, by its {@link #key}, and until when it rests. */
+        /** A message, by its {@link #key}, and the end of its delay. */
         void visit(long key, long untilMs);
     }
 
-    /** Visits what still rests at a time. */
+    /** Visits the messages whose redelivery delay ends after the given time. */
     public void forEachResting(long nowMs, RestVisitor visitor) {
         restsUntilMs.forEach((key, untilMs) -> {
             if (untilMs > nowMs) {
@@ -239,7 +238,7 @@ public final class Subscription {
         });
     }
 
-    /** Which number the delivery of a message will have if it is delivered now: above 1 means JMSRedelivered. */
+    /** The delivery count of a message's next delivery; above 1 means JMSRedelivered. */
     public int nextDeliveryCount(int lane, long sequence) {
         LaneProgress progress = lanes[lane];
         boolean before = progress != null && sequence < progress.redeliveredBelow();
@@ -252,7 +251,7 @@ public final class Subscription {
         return deliveryCounts.size();
     }
 
-    /** Messages return without a count: they, and all before them in their lane, are redeliveries from now on. Leader only. */
+    /** Flags all messages up to the end of a range as redelivered, without counting a delivery. Leader only. */
     public void flagUpTo(LaneRange range) {
         LaneProgress progress = lanes[range.lane()];
         if (progress != null) {
@@ -260,7 +259,7 @@ public final class Subscription {
         }
     }
 
-    /** Whether a persistent message may be flagged by {@link #flagUpTo} alone. */
+    /** Whether a persistent message may be flagged only by {@link #flagUpTo}. */
     public boolean hasFlaggedWithoutCount() {
         for (int lane = 0; lane < Lanes.FIRST_TRANSIENT && isDurable(); lane++) {
             LaneProgress progress = lanes[lane];
@@ -273,8 +272,8 @@ public final class Subscription {
     }
 
     /**
-     * Whether messages were let in without asking the selector, so that dispatch has to: those of transactions, whose
-     * bytes need not be in memory at the commit.
+     * Whether messages were enqueued unfiltered, so that dispatch must evaluate the selector. An example is a
+     * transacted message, which may not be in memory at the commit.
      */
     public boolean hasUnfiltered() {
         return (unfiltered || transientUnfiltered) && selector != null;
@@ -291,17 +290,16 @@ public final class Subscription {
                 this, lane, progress == null ? 0 : progress.lane().nextSequence());
     }
 
-    /** The part of it that a checkpoint keeps. */
+    /** The durable part of {@link #hasUnfiltered}. */
     boolean unfiltered() {
         return unfiltered;
     }
 
-    /** Sets who delivers. */
     public void watch(Watcher newWatcher) {
         watcher = newWatcher;
     }
 
-    /** Who delivers, null if nobody does yet. */
+    /** Null until dispatch has started for this subscription. */
     public @Nullable Watcher watcher() {
         return watcher;
     }

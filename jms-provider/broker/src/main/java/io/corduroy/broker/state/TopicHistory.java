@@ -6,8 +6,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Which topics a partition has, or has had. Deletions are not checkpointed and only so many names are kept; one that is not
- * accounted for may have been of any topic.
+ * The topics that a partition has or has had. Deletions are not checkpointed and few names are kept, so an unaccounted
+ * deletion is assumed to match any pattern.
  */
 public final class TopicHistory {
     private static final int MAX_NAMES = 256;

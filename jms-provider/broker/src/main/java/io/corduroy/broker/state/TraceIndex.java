@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Says where the log mentions a message, a lane entry or a transaction. Every replica keeps one, and checkpoints hold it.
- * It depends on the replica's memory and segments, so it is no part of the state hash and applying a record never reads it.
+ * Locates the records about a message, a lane entry or a transaction. Every replica keeps one, and checkpoints hold it.
+ * It depends on the replica's memory and segments, so the state hash omits it and applying a record never reads it.
  */
 public final class TraceIndex {
     private static final int MIN_ZONES = 64;
@@ -48,7 +48,7 @@ public final class TraceIndex {
         return zones.find(keyOf(id.logId(), id.producer(), id.sequence()), numberOf(id.producer(), id.sequence()));
     }
 
-    /** Where the records may be that say what a subscription did with an entry. */
+    /** Where a subscription's records about an entry may be. */
     public List<Span> ofEntry(int subscription, int lane, long sequence) {
         return zones.find(hash(subscription, lane), sequence);
     }
@@ -85,7 +85,7 @@ public final class TraceIndex {
         zones.add(keyOf(forwarded == null ? logId : forwarded.logId(), producer, sequence), number, number, position);
     }
 
-    /** Takes the record that follows the head of a relocation. */
+    /** Indexes the record that follows a relocation header. */
     void onRelocated(ByteBuffer record, long logId) {
         if (record.hasRemaining() && record.get(record.position()) == RecordType.MESSAGE) {
             relocated.read(record.slice(), 0);
@@ -93,7 +93,7 @@ public final class TraceIndex {
         }
     }
 
-    /** Takes any other record, without its type, and leaves the buffer's position unchanged. */
+    /** Indexes any other record, given without its type; the buffer's position is unchanged. */
     void onRecord(int type, ByteBuffer body) {
         int start = body.position();
         if (Settlement.isOne(type)) {

@@ -2,7 +2,7 @@ package io.corduroy.broker.state;
 
 import org.jspecify.annotations.Nullable;
 
-/** What happened to the messages of a destination since this node started: for statistics, and no part of the state. */
+/** Message counters of a destination since the node started; for metrics only, and not replicated. */
 public final class Traffic {
     private long sent;
     private long acknowledged;
@@ -43,7 +43,7 @@ public final class Traffic {
         }
     }
 
-    /** A message is delivered that may have been delivered before. */
+    /** Counts a redelivery. */
     public void onRedelivered() {
         redelivered++;
         if (total != null) {
@@ -77,7 +77,7 @@ public final class Traffic {
         return dropped;
     }
 
-    /** Messages that came, those that were moved here included. */
+    /** Messages enqueued, including those moved here. */
     public long sent() {
         return sent;
     }

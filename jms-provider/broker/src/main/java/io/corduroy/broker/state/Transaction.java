@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction that is not decided: what was sent and acknowledged in it, in order. */
+/** An undecided transaction: its sends and acknowledgments, in order. */
 public final class Transaction {
     private final long id;
     private final Client client;
@@ -18,7 +18,7 @@ public final class Transaction {
     private final Sends durableSends = new Sends();
     private final List<Acknowledgment> acknowledgments = new ArrayList<>();
 
-    /** The first of {@link #acknowledgments}, which only grow, by subscription. Filled when a client resumes. */
+    /** A prefix of the append-only {@link #acknowledgments}, by subscription. Filled when a client resumes. */
     private final Map<Integer, LaneRangeSet> index = new HashMap<>(0);
 
     private int indexedCount;
@@ -28,7 +28,7 @@ public final class Transaction {
     /** Messages acknowledged in one subscription. */
     record Acknowledgment(int subscription, List<LaneRange> ranges) {}
 
-    /** Where the sent messages are and where they shall go, without an object for each. */
+    /** The addresses and targets of the sends, in parallel arrays. */
     static final class Sends {
         int count;
         long[] positions = new long[4];
@@ -37,9 +37,9 @@ public final class Transaction {
         int[] destinations = new int[4];
         byte[] lanes = new byte[4];
         long[] expirations = new long[4];
-        /** When they may be delivered, 0 at once. */
+        /** 0 for no delay. */
         long[] dueTimes = new long[4];
-        /** As long as the others, if one of them has an identifier. */
+        /** Empty until a send has a duplicate ID. */
         private @Nullable DuplicateId[] duplicateIds = {};
 
         /** A snapshot reads the same arrays, so addresses are copied before they change. */
@@ -127,7 +127,7 @@ public final class Transaction {
         this.number = number;
     }
 
-    /** The partition's number of it. */
+    /** The ID within this partition. */
     public long id() {
         return id;
     }
@@ -140,21 +140,17 @@ public final class Transaction {
         return session;
     }
 
-    /** The session's number of it. */
+    /** The number within its session. */
     public long number() {
         return number;
     }
 
-    /** What every partition calls it. */
+    /** The cluster-wide name. */
     public TransactionName name() {
         return new TransactionName(client.instance(), session, number);
     }
 
-    /**
-     * Who decides about it, once it is prepared.
-     *
-     * @return null as long as it is not
-     */
+    /** The coordinator and participants; null until the transaction is prepared. */
     public @Nullable Prepared prepared() {
         return prepared;
     }
@@ -182,14 +178,12 @@ public final class Transaction {
         return found != null && found.contains(lane, sequence);
     }
 
-    /** Told of what was acknowledged in a transaction. */
+    /** Receives the acknowledgments of a transaction. */
     @FunctionalInterface
     public interface AcknowledgmentVisitor {
-        /** Messages of a subscription, by its number. */
         void visit(int subscription, LaneRange range);
     }
 
-    /** Visits what was acknowledged in it. */
     public void forEachAcknowledged(AcknowledgmentVisitor visitor) {
         acknowledgments.forEach(each -> each.ranges().forEach(range -> visitor.visit(each.subscription(), range)));
     }

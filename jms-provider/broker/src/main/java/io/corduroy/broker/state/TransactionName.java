@@ -3,10 +3,10 @@ package io.corduroy.broker.state;
 import io.corduroy.protocol.ClientInstanceId;
 
 /**
- * What all partitions call a transaction; never used twice.
+ * The cluster-wide name of a transaction; never reused.
  *
- * @param instance whose it is
+ * @param instance the client instance
  * @param session number of the session within the instance
- * @param number the session's number of it, rising
+ * @param number ascending number within the session
  */
 public record TransactionName(ClientInstanceId instance, int session, long number) {}

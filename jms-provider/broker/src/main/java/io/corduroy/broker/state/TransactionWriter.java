@@ -25,7 +25,7 @@ final class TransactionWriter extends ItemWriter {
         this.sends = sends;
     }
 
-    /** The transaction as it is now. */
+    /** A snapshot of the transaction. */
     static SnapshotPart frozen(Transaction transaction, int version) {
         Transaction.Sends sends = transaction.durableSends().frozen();
         List<Acknowledgment> acknowledgments = List.copyOf(transaction.acknowledgments());

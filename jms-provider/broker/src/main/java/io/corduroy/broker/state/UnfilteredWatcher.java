@@ -1,6 +1,6 @@
 package io.corduroy.broker.state;
 
-/** Told when a message is about to enter a subscription whose selector has not seen it. */
+/** Called before a message enters a subscription without its selector being evaluated. */
 @FunctionalInterface
 public interface UnfilteredWatcher {
     UnfilteredWatcher NONE = (subscription, lane, fromSequence) -> {};

@@ -10,11 +10,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What the leader changes without a record, for it ends with the epoch: volatile subscriptions, what happens to messages
- * of the transient log or for a volatile subscription, and which messages are taken.
+ * The leader's unlogged changes, which end with the epoch: non-durable subscriptions and their progress, progress in
+ * the transient log, and which messages are taken.
  *
- * <p>A subscription that has ended needs nothing: what was decided about its messages before must not touch others'
- * entries.
+ * <p>Changes for a deleted subscription are ignored, so that they cannot touch the entries of other subscriptions.
  */
 public final class VolatileChanges {
     /** Messages of an ended subscription that one turn releases. */
@@ -31,7 +30,7 @@ public final class VolatileChanges {
         this.consumption = consumption;
     }
 
-    /** Makes a subscription that does not survive the epoch. */
+    /** Creates a subscription that does not survive the epoch. */
     public Subscription subscribe(
             Destination destination, SubscriptionSpec spec, String selector, ClientInstanceId subscriber) {
         return destinations.addVolatile(destination, spec, selector, subscriber);
@@ -63,12 +62,12 @@ public final class VolatileChanges {
         return !releasing.isEmpty();
     }
 
-    /** Sets who is told when a message enters a destination that drops its oldest ones. */
+    /** Sets the callback for messages that enter a destination with {@code drop-oldest}. */
     public void watchOverflow(Consumer<Destination> watcher) {
         lanes.overflowWatcher = watcher;
     }
 
-    /** A subscription that {@link #subscribe} made gets no new consumers: one with its name is another subscription. */
+    /** Frees the name of a non-durable subscription: new consumers with that name get another subscription. */
     public void freeName(Subscription subscription) {
         destinations.freeName(subscription);
     }
@@ -86,22 +85,22 @@ public final class VolatileChanges {
         }
     }
 
-    /** Sets who applies selectors to the messages that enter subscriptions unread from now on. */
+    /** Sets the watcher that evaluates selectors for messages enqueued unfiltered from now on. */
     public void watchUnfiltered(UnfilteredWatcher watcher) {
         destinations.watchUnfiltered(watcher);
     }
 
-    /** Takes what is pending of a range and not taken. */
+    /** Takes the available messages of a range. */
     public void take(Subscription subscription, LaneRange range) {
         lanes.take(subscription, range);
     }
 
-    /** Returns a delivery that does not count. */
+    /** Returns a message without counting the delivery. */
     public void giveBack(Subscription subscription, int lane, long sequence) {
         lanes.giveBack(subscription, lane, sequence);
     }
 
-    /** Acknowledges what is volatile. */
+    /** Acknowledges transient messages, or those of a non-durable subscription. */
     public void acknowledge(Subscription subscription, LaneRange range) {
         requireVolatile(subscription, range);
         if (!subscription.isDeleted()) {
@@ -109,7 +108,7 @@ public final class VolatileChanges {
         }
     }
 
-    /** Counts and returns what is volatile. */
+    /** Returns such messages and counts their deliveries. */
     public void release(Subscription subscription, LaneRange range, long dueMs) {
         requireVolatile(subscription, range);
         if (!subscription.isDeleted()) {
@@ -129,7 +128,7 @@ public final class VolatileChanges {
         }
     }
 
-    /** Removes what is volatile. */
+    /** Discards transient messages, or those of a non-durable subscription. */
     public void remove(MoveReason reason, Subscription subscription, LaneRange range) {
         requireVolatile(subscription, range);
         if (!subscription.isDeleted()) {
