@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Senders that give the same identifiers to what they send, alone and in transactions, while the power goes and checkpoints are
- * taken: what was confirmed is there, and never twice.
+ * Senders reuse duplicate IDs, with and without transactions, during power failures and checkpoints. Every confirmed
+ * message is stored exactly once.
  */
 class DuplicateRaceTest {
     private static final int IDS = 40;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is prepared under a branch waits for its transaction manager, whatever becomes of everybody else. */
+/** A prepared XA branch waits for its transaction manager, whatever happens to clients and partitions. */
 class GlobalBranchesTest {
     private static final BranchId A = branch(1);
     private static final BranchId B = branch(2);
@@ -233,7 +233,7 @@ class GlobalBranchesTest {
         keeper.consume(1, queues[0], 1);
         List<ServerFrame.Deliver> in = keeper.takeDeliveries();
         keeper.done(keeper.acknowledgment(1, 2, in));
-        keeper.done(keeper.prepare(A, 1, 2, 0, 1, 1)); // the answer is lost
+        keeper.done(keeper.prepare(A, 1, 2, 0, 1, 1)); // the response is lost
         partitions.of(1).disconnect(keeper, false);
         keeper.attach();
         keeper.done(keeper.consumer(1, 1, queues[0], SubscriptionSpec.OF_QUEUE, "", 1, TestClient.rangesOf(in)));

@@ -307,7 +307,7 @@ class GroupHandOverTest {
         client.done(close);
         assertThat(client.takeTexts()).containsExactly("1");
 
-        partition.disconnect(client, false); // before the answer came
+        partition.disconnect(client, false); // before the response arrives
         client.attach();
         open(client, 1, Mode.SHARED, 0, unseen);
         open(client, 2, Mode.SHARED, 0, unseen);

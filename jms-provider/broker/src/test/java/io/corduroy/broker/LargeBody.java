@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A body that is sent and fetched in pieces. */
+/** A body that is sent and fetched in chunks. */
 final class LargeBody {
     static final int PIECE_BYTES = LargeSends.MIN_PIECE_BYTES;
 
     final byte[] bytes;
 
-    /** Of so many pieces, the last one half as long as the others. */
+    /** The last chunk is half as long as the others. */
     LargeBody(long seed, int pieces) {
         bytes = new byte[pieces * PIECE_BYTES - PIECE_BYTES / 2];
         new Random(seed).nextBytes(bytes);
@@ -69,7 +69,7 @@ final class LargeBody {
                 head());
     }
 
-    /** Asks for all pieces of a delivery, and puts them together. */
+    /** Fetches all chunks of a delivery and joins them. */
     static byte[] fetch(TestClient client, ServerFrame.Deliver delivery) {
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         for (int i = 0; i < delivery.pieces(); i++) {

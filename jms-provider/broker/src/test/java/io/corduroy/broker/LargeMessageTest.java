@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Messages in pieces: they exist whole or not at all, and their bytes go with them. */
+/** Large messages exist whole or not at all, and their chunks are freed with them. */
 class LargeMessageTest {
     private static final SubscriptionSpec UNSHARED =
             new SubscriptionSpec(SubscriptionSpec.Kind.UNSHARED, "", "", false);

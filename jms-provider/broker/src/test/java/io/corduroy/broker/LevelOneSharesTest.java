@@ -23,7 +23,7 @@ class LevelOneSharesTest {
     private final TestPartition partition = TestPartition.atLevel(1);
     private final Home home = new Home();
 
-    /** The queue's home on partition 2, which answers when the test says so. */
+    /** The queue's home on partition 2; the test controls when it responds. */
     private static final class Home implements Forwarder {
         final ArrayDeque<Consumer<Optional<Map<String, String>>>> questions = new ArrayDeque<>();
         boolean isOlderRelease;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The age of the oldest message, as figures tell it. */
+/** The metric for the age of the oldest message. */
 class OldestMessagesTest {
     private static final LogConfig TINY = LogConfig.durable()
             .withMaxBatchBytes(2 << 10, 6 << 10)

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A transaction over several partitions is decided by one of them, and whoever is prepared does what that one says. */
+/** One partition coordinates a multi-partition transaction, and prepared participants follow its decision. */
 class PreparedTransactionTest {
     private final TestPartitions partitions = new TestPartitions(2, BrokerConfig.defaults());
     private final List<TestClient> client = partitions.client();
@@ -30,7 +30,7 @@ class PreparedTransactionTest {
         }
     }
 
-    /** The other partition's part is a consumed and a sent message, the decider's one that is sent. */
+    /** The participant consumes and sends a message; the coordinator sends one. */
     private List<ServerFrame.Deliver> work() {
         other.send(producers[1], queues[1], "in");
         other.consume(1, queues[1], 1);
@@ -117,7 +117,7 @@ class PreparedTransactionTest {
         work();
         other.done(other.prepare(1, 1, 1, 1, 1, 2));
         partitions.of(2).disconnect(other, true);
-        partitions.advance(5_000); // it asks, and the decider rolls back
+        partitions.advance(5_000); // the participant asks, and the coordinator rolls back
         partitions.of(1).disconnect(decider, true);
 
         partitions.of(1).connect(decider);
@@ -183,7 +183,7 @@ class PreparedTransactionTest {
     void whatWasAnsweredAsRolledBackCannotBeCommittedAnyMore() {
         work();
         prepare();
-        partitions.of(2).disconnect(other, true); // the link to the decider is still there
+        partitions.of(2).disconnect(other, true); // the link to the coordinator stays open
         partitions.settle();
         assertThat(left(2)).containsExactly("in");
 
@@ -320,7 +320,7 @@ class PreparedTransactionTest {
         assertThat(left(1)).containsExactly("in");
     }
 
-    /** The decider may let come back what was acknowledged, and it comes first. */
+    /** The coordinator may roll back the acknowledgment, and that message must be redelivered first. */
     @Test
     void whoGivesUpAPartGivesBackWhatFollowsItInItsGroup() {
         for (String text : List.of("first", "second")) {

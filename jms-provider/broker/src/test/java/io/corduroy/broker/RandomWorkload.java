@@ -55,7 +55,7 @@ final class RandomWorkload {
         @Nullable
         Batch batch;
 
-        /** Sends a message in pieces now and then, and sometimes begins one that never comes. */
+        /** Occasionally sends a large message, and sometimes abandons one. */
         void send(boolean transacted) {
             if (random.nextInt(20) == 0) {
                 LargeBody given = new LargeBody(random.nextLong(), 4);
@@ -92,7 +92,7 @@ final class RandomWorkload {
             return new LargeBody(message.text.hashCode(), pieces);
         }
 
-        /** Asks for one piece of what came. */
+        /** Fetches one chunk of a delivery. */
         private void look(ServerFrame.Deliver delivery, Sent message) {
             LargeBody body = bodyOf(message, delivery.pieces());
             History.require(delivery.bodyBytes() == body.bytes.length, "the length of " + message.text);

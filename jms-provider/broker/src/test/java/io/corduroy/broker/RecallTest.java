@@ -56,7 +56,7 @@ class RecallTest {
         assertThat(slow.takeDeliveries()).isEmpty();
     }
 
-    /** Sends so many messages, and lets everybody but the slow one finish with what they get of them. */
+    /** Sends messages and lets all consumers except the slow one process theirs. */
     private void share(int count, TestClient... others) {
         long sender = idle.producer(2);
         for (int i = 0; i < count; i++) {

@@ -31,7 +31,7 @@ class RecoveryTest {
         partition.connect(client);
         long before = client.attachedAs();
         client.attach();
-        client.attachedAs(before); // that answer got lost
+        client.attachedAs(before); // that response was lost
 
         assertThat(client.attach().known()).isFalse();
         assertThat(client.attach().known()).isTrue();

@@ -287,7 +287,7 @@ class RetentionTest {
         long producer = client.producer(1);
         client.send(producer, queue, "first" + FILLER);
         for (int i = 0; i < 7; i++) {
-            client.send(producer, plain, i + FILLER); // whose lengths nobody has remembered
+            client.send(producer, plain, i + FILLER); // their lengths are not recorded
         }
         client.consume(1, queue, 10);
         client.release(1, true, client.takeDeliveries());
@@ -359,7 +359,7 @@ class RetentionTest {
         restart();
         queue = client.open(TestClient.ORDERS);
         client.done(client.admin("queue.alter", Map.of("name", "orders", "retention-size", "1MiB")));
-        partition.advance(120_000); // nobody waits any more for the client that had it before
+        partition.advance(120_000); // the previous consumer's grace period ends
         consumeAll(2, queue);
         assertThat(retainedTexts(queue)).isEmpty();
         restart();

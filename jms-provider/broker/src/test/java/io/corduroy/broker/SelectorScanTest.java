@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consumers with selectors before a backlog that is not for them: read once, and in nobody's way. */
+/** A backlog that matches no consumer's selector is read once and blocks no other consumer. */
 class SelectorScanTest {
     private static final int BACKLOG = 3_000;
     private static final int CONSUMERS = 20;
@@ -172,7 +172,7 @@ class SelectorScanTest {
         assertThat(got).isEqualTo(sent);
     }
 
-    /** Acknowledges, or gives back what nobody has seen; then it comes again. */
+    /** Acknowledges deliveries, or releases them unseen so that they are delivered again. */
     private void receive(Random random, Map<Integer, List<Integer>> got) {
         Map<Integer, List<ServerFrame.Deliver>> byConsumer = new HashMap<>();
         client.takeDeliveries()

@@ -34,7 +34,7 @@ final class TestClient {
     final ClientInstanceId id;
     final String clientId;
     final boolean resumable;
-    /** Whom the server has let in. */
+    /** The authenticated user. */
     String user = "";
 
     int protocolVersion = ProtocolVersion.NEWEST;
@@ -100,7 +100,7 @@ final class TestClient {
         partition.command(this, command);
     }
 
-    /** Commands, settles, and takes the last answer of a kind out of what was received. */
+    /** Sends a command, settles, and removes and returns the last response of a type. */
     <F extends ServerFrame> F ask(ClientFrame.Command command, Class<F> answer) {
         tell(command);
         partition.settle();

@@ -148,7 +148,7 @@ final class TestPartition implements PartitionShell {
         settle();
     }
 
-    /** Copies what another replica has, and learns that it is committed. */
+    /** Replicates the leader's batches and marks them committed. */
     void copy(TestPartition leader) {
         while (log.endPosition() < leader.log.endPosition()) {
             RecordBatch batch = leader.log.cached(log.endPosition());
@@ -230,7 +230,7 @@ final class TestPartition implements PartitionShell {
         }
     }
 
-    /** What a state would be that was rebuilt from the disk alone. */
+    /** Rebuilds a state from the disk. */
     PartitionState rebuilt(SimulatedDisk from) {
         try {
             OpenedLog opened = PartitionLog.open(from.storage().directory("log"), logConfig);
@@ -251,7 +251,7 @@ final class TestPartition implements PartitionShell {
         }
     }
 
-    /** Fails unless the log alone, and the newest checkpoint with what came after it, give the state that is. */
+    /** Asserts that a full replay and a recovery from the newest checkpoint both give the current state. */
     void assertRebuilt() {
         SimulatedDisk withoutCheckpoint = disk.copy(1);
         withoutCheckpoint.files().stream()
@@ -324,7 +324,7 @@ final class TestPartition implements PartitionShell {
         } while (again);
     }
 
-    /** Runs tasks and turns until nothing is left to do, also for what nobody waits for. */
+    /** Runs tasks and turns until nothing is left to do, including lingering flushes. */
     void settle() {
         settleAtOnce();
         if (!engine.isFailed() && !engine.isSettled()) {

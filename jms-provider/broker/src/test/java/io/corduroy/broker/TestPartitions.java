@@ -47,7 +47,7 @@ final class TestPartitions {
                 .toList();
     }
 
-    /** Hands over everything that is said, and lets everybody do what there is to do. */
+    /** Delivers all messages between partitions and runs each until it is idle. */
     void settle() {
         partitions.forEach(TestPartition::settle);
         while (!underWay.isEmpty()) {

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Applications send one message to each of three partitions in each transaction, while partitions lose their power, links
- * break, applications vanish and what partitions say to each other is lost, doubled and overtaken. In the end every
- * transaction is on all partitions or on none, as the application was told, and nobody remembers anything.
+ * Each transaction sends one message to each of three partitions, while partitions lose power, links break, clients
+ * vanish, and messages between partitions are lost, duplicated and reordered. In the end every transaction is on all
+ * partitions or on none, as reported to the client, and no transaction state remains.
  */
 class WholeTransactionsTest {
     private static final int PARTITIONS = 3;
@@ -156,7 +156,7 @@ class WholeTransactionsTest {
                 story.outcome = Outcome.ROLLED_BACK;
                 go(Phase.ROLLING_BACK);
             } else if (phase == Phase.DECIDING && partition == decider()) {
-                begin(); // nobody knows
+                begin(); // the outcome is unknown
             } else {
                 onAnswer(partition);
             }

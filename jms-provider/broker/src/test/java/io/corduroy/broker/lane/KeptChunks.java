@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Twin of the checkpoints of a log, for lanes alone: keeps pages, and the items by which a lane is restored. */
+/** A fake checkpoint store for lanes: holds pages and the items that restore a lane. */
 final class KeptChunks implements Sink, LaneImage.Items {
     private record Item(boolean onPage, ByteBuffer bytes) {}
 
