@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The disk reads under way on one partition, who waits for each, and read-ahead for backlogs. */
+/** Tracks a partition's pending disk reads and their waiters, and reads ahead for backlogs. */
 final class BatchReads {
-    /** With so many reads under way there is no read-ahead. */
+    /** Read-ahead stops at this many pending reads. */
     private static final int MAX_READS = 64;
 
     private final DeliveryPort port;
@@ -22,15 +22,15 @@ final class BatchReads {
         this.port = port;
     }
 
-    /** Reads a batch, and those behind it if {@code onwards}, and tells the waiter when it is there. */
+    /** Reads a batch, and the following ones if {@code onwards}, then notifies the waiter. */
     void await(ReadWaiter waiter, int lane, long position, boolean onwards) {
         request(lane, position, onwards).add(waiter);
     }
 
     /**
-     * Reads the batch of an entry and what its lane needs next, and tells the waiter when the entry is there.
+     * Reads the batch of an entry and the lane's next batches. Notifies the waiter when the entry is cached.
      *
-     * @return where in the log the lane should {@link #readAhead} again, so that it does not wait for each read
+     * @return the log position at which to call {@link #readAhead}
      */
     long await(ReadWaiter waiter, int lane, LaneProgress progress, long sequence) {
         Lookahead ahead = Lookahead.from(progress, sequence, port.readAheadBytes());
@@ -41,9 +41,9 @@ final class BatchReads {
     }
 
     /**
-     * Reads what a lane needs after an entry that is in memory.
+     * Reads ahead from a cached entry.
      *
-     * @return where to do so again, {@link Long#MAX_VALUE} if everything that it will need soon is there
+     * @return the log position of the next read-ahead, or {@link Long#MAX_VALUE} if the next batches are cached
      */
     long readAhead(int lane, LaneProgress progress, long sequence) {
         return readMissing(lane, Lookahead.from(progress, sequence, port.readAheadBytes()));
@@ -62,7 +62,7 @@ final class BatchReads {
         return missing ? ahead.position(count / 2) : Long.MAX_VALUE;
     }
 
-    /** Who waits for a read, which is asked for if it is not under way. */
+    /** Returns the waiters of a read, starting the read if necessary. */
     private List<ReadWaiter> request(int lane, long position, boolean onwards) {
         ReadKey key = new ReadKey(lane >= SubscriptionDelivery.FIRST_TRANSIENT, position);
         List<ReadWaiter> waiting = waitingForReads.get(key);

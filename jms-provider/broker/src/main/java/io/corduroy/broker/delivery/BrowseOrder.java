@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Which message a {@link Browser} considers next, of those that were there when it began. */
+/** The order in which a {@link Browser} visits the messages that existed when it started. */
 public interface BrowseOrder {
     /** No message is left. */
     long END = -1;
@@ -19,9 +19,9 @@ public interface BrowseOrder {
     long SEARCHING = -2;
 
     /**
-     * The order that a browser's options ask for.
+     * Returns the order that a browser's options select.
      *
-     * @param subscription whose available messages to show; null for everything that the destination has
+     * @param subscription the source of the messages; null for all of the destination's
      */
     static BrowseOrder of(Map<String, String> options, Destination destination, @Nullable Subscription subscription)
             throws InvalidArgumentException {
@@ -45,9 +45,9 @@ public interface BrowseOrder {
     /** The lane of the latest candidate. */
     int lane();
 
-    /** Learns the timestamp of the latest candidate; false if another one may come before it. */
+    /** Takes the latest candidate's timestamp; returns false if another message may precede it. */
     boolean isNext(long timestampMs);
 
-    /** Leaves the latest candidate behind. */
+    /** Advances past the latest candidate. */
     void pass();
 }

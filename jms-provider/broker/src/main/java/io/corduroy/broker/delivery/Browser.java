@@ -13,14 +13,14 @@ import io.corduroy.protocol.frame.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a consumer what a queue has, without taking any of it: what was there when it began and is still available when
- * its turn comes, in its {@link BrowseOrder}. Or whatever a
- * destination keeps, for its consumers or because it is retained.
+ * Sends messages to a consumer without consuming them, in a {@link BrowseOrder}. It shows either a queue's messages
+ * that existed at the start and are still available, or all messages that a destination stores, including retained
+ * ones.
  */
 public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
     private final Dispatcher dispatcher;
     private final Destination destination;
-    /** Whose messages it shows; null for everything that the destination has. */
+    /** Null to browse all messages of the destination. */
     private final @Nullable Subscription subscription;
 
     private final Consumer consumer;
@@ -63,7 +63,6 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         signal();
     }
 
-    /** It shows nothing any more. */
     public void close() {
         consumer.markClosed(dispatcher.port.partition());
     }
@@ -104,7 +103,7 @@ public final class Browser implements Dispatcher.Turn, Dispatcher.ReadWaiter {
         }
     }
 
-    /** Without credit or at the end: tells who asked for that. */
+    /** Completes drain requests when credit or messages run out. */
     private void answer(boolean atEnd) {
         int partition = dispatcher.port.partition();
         if (atEnd && !ended) {

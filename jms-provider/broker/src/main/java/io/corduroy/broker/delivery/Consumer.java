@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer of a subscription: its credit, and the deliveries that it holds. After it was closed it may go on holding
- * what its session has seen and not acknowledged.
+ * A consumer of a subscription, with its credit and unsettled deliveries. A closed consumer may still hold messages
+ * that its session has seen and not acknowledged.
  */
 public final class Consumer implements Holder {
     private static final int MAX_DRAINS = 8;
@@ -27,9 +27,9 @@ public final class Consumer implements Holder {
     private final @Nullable Selector selector;
     private final RedeliveryPolicy redelivery;
     private long[] scannedTo = {};
-    /** By lane, the first that would be for it, and could not be given to it when it was looked at. */
+    /** Per lane, the first matching message that this consumer had to skip. */
     private long[] skippedFrom = {};
-    /** What was taken back from its session while that has it; nearly always nothing. */
+    /** Revoked deliveries that the session still has; usually null. */
     private @Nullable LaneRangeSet former;
 
     private final List<Long> drains = new ArrayList<>(0);
@@ -43,7 +43,7 @@ public final class Consumer implements Holder {
     final ConsumerOrder order = new ConsumerOrder();
     final RecallState recalls = new RecallState();
     final CrashEvidence evidence = new CrashEvidence(this);
-    /** What its session has returned and now waits for a redelivery delay; see {@link Redeliveries}. */
+    /** Messages returned by the session that are in their redelivery delay; see {@link Redeliveries}. */
     final LaneRangeSet delayed = new LaneRangeSet();
 
     GroupOwners.Owner owner = new GroupOwners.Owner();
@@ -55,7 +55,7 @@ public final class Consumer implements Holder {
 
     /** Where a consumer's deliveries go. */
     public interface ConsumerLink {
-        /** Whether a delivery can be handed over now. */
+        /** Whether the link accepts a delivery now. */
         boolean isWritable();
 
         /** Whether the link is still connected. */
@@ -68,15 +68,15 @@ public final class Consumer implements Holder {
             return ProtocolVersion.NEWEST;
         }
 
-        /** Hands frames over. */
+        /** Sends a frame. */
         void send(ServerFrame frame);
     }
 
     /**
-     * A consumer that is being opened.
+     * Creates a consumer.
      *
-     * @param selector its own selector, of consumers of queues only
-     * @param redelivery what it says of deliveries that come back from it
+     * @param selector only for queue consumers
+     * @param redelivery its overrides of the redelivery settings
      */
     public Consumer(
             ConsumerLink link,
@@ -109,7 +109,7 @@ public final class Consumer implements Holder {
         return session;
     }
 
-    /** What a closed consumer holds its session has seen. */
+    /** The session has seen everything that a closed consumer holds. */
     @Override
     public boolean isFollowedBy(Consumer consumer) {
         return consumer == this || (closed && session.isFollowedBy(consumer));
@@ -137,7 +137,7 @@ public final class Consumer implements Holder {
         return selector == null ? "" : selector.text();
     }
 
-    /** Whose messages it consumes or shows, null while its subscription is being created. */
+    /** The destination, or null while the subscription is being created. */
     public @Nullable Destination destination() {
         if (browser != null) {
             return browser.destination();
@@ -155,7 +155,7 @@ public final class Consumer implements Holder {
         signal();
     }
 
-    /** Who shows it a queue, null if it does not browse. */
+    /** The browser, or null for an ordinary consumer. */
     public @Nullable Browser browser() {
         return browser;
     }
@@ -179,12 +179,12 @@ public final class Consumer implements Holder {
         return closed;
     }
 
-    /** It is closed while its durable subscription is still being created, and must not join that afterwards. */
+    /** Closes a consumer whose durable subscription is still being created, so that it does not join later. */
     public void cancelOpening() {
         closed = true;
     }
 
-    /** It is given nothing more. */
+    /** Stops deliveries to this consumer. */
     void markClosed(int partition) {
         closed = true;
         predecessors = List.of();
@@ -200,7 +200,7 @@ public final class Consumer implements Holder {
         return credit;
     }
 
-    /** Takes more deliveries; never more than an int holds, whatever the client says. */
+    /** Adds credit, saturating at {@link Integer#MAX_VALUE}. */
     public void addCredit(int add) {
         onActive();
         credit = (int) Math.min(Integer.MAX_VALUE, (long) credit + Math.max(0, add));
@@ -211,13 +211,13 @@ public final class Consumer implements Holder {
         credit--;
     }
 
-    /** Answers when everything that can be delivered has been. */
+    /** Requests a response once all deliverable messages are sent. */
     public void drain(long requestId) {
         drains.add(requestId);
         signal();
     }
 
-    /** The same with a limit: beyond it, the oldest request is answered at once. */
+    /** Like {@link #drain(long)}, but completes the oldest request if too many are pending. */
     public void drain(int partition, long requestId) {
         drain(requestId);
         if (drains.size() > MAX_DRAINS) { // one thread receives at a time, so the oldest call has timed out
@@ -229,7 +229,7 @@ public final class Consumer implements Holder {
         return drains.isEmpty();
     }
 
-    /** Tells who wanted to know it that everything has been delivered. */
+    /** Completes all pending drain requests. */
     void answerDrains(int partition) {
         for (long requestId : drains) {
             link.send(new ServerFrame.Drained(partition, requestId, id));
@@ -237,7 +237,7 @@ public final class Consumer implements Holder {
         drains.clear();
     }
 
-    /** There may be something to do for it. */
+    /** Schedules dispatch. */
     public void signal() {
         if (delivery != null) {
             delivery.signal();
@@ -251,12 +251,12 @@ public final class Consumer implements Holder {
         return credit > 0 && !closed && !recalls.recalled && link.isWritable();
     }
 
-    /** Whether it was asked to give back what nobody has seen, and has not answered. */
+    /** Whether a recall awaits its response. */
     public boolean isRecalled() {
         return recalls.recalled;
     }
 
-    /** Asks it to give back what nobody has seen; until it has answered it takes nothing. */
+    /** Asks the client to return its unseen messages. Dispatch to it stops until it responds. */
     void recall(int partition, long nowMs) {
         recalls.onRecalled(nowMs);
         evidence.onRecalled();
@@ -292,10 +292,10 @@ public final class Consumer implements Holder {
     }
 
     /**
-     * Makes it let go of a delivery.
+     * Releases a delivery.
      *
-     * @param to who answers for it until it is settled
-     * @return whether it held it
+     * @param to the holder until the message is settled
+     * @return whether this consumer held it
      */
     public boolean letGo(int lane, long sequence, Holder to) {
         return delivery != null && delivery.letGo(this, lane, sequence, to);
@@ -339,8 +339,8 @@ public final class Consumer implements Holder {
     // Former deliveries
 
     /**
-     * A delivery was taken back, or given to others, and its session has it nevertheless. The message is not sent to this consumer
-     * before the session has settled the former delivery, since what it says of a message would be taken for the new one.
+     * Records a revoked delivery that the session still has. The message is not sent to this consumer again until the
+     * session settles that delivery, because the settlement would be mistaken for that of the new one.
      */
     public void addFormer(int lane, long sequence) {
         if (former == null) {
@@ -354,21 +354,21 @@ public final class Consumer implements Holder {
         return former != null && former.contains(lane, sequence);
     }
 
-    /** What its session has is the latest delivery after all. */
+    /** Marks the session's delivery as current again. */
     void removeFormer(int lane, long sequence) {
         if (former != null) {
             former.remove(lane, sequence, sequence);
         }
     }
 
-    /** Its session has acknowledged messages, or given them back. */
+    /** Drops the former deliveries that the session has acknowledged or released. */
     public void settleFormer(List<LaneRange> ranges) {
         if (former != null) {
             former.removeAll(ranges);
         }
     }
 
-    /** How far it has looked through a lane past what is not for it. */
+    /** The sequence at which this consumer's scan of a lane continues. */
     long scannedTo(int lane) {
         return scannedTo.length == 0 ? 0 : scannedTo[lane];
     }
@@ -380,7 +380,7 @@ public final class Consumer implements Holder {
         scannedTo[lane] = sequence + 1;
     }
 
-    /** It has looked at a message that is for it, and cannot have it yet. */
+    /** Records a matching message that this consumer cannot take yet. */
     void skipped(int lane, long sequence) {
         if (skippedFrom.length == 0) {
             skippedFrom = new long[LaneRange.LANES];
@@ -390,9 +390,9 @@ public final class Consumer implements Holder {
         scanned(lane, sequence);
     }
 
-    // The order of what it is given
+    // Delivery order
 
-    /** Its client says that the application has seen messages, whether or not it still holds them. */
+    /** Records that the application has seen messages, whether or not this consumer still holds them. */
     public void onSeen(List<LaneRange> ranges) {
         if (order.onSettled(ranges) && delivery != null) {
             delivery.onReservationEnded();
@@ -410,7 +410,7 @@ public final class Consumer implements Holder {
         evidence.onProcessing(ranges);
     }
 
-    /** It takes the place of the same consumer on the link before. */
+    /** Takes over from the same consumer on the previous link. */
     void follow(Consumer before) {
         order.follow(before.order);
         evidence.follow(before.evidence);
@@ -442,7 +442,7 @@ public final class Consumer implements Holder {
         }
     }
 
-    /** What it could not have may be free now. */
+    /** Rewinds the scan to the first skipped message. */
     void lookAgain() {
         for (int lane = 0; lane < skippedFrom.length; lane++) {
             scannedTo[lane] = Math.min(scannedTo[lane], skippedFrom[lane]);
@@ -450,7 +450,7 @@ public final class Consumer implements Holder {
         skippedFrom = new long[0];
     }
 
-    /** What was withheld from everybody may be for it. */
+    /** Restarts the scan, because withheld messages may now match. */
     void lookAtEverythingAgain() {
         scannedTo = new long[0];
         skippedFrom = new long[0];

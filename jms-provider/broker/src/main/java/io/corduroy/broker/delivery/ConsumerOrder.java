@@ -18,7 +18,7 @@ final class ConsumerOrder {
     private LaneRangeSet reserved = new LaneRangeSet();
     /** The end of what it has acknowledged or rolled back. */
     private final LaneEnds seen = new LaneEnds();
-    /** The end of the claims that it could not keep, and of what it has passed in a topic's other log. */
+    /** The end of its rejected claims, and of what it has passed in a topic's other log. */
     private final LaneEnds passed = new LaneEnds();
 
     boolean isLate(int lane, long sequence) {
@@ -68,7 +68,7 @@ final class ConsumerOrder {
         }
     }
 
-    /** It has got or settled a message. Returns whether that ends the reservation of an earlier one. */
+    /** Records a delivered or settled message. Returns whether that ends an earlier reservation. */
     boolean onReached(int lane, long sequence) {
         if (reserved.isEmpty()) {
             return false;
@@ -104,7 +104,10 @@ final class ConsumerOrder {
         return ended;
     }
 
-    /** It got a message of another lane that may follow all of this lane so far: a topic keeps persistent messages in two. */
+    /**
+     * Records a delivery from another lane that may follow this lane's messages: a topic's persistent messages use two
+     * lanes.
+     */
     void onPassed(int lane, long endSequence) {
         passed.raise(lane, endSequence + 1);
     }

@@ -8,7 +8,10 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The consumers of one subscription, in order of opening, and whose turn it is. Closed ones stay as long as they hold something. */
+/**
+ * The consumers of one subscription in opening order, with a round-robin cursor. Closed consumers stay while they hold
+ * messages.
+ */
 public final class Consumers {
     private final List<Consumer> all = new ArrayList<>(1);
     private int turn;
@@ -19,7 +22,7 @@ public final class Consumers {
         return all;
     }
 
-    /** Adds one in the place of another one, at the end if there is none. */
+    /** Inserts a consumer at its predecessor's position, or at the end. */
     void add(Consumer consumer, @Nullable Consumer before) {
         consumer.predecessors = predecessorsOf(consumer, before);
         int place = before == null ? -1 : all.indexOf(before);
@@ -89,21 +92,21 @@ public final class Consumers {
         }
     }
 
-    // Whose turn it is
+    // Round robin
 
     Consumer inTurn() {
         if (turn >= all.size()) {
-            turn = 0; // some have gone
+            turn = 0; // consumers were removed
         }
         return all.get(turn);
     }
 
-    /** Round about, so that looking in vain leaves the turn where it was, whoever comes afterwards. */
+    /** Wraps around, so that an idle round leaves the cursor unchanged even if consumers are added later. */
     void passTurn() {
         turn = turn + 1 < all.size() ? turn + 1 : 0;
     }
 
-    /** The one that everybody else stands by for: the exclusive consumer that was opened first. */
+    /** The active exclusive consumer: the first one opened. */
     @Nullable
     Consumer exclusive() {
         for (int i = 0; i < all.size(); i++) {
@@ -115,7 +118,7 @@ public final class Consumers {
         return null;
     }
 
-    /** Answers those who wanted to know when there is nothing more for them. */
+    /** Completes the drain requests of consumers without messages or credit. */
     void answerDrains(int partition) {
         for (Consumer each : all) {
             if (!each.isDrained() && (each.exhausted || each.credit() <= 0)) {
@@ -124,14 +127,14 @@ public final class Consumers {
         }
     }
 
-    // Looking
+    // Queries
 
-    /** Whether one is open. */
+    /** Whether any consumer is open. */
     public boolean hasOpen() {
         return hasOpenBut(each -> false);
     }
 
-    /** Whether one other than these is open. */
+    /** Whether any consumer is open, ignoring the excepted ones. */
     public boolean hasOpenBut(Predicate<Consumer> excepted) {
         for (Consumer each : all) {
             if (!each.isClosed() && !excepted.test(each)) {
@@ -159,7 +162,7 @@ public final class Consumers {
         return held;
     }
 
-    /** Whether one, open or closed, holds something. */
+    /** Whether any consumer, open or closed, holds a message. */
     public boolean hasHolder() {
         for (Consumer each : all) {
             if (each.heldCount() > 0) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Who holds how many of the messages that belong together: those of a group, or of a subscription with an exclusive consumer. */
+/** Counts unsettled messages per holder, for one message group or one subscription with an exclusive consumer. */
 final class Custody {
     private final List<Share> shares = new ArrayList<>(1);
     private boolean inTheWay;
@@ -28,9 +28,9 @@ final class Custody {
     }
 
     /**
-     * One message less.
+     * Decrements a holder's count.
      *
-     * @return whether somebody was refused because of this holder, or another one, and may be served now
+     * @return whether a blocked consumer may now proceed
      */
     boolean remove(Holder holder) {
         Share share = of(holder);
@@ -63,7 +63,7 @@ final class Custody {
         return of(holder) != null;
     }
 
-    /** Whether a consumer may get what comes next; if not, {@link #remove} says when to ask again. */
+    /** Whether a consumer may take the next message. If not, {@link #remove} reports when to retry. */
     boolean isLeftTo(Consumer consumer) {
         for (int i = 0; i < shares.size(); i++) {
             if (!shares.get(i).holder.isFollowedBy(consumer)) {

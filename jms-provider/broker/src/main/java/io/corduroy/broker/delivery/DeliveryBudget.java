@@ -7,7 +7,7 @@ final class DeliveryBudget {
     static final int GROUP_BYTES = 160;
     /** In addition, for each message that waits for its redelivery delay. */
     static final int DELAY_BYTES = 160;
-    /** How often a consumer at its limit is looked at, since other subscriptions may free memory. */
+    /** Retry interval for a consumer at its limit, since other subscriptions may free memory. */
     static final long RETRY_MS = 1_000;
 
     /** A consumer may hold this many messages even when the budget is used up. */
@@ -22,7 +22,7 @@ final class DeliveryBudget {
     /** Never lowered, since clients may still hold what they got under a higher limit. */
     private long claimLimitBytes;
 
-    /** @param memoryBytes the partition's share of the heap */
+    /** @param memoryBytes the partition's heap budget */
     DeliveryBudget(long memoryBytes) {
         resize(memoryBytes);
     }

@@ -17,33 +17,33 @@ public interface DeliveryPort {
     /** Identity of the log, for JMSMessageID in selectors. */
     long logId();
 
-    /** A batch if it is in memory. */
+    /** Returns a batch if it is cached, otherwise null. */
     @Nullable
     RecordBatch cached(int lane, long batchPosition);
 
-    /** Whether a batch is in memory, for those who do not need it yet. */
+    /** Whether a batch is cached; for read-ahead. */
     boolean isCached(int lane, long batchPosition);
 
     /**
-     * Has a batch read; {@link Dispatcher#onRead} follows.
+     * Starts reading a batch; {@link Dispatcher#onRead} follows.
      *
-     * @param onwards also those that follow it in the log, up to {@link #readAheadBytes()}
+     * @param onwards whether to read the following batches too, up to {@link #readAheadBytes()}
      */
     void requestRead(int lane, long batchPosition, boolean onwards);
 
-    /** How far a read goes on. */
+    /** The size of a sequential read. */
     int readAheadBytes();
 
-    /** The messages in pieces of the log that a lane's messages are in. */
+    /** The large messages in a lane's log. */
     LargeMessages largeMessages(int lane);
 
-    /** Has the mark raised, durably but without haste; the subscription is signalled when it is. */
+    /** Raises the dispatch mark without an immediate fsync. The subscription is signalled when the mark is durable. */
     void requestMark(Subscription subscription, int lane, long sequence);
 
-    /** Somebody waits for what was asked to be made durable. */
+    /** Requests an immediate fsync of the appended records. */
     void hurry();
 
-    /** A message that dispatch found out not to be the subscription's, by its selector. */
+    /** Discards a message that the subscription's selector rejects. */
     void discard(Subscription subscription, int lane, long sequence);
 
     /** Where a message of a subscription was sent to, if it was moved. */
@@ -52,7 +52,7 @@ public interface DeliveryPort {
     /** The time, milliseconds since 1970. */
     long nowMs();
 
-    /** An available message that has expired: it is taken, and will be removed. */
+    /** Takes an expired message and schedules its removal. */
     void expire(Subscription subscription, int lane, long sequence);
 
     /** How many batches of a lane's log can be read ahead without evicting each other from the cache; 1 or more. */

@@ -22,14 +22,14 @@ final class DispatchStep {
     /** The lanes of the lowest priority; shifted by a priority, those of that one. */
     private static final int LANES_OF_A_PRIORITY =
             1 | 1 << FIRST_TRANSIENT | 1 << LaneRange.FIRST_PERSISTENT_FOR_NOBODY;
-    /** Evaluating so many selectors on a message that is at hand takes about as long as a step. */
+    /** The number of selector evaluations on a loaded message that cost about one step. */
     private static final int SELECTORS_PER_STEP = 4;
 
     enum Step {
         DELIVERED,
         /** The consumer has passed a message, or a selector needs more steps for it. */
         LOOKED,
-        /** Another consumer is behind and shall catch up, so that each message is read once. */
+        /** A lagging consumer must catch up first, so that each message is read once. */
         YIELDED,
         NOTHING,
         /** The next message is not for this consumer yet, and nothing may overtake it. */
@@ -60,7 +60,7 @@ final class DispatchStep {
 
     /** Whether the selector of a consumer that has reserved the candidate needs more steps. */
     private boolean keeperUndecided;
-    /** Where the lane that is read from the disk has to be read ahead again. */
+    /** The log position of the next read-ahead. */
     private long readAheadAt = Long.MAX_VALUE;
 
     private int readAheadLane;
@@ -261,7 +261,7 @@ final class DispatchStep {
             return Step.LOOKED;
         }
         if (keeper != null && group != Groups.NONE) {
-            holdings.reserveGroup(group, keeper); // skipping this message alone would let the rest of its group pass it
+            holdings.reserveGroup(group, keeper); // skipping only this message would let the rest of its group pass it
         }
         if (group == Groups.NONE ? keeper != null : !holdings.mayTake(consumer, group)) {
             if (holdings.isReturning(group) && delivery.consumers().openCount() == 1) {
@@ -308,7 +308,7 @@ final class DispatchStep {
         delivery.onDispatched(consumer, lane, sequence);
         holdings.handOut(consumer, lane, sequence, group, Groups.isClosedBy(message));
         if (consumer.hasFormer(lane, sequence)) {
-            return; // its session has the message: it only becomes its own again
+            return; // the session still has the message, so it is not sent again
         }
         consumer.useCredit();
         if (deliveryCount > 1) {
@@ -329,7 +329,7 @@ final class DispatchStep {
                         message));
     }
 
-    /** The expiration is the lane's: a dead letter does not expire, whatever was said when it was sent. */
+    /** Uses the lane's expiration, not the sender's, because a dead letter does not expire. */
     static ServerFrame.Deliver frame(
             int partition,
             Consumer consumer,

@@ -34,7 +34,7 @@ final class DispatchTimers {
         this.suspects = suspects;
     }
 
-    /** If a message would be out of order for a consumer, the one that it is kept for; otherwise null. */
+    /** Returns the consumer that a message is reserved for if it would be out of order for this one; otherwise null. */
     @Nullable
     Consumer reservedFor(Consumer consumer, int lane, long sequence, Predicate<Consumer> selects) {
         if (!consumer.order.isLate(lane, sequence)

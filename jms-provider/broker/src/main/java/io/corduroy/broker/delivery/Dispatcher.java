@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** Gives every subscription that may have something to deliver its turn. */
+/** Schedules dispatch turns for the subscriptions and browsers of a partition. */
 public final class Dispatcher {
     public final ReplayWaits replayWaits = new ReplayWaits();
 
@@ -40,26 +40,26 @@ public final class Dispatcher {
     private final PriorityQueue<Alarm> alarms = new PriorityQueue<>(Comparator.comparingLong(Alarm::timeMs));
     private boolean stopped;
 
-    /** Who has something to deliver and waits for its turn. */
+    /** A dispatch task. */
     interface Turn {
-        /** Looks at no more than so many messages, and enqueues itself again if there may be more. */
+        /** Examines at most {@code budget} messages, and enqueues itself again if there may be more. */
         void run(int budget);
     }
 
     private record Alarm(long timeMs, SubscriptionDelivery delivery) {}
 
-    /** Who waits for a batch to come into memory. */
+    /** A callback for a batch read. */
     public interface ReadWaiter {
-        /** The batch is there, or could not be read. */
+        /** Called when the read completes or fails. */
         void onReadEnded();
     }
 
-    /** With nothing to deliver yet. */
+    /** Creates a dispatcher with the default heap budget. */
     public Dispatcher(DeliveryPort port) {
         this(port, DEFAULT_MEMORY_BYTES);
     }
 
-    /** With limits derived from the partition's share of the heap. */
+    /** Creates a dispatcher with limits derived from the partition's heap budget. */
     public Dispatcher(DeliveryPort port, long memoryBytes) {
         this.port = port;
         reads = new BatchReads(port);
@@ -68,7 +68,7 @@ public final class Dispatcher {
         indexBudget = new SelectorIndex.Budget(memoryBytes);
     }
 
-    /** Derives the limits from another share of the heap. */
+    /** Derives the limits from a new heap budget. */
     public void resize(long memoryBytes) {
         budget.resize(memoryBytes);
         groupOwners.resize(memoryBytes);
@@ -80,7 +80,7 @@ public final class Dispatcher {
         stopped = true;
     }
 
-    /** Who delivers for a subscription. */
+    /** Returns a subscription's dispatch state, creating it if necessary. */
     public SubscriptionDelivery of(Subscription subscription) {
         Subscription.Watcher watcher = subscription.watcher();
         if (watcher instanceof SubscriptionDelivery delivery) {
@@ -95,7 +95,7 @@ public final class Dispatcher {
         return expirationMs != 0 && expirationMs <= port.nowMs();
     }
 
-    /** The length of the body of a message in pieces, 0 of one that is whole. */
+    /** The body length of a large message; 0 for other messages. */
     long bodyBytes(int lane, MessageRecord message) {
         if (message.pieces() == 0) {
             return 0;
@@ -108,22 +108,22 @@ public final class Dispatcher {
         return large.bodyBytes();
     }
 
-    /** Lets a consumer look at what a queue has for its consumers, in the order of delivery. */
+    /** Starts browsing a queue's available messages in delivery order. */
     public void browse(Subscription subscription, Consumer consumer) {
         browse(subscription, consumer, new DeliveryOrder(subscription.destination(), subscription));
     }
 
-    /** Lets a consumer look at everything that a destination has, in the order of delivery. */
+    /** Starts browsing all messages of a destination in delivery order. */
     public void browse(Destination destination, Consumer consumer) {
         browse(destination, consumer, new DeliveryOrder(destination, null));
     }
 
-    /** Lets a consumer look at what a queue has for its consumers. */
+    /** Starts browsing a queue's available messages. */
     public void browse(Subscription subscription, Consumer consumer, BrowseOrder order) {
         consumer.browse(new Browser(this, subscription.destination(), subscription, consumer, order));
     }
 
-    /** Lets a consumer look at everything that a destination has. */
+    /** Starts browsing all messages of a destination. */
     public void browse(Destination destination, Consumer consumer, BrowseOrder order) {
         consumer.browse(new Browser(this, destination, null, consumer, order));
     }
@@ -132,23 +132,23 @@ public final class Dispatcher {
         (selectorBudget.isSpent() ? costly : ready).add(turn);
     }
 
-    /** Signals somebody when it is a certain time; {@link Long#MAX_VALUE} is never. */
+    /** Sets an alarm; {@link Long#MAX_VALUE} means never. */
     void signalAt(long timeMs, SubscriptionDelivery delivery) {
         if (timeMs != Long.MAX_VALUE) {
             alarms.add(new Alarm(timeMs, delivery));
         }
     }
 
-    /** When there is something to do because of the time, {@link Long#MAX_VALUE} if never. */
+    /** The time of the next alarm, or {@link Long#MAX_VALUE}. */
     public long nextDueMs() {
         Alarm next = alarms.peek();
         return next == null ? Long.MAX_VALUE : next.timeMs();
     }
 
     /**
-     * Delivers what can be delivered now, up to a number of rounds.
+     * Runs up to {@code maxTurns} dispatch turns.
      *
-     * @return whether there is more to do at once: call it again after other work had its turn
+     * @return whether turns remain, to be run after other work
      */
     public boolean run(int maxTurns) {
         for (Alarm due = alarms.peek(); due != null && due.timeMs() <= port.nowMs(); due = alarms.peek()) {
@@ -170,17 +170,17 @@ public final class Dispatcher {
         return !ready.isEmpty() || !costly.isEmpty();
     }
 
-    /** Has a batch read that is not in memory, and those behind it, and tells when it is there. */
+    /** Reads an uncached batch and the following ones, then notifies the waiter. */
     public void awaitRead(ReadWaiter waiter, int lane, long position) {
         reads.await(waiter, lane, position, true);
     }
 
-    /** As above; the batches behind it are read only if {@code onwards}. */
+    /** Reads an uncached batch, and the following ones if {@code onwards}. */
     public void awaitRead(ReadWaiter waiter, int lane, long position, boolean onwards) {
         reads.await(waiter, lane, position, onwards);
     }
 
-    /** A batch that was asked for is in memory, or could not be read. */
+    /** Notifies the waiters of a completed or failed read. */
     public void onRead(boolean transientLog, long position) {
         reads.onRead(transientLog, position);
     }
@@ -188,7 +188,7 @@ public final class Dispatcher {
     /**
      * Has no effect.
      *
-     * @deprecated each subscription waits on its own; use {@link SubscriptionDelivery#awaitClients}
+     * @deprecated each subscription waits separately; use {@link SubscriptionDelivery#awaitClients}
      */
     @Deprecated
     public void withhold(boolean newWithholding) {}
@@ -196,7 +196,7 @@ public final class Dispatcher {
     /**
      * Always false.
      *
-     * @deprecated each subscription waits on its own; use {@link #isWithholding(Subscription)}
+     * @deprecated each subscription waits separately; use {@link #isWithholding(Subscription)}
      */
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")

@@ -24,7 +24,7 @@ final class GroupOwners {
     /** The subscriptions whose consumers skipped a message because of an entry. */
     private final Set<Holdings.Listener> skipping = new LinkedHashSet<>();
 
-    /** @param memoryBytes the partition's share of the heap */
+    /** @param memoryBytes the partition's heap budget */
     GroupOwners(long memoryBytes) {
         resize(memoryBytes);
     }

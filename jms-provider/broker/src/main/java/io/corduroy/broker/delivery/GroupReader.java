@@ -6,25 +6,25 @@ import io.corduroy.broker.state.Subscription;
 import io.corduroy.log.RecordBatch;
 
 /**
- * Finds out which groups the messages belong to that an epoch before has handed out: from the messages' headers, and not before
- * a message with a group is met, since most queues have none.
+ * Reads the group IDs of messages dispatched in an earlier epoch from their headers. It starts only when dispatch meets
+ * a grouped message, since most queues have none.
  */
 final class GroupReader implements Dispatcher.ReadWaiter {
     private final Dispatcher dispatcher;
     private final Subscription subscription;
     private final HandedOut handedOut;
     private final Learner learner;
-    /** Those to look at, from {@link #next} on. */
+    /** The keys to resolve, from {@link #next} on. */
     private long[] keys = {};
 
     private int next;
 
-    /** Who wants to know. */
+    /** Receives the results. */
     interface Learner {
-        /** The group of a message that is handed out. */
+        /** Reports the group of an in-flight message. */
         void onGroup(long key, long group, boolean closesGroup);
 
-        /** What could not be known at once is known now. */
+        /** Called when the pending reads are complete. */
         void onGroupsKnown();
     }
 
@@ -35,7 +35,7 @@ final class GroupReader implements Dispatcher.ReadWaiter {
         this.learner = learner;
     }
 
-    /** Looks; false if something has to be read first, and the learner will be told. */
+    /** Resolves all groups. Returns false if that needs a disk read; the learner is then notified. */
     boolean findAll() {
         while (handedOut.unknownGroups() > 0) {
             if (next == keys.length) {

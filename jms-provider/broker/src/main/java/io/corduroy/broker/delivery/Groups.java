@@ -9,21 +9,20 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Which consumer of a subscription may have which message group (JMSXGroupID; Jakarta Messaging 3.1, 3.5.6).
+ * Assigns a subscription's message groups to consumers (JMSXGroupID; Jakarta Messaging 3.1, 3.5.6).
  *
- * <p>A group stays with its holders until everything that was handed out of it is settled: so its messages are handled one
- * after the other. Beyond that it sticks to the consumer that processed it last, while that one is open: see
- * {@link GroupOwners}.
+ * <p>A group stays with its holders until all its in-flight messages are settled, so they are processed sequentially.
+ * After that it sticks to its last consumer while that is open: see {@link GroupOwners}.
  */
 final class Groups {
-    /** Of messages without a group. */
+    /** The message has no group. */
     static final long NONE = 0;
-    /** Of messages that somebody holds of an epoch before, and nobody has looked at. */
+    /** The message was dispatched in an earlier epoch, and its group is not read yet. */
     static final long UNKNOWN = 1;
 
     private static final long MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
 
-    /** Groups of which something is handed out. */
+    /** Groups with in-flight messages. */
     private NumberMap<Custody> custodies = new NumberMap<>();
 
     private final GroupOwners owners;
@@ -79,7 +78,7 @@ final class Groups {
         }
         Custody custody = custodies.get(group);
         Consumer favourite = owners.of(group ^ salt);
-        boolean alone = consumer.mode() == Mode.EXCLUSIVE; // the others stand by, whatever they had
+        boolean alone = consumer.mode() == Mode.EXCLUSIVE; // overrides the standby consumers' groups
         boolean waitsForFavourite = !alone && favourite != null && favourite != consumer;
         if (waitsForFavourite && (custody == null || !custody.includes(consumer))) {
             owners.onSkipped(listener);
@@ -119,7 +118,7 @@ final class Groups {
         }
     }
 
-    /** A message of a group is somebody's. */
+    /** Counts a group's message for a holder. */
     void add(long group, Holder holder) {
         if (!isGroup(group)) {
             return;
@@ -135,9 +134,9 @@ final class Groups {
     }
 
     /**
-     * A message of a group is not somebody's any more.
+     * Removes a group's message from a holder's count.
      *
-     * @return whether consumers that were refused may be served now
+     * @return whether blocked consumers may now proceed
      */
     boolean remove(long group, Holder holder) {
         Custody custody = isGroup(group) ? custodies.get(group) : null;

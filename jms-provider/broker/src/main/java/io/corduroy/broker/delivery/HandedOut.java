@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The messages of a subscription that were handed out and are not settled, by {@link
- * io.corduroy.broker.state.Subscription#key}: who holds each, and its group. Open addressing, no object per message.
+ * Maps a subscription's in-flight messages, by {@link io.corduroy.broker.state.Subscription#key}, to their holder and
+ * group. Uses open addressing, with no object per message.
  */
 final class HandedOut {
     /** A table of this size does not shrink. */
@@ -23,18 +23,18 @@ final class HandedOut {
         void visit(long key, Holder holder, long group);
     }
 
-    /** Who holds a message, null if it is not handed out. */
+    /** The holder, or null if the message is not in flight. */
     @Nullable
     Holder holder(long key) {
         return size == 0 ? null : holders[slotOf(key)];
     }
 
-    /** The group of a message, {@link Groups#NONE} if it is not handed out. */
+    /** The group, or {@link Groups#NONE} if the message is not in flight. */
     long group(long key) {
         return holder(key) == null ? Groups.NONE : groups[slotOf(key)];
     }
 
-    /** Adds a message, or changes what is known of it. */
+    /** Adds or updates a message. */
     void put(long key, Holder holder, long group) {
         if (8L * (size + 1) > 5L * keys.length) {
             resize(Math.max(8, 2 * keys.length));
@@ -51,7 +51,7 @@ final class HandedOut {
         groups[slot] = group;
     }
 
-    /** Removes a message that is there. */
+    /** Removes a message, which must be present. */
     void remove(long key) {
         int slot = slotOf(key);
         if (holders[slot] == null) {
@@ -84,12 +84,12 @@ final class HandedOut {
         groups[to] = fromGroups[from];
     }
 
-    /** How many messages there are whose group nobody has looked for yet. */
+    /** The number of messages whose group is not read yet. */
     int unknownGroups() {
         return unknownGroups;
     }
 
-    /** The keys of messages of a group, rising: a new array. */
+    /** The keys of a group's messages, ascending, in a new array. */
     long[] keysOf(long group) {
         long[] found = new long[size];
         int count = 0;
@@ -103,7 +103,7 @@ final class HandedOut {
         return sorted;
     }
 
-    /** Visits all, in no order: for counting. */
+    /** Visits all messages in unspecified order. */
     void forEach(Visitor visitor) {
         for (int slot = 0; slot < keys.length; slot++) {
             Holder holder = holders[slot];

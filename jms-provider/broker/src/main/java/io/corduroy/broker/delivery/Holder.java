@@ -1,18 +1,18 @@
 package io.corduroy.broker.delivery;
 
 /**
- * Who answers for a message that was handed out and is not settled: its consumer; then the session that has acknowledged
- * it, or its transaction, until that is applied; or nobody, while it is on its way back.
+ * The owner of an in-flight message: first its consumer, then the acknowledging session or transaction until the record
+ * is applied, or a placeholder while the message is being returned.
  */
 public interface Holder {
     /** Whether a consumer may get what follows such a message in its group, before the message is settled. */
     boolean isFollowedBy(Consumer consumer);
 
-    /** Of what no session has any more, and no consumer may have yet. */
+    /** Placeholders for messages that no session holds and that are not available yet. */
     enum Nobody implements Holder {
-        /** It goes back to its place. */
+        /** The message is returning to its lane. */
         RETURNING,
-        /** It rests for the redelivery delay. */
+        /** The message waits for its redelivery delay. */
         RESTING;
 
         @Override

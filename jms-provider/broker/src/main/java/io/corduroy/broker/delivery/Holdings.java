@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was handed out of one subscription and is not settled, and therefore who may get what next: a message is settled when
- * the state says that it is acknowledged, gone, or available again, and not before.
+ * Tracks a subscription's in-flight messages, which determine what each consumer may take next. A message is settled
+ * only when the partition state shows it as acknowledged, removed or available again.
  */
 final class Holdings implements GroupReader.Learner {
     private final HandedOut handedOut = new HandedOut();
@@ -18,7 +18,7 @@ final class Holdings implements GroupReader.Learner {
     private final DeliveryBudget budget;
     private final GroupReader reader;
     private final Listener listener;
-    /** Of everything, but for what rests; kept from the first exclusive consumer on. */
+    /** Counts all messages except delayed ones; null until the first exclusive consumer. */
     private @Nullable Custody all;
 
     private int withConsumers;
@@ -27,9 +27,9 @@ final class Holdings implements GroupReader.Learner {
     private int chargedMessages;
     private boolean deleted;
 
-    /** Who has to act. */
+    /** Receives events that unblock dispatch. */
     interface Listener {
-        /** Consumers that were refused something may get it now. */
+        /** Blocked consumers may now proceed. */
         void onFreed();
 
         /** {@link #knowsGroups} would be true now. */
@@ -43,7 +43,7 @@ final class Holdings implements GroupReader.Learner {
         reader = new GroupReader(dispatcher, subscription, handedOut, this);
     }
 
-    // Asking
+    // Queries
 
     @Nullable
     Holder holder(int lane, long sequence) {
@@ -54,7 +54,7 @@ final class Holdings implements GroupReader.Learner {
         return groups.areUsed();
     }
 
-    /** Whether it is known of each message which group it is of; if not, that is being read. */
+    /** Whether the group of every in-flight message is known. If not, a read is pending. */
     boolean knowsGroups() {
         return reader.findAll();
     }
@@ -68,17 +68,17 @@ final class Holdings implements GroupReader.Learner {
         return groups.isReturning(group);
     }
 
-    /** Whether others have finished what they have of a subscription with an exclusive consumer. */
+    /** Whether the other holders have settled their messages, so that the exclusive consumer may proceed. */
     boolean isLeftTo(Consumer exclusive) {
         return all == null || all.isLeftTo(exclusive);
     }
 
-    /** Whether a message was handed out in an epoch before, and nobody has looked which group it is of. */
+    /** Whether a message was dispatched in an earlier epoch and its group is not read yet. */
     boolean isOfUnknownGroup(int lane, long sequence) {
         return handedOut.group(Subscription.key(lane, sequence)) == Groups.UNKNOWN;
     }
 
-    /** The consumers that hold something of the group of a message that was handed out. */
+    /** The consumers that hold messages of an in-flight message's group. */
     List<Consumer> inGroupOf(int lane, long sequence) {
         return groups.holders(handedOut.group(Subscription.key(lane, sequence)));
     }
@@ -104,7 +104,7 @@ final class Holdings implements GroupReader.Learner {
         return ends.of(lane);
     }
 
-    // Changing
+    // Updates
 
     private void charge() {
         long bytes = deleted
@@ -143,7 +143,7 @@ final class Holdings implements GroupReader.Learner {
         }
     }
 
-    /** An exclusive consumer is there: from now on everything is counted. */
+    /** Starts counting all messages per holder, for an exclusive consumer. */
     void countAll() {
         if (all != null) {
             return;
@@ -157,7 +157,7 @@ final class Holdings implements GroupReader.Learner {
         all = counted;
     }
 
-    /** A message is handed out by a consumer's turn. */
+    /** Records a dispatched message. */
     void handOut(Consumer consumer, int lane, long sequence, long group, boolean closesGroup) {
         if (closesGroup) {
             closing.add(lane, sequence);
@@ -165,7 +165,7 @@ final class Holdings implements GroupReader.Learner {
         give(Subscription.key(lane, sequence), consumer, group);
     }
 
-    /** A message that is taken is somebody's, who may have had it before. */
+    /** Assigns a taken message to a holder, which may hold it already. */
     void give(int lane, long sequence, Holder to) {
         long key = Subscription.key(lane, sequence);
         give(key, to, handedOut.holder(key) == null ? Groups.UNKNOWN : handedOut.group(key));
@@ -208,7 +208,7 @@ final class Holdings implements GroupReader.Learner {
         }
     }
 
-    /** A message that was handed out is nobody's any more. */
+    /** Removes a message from the in-flight table. */
     void settle(int lane, long sequence) {
         long key = Subscription.key(lane, sequence);
         Holder from = handedOut.holder(key);
@@ -221,7 +221,7 @@ final class Holdings implements GroupReader.Learner {
         }
     }
 
-    /** A consumer is closed: no group waits for it once it holds nothing any more. */
+    /** Unblocks the groups that waited for a closed consumer. */
     void onConsumerClosed() {
         if (groups.areUsed() || all != null) {
             listener.onFreed();

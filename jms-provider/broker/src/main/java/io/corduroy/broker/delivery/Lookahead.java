@@ -3,16 +3,15 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.lane.LaneProgress;
 
 /**
- * Which batches a lane needs next. A lane that has the log nearly for itself is <em>dense</em>: reading on from its next
- * batch brings what comes after it. One among a thousand is not: reading on brings the others' messages, so each of its
- * batches is read by itself, many at a time.
+ * The batches that a lane needs next. A <em>dense</em> lane fills most of the log, so a sequential read fetches its
+ * next messages. A sparse lane's batches are read individually and concurrently.
  *
- * <p>Measured, cold, draining one after the other of 1,000 interleaved queues with messages of 1 KiB: 900 messages a second
- * with one read after the other and batches of 100 KiB, 24,000 with 32 under way and batches of 16 KiB.
+ * <p>Draining 1,000 interleaved queues in turn, with 1 KiB messages and a cold cache, reaches 900 messages/s with
+ * serial reads of 100 KiB batches, and 24,000 with 32 concurrent reads of 16 KiB batches.
  */
 final class Lookahead {
     private static final int MAX_BATCHES = 32;
-    /** So many batches of the lane within a read that goes on make it worthwhile. */
+    /** A lane is dense if one sequential read covers this many of its batches. */
     private static final int DENSE = 4;
     /** Entries looked at for the read after the next. */
     private static final int MAX_ENTRIES = 4_096;
@@ -66,7 +65,7 @@ final class Lookahead {
         positions[count++] = position;
     }
 
-    /** Whether reads should go on behind the batches: there are two at most then, of the lane's next stretches of the log. */
+    /** Whether to read sequentially. If so, there are at most two positions, each the start of a read. */
     boolean isDense() {
         return dense;
     }
@@ -76,7 +75,7 @@ final class Lookahead {
         return count;
     }
 
-    /** Where one is; the first is the one that is needed now. */
+    /** The position of a batch; index 0 is needed now. */
     long position(int index) {
         return positions[index];
     }

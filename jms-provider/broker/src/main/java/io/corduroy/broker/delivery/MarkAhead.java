@@ -1,13 +1,13 @@
 package io.corduroy.broker.delivery;
 
 /**
- * How far the dispatch mark of a subscription runs ahead of what is handed out. It has to last for longer than the disk takes to write the
- * next one, or consumers wait for every mark; and no longer than that, since everything below it is delivered as redelivered after a crash.
+ * Adapts how far a subscription's dispatch mark runs ahead of dispatch. The lead must outlast the write of the next
+ * mark, or consumers stall. It should be no larger, because a crash flags every message below the mark as redelivered.
  */
 final class MarkAhead {
     static final int MIN_MESSAGES = 256;
     static final int MAX_MESSAGES = 1 << 14;
-    /** Marks that are renewed sooner are too near, and those that last for several times that are too far. */
+    /** The lead grows if a mark lasts less than this, and shrinks if it lasts several times as long. */
     static final long RENEWAL_MS = 50;
 
     private static final int MAX_CREDIT = 1 << 20;
@@ -16,15 +16,15 @@ final class MarkAhead {
     private long renewedMs = Long.MIN_VALUE / 2;
 
     /**
-     * How many messages it is ahead when it is renewed; it is due again when half of them are handed out.
+     * The lead in messages. The mark is renewed when half of it is used.
      *
-     * @param credit what a consumer may be handed out at once
+     * @param credit the consumer's credit
      */
     int messages(int credit) {
         return Math.max(messages, Math.min(credit, MAX_CREDIT));
     }
 
-    /** The mark is being renewed: the next one is nearer or further, by how long this one lasted. */
+    /** Adjusts the lead by how long the last mark lasted. */
     void onRenewed(long nowMs) {
         long lastedMs = nowMs - renewedMs;
         renewedMs = nowMs;

@@ -13,11 +13,11 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the pieces of large messages that one link asks for, in the order of its questions: as many as the link takes,
- * a few read ahead, the bytes shared with the log. What waits is questions, never pieces.
+ * Serves one link's requests for large-message chunks in order, while the link is writable. It reads a few chunks ahead
+ * and shares their bytes with the log. Only requests are queued, never chunks.
  */
 public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter {
-    /** More questions are refused: no client needs so many. */
+    /** Further requests are rejected; no client needs this many. */
     static final int MAX_ASKED = 4_096;
 
     private static final int PIECES_PER_TURN = 4;
@@ -32,18 +32,16 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
 
     private record Asked(FetchPiece command, Consumer consumer) {}
 
-    /** For one link. */
     public PieceReader(Dispatcher dispatcher, Consumer.ConsumerLink link) {
         this.dispatcher = dispatcher;
         this.link = link;
     }
 
-    /** Whose questions these are. */
     public Consumer.ConsumerLink link() {
         return link;
     }
 
-    /** Answers as soon as the piece is in memory and the link takes it. */
+    /** Responds once the chunk is cached and the link is writable. */
     public void fetch(FetchPiece command, Consumer consumer) {
         if (asked.size() == MAX_ASKED) {
             fail(
@@ -56,7 +54,7 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
         signal();
     }
 
-    /** There may be something to do. */
+    /** Schedules a turn if a request can be served. */
     public void signal() {
         if (!queued && !reading && !asked.isEmpty() && link.isWritable()) {
             queued = true;
@@ -83,11 +81,11 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
         signal();
     }
 
-    /** False if the piece has to be read first. */
+    /** Returns false if the chunk has to be read first. */
     private boolean answer(Asked next) {
         FetchPiece command = next.command();
         LargeMessage message = find(next);
-        if (message == null) { // whoever hears that has the message no more, and may be sent it again
+        if (message == null) { // the client drops the message on this error, so it may be sent again
             next.consumer().removeFormer(command.lane(), command.sequence());
         }
         if (message == null || command.piece() < 0 || command.piece() >= message.pieces()) {
@@ -114,7 +112,7 @@ public final class PieceReader implements Dispatcher.Turn, Dispatcher.ReadWaiter
         return true;
     }
 
-    /** The next questions are known already: their pieces are read meanwhile. */
+    /** Reads the chunks of the next queued requests. */
     private void readAhead() {
         int left = READ_AHEAD_PIECES;
         for (Asked each : asked) {

@@ -4,14 +4,14 @@ import io.corduroy.protocol.LaneRange;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects sequences into ranges, as long as neighbours come one after the other. */
+/** Merges consecutively added sequences into ranges. */
 public final class RangeBuilder {
     private final List<LaneRange> ranges = new ArrayList<>(1);
     private int lane;
     private long first;
     private long next = -1;
 
-    /** An empty one. */
+    /** Creates an empty builder. */
     public RangeBuilder() {}
 
     /** Adds one message. */

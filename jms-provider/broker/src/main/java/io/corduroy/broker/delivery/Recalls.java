@@ -30,9 +30,9 @@ final class Recalls {
     private Recalls() {}
 
     /**
-     * Asks slow consumers to give back, if one has nothing to do.
+     * Recalls from slow consumers if another one is idle.
      *
-     * @param consumers of a subscription that has nothing available, of which those that have nothing to do are exhausted
+     * @param consumers of a subscription with no available message; the idle ones are marked exhausted
      * @return when to look again
      */
     static long consider(List<Consumer> consumers, Subscription subscription, int partition, long nowMs) {
@@ -122,7 +122,7 @@ final class Recalls {
         return false;
     }
 
-    /** How many messages those hold that have nothing to do, the fewest; −1 if everybody has. */
+    /** The fewest messages that an idle consumer holds; −1 if none is idle. */
     private static int leastHeldByIdle(List<Consumer> consumers) {
         int least = -1;
         for (int i = 0; i < consumers.size(); i++) {
@@ -162,8 +162,8 @@ final class Recalls {
     }
 
     /**
-     * Whether somebody has had nothing that comes after what another one holds. What was handed out before a restart may have
-     * been anybody's.
+     * Whether the idle consumer has received nothing later than the held messages. Any consumer may have received those
+     * dispatched before a restart.
      */
     private static boolean comesBefore(List<LaneRange> held, Consumer idle, Subscription subscription) {
         for (LaneRange range : held) {

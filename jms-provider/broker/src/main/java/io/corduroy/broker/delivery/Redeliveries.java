@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Keeps later messages behind those that an application has given back (Jakarta Messaging 3.1, 6.2.10).
+ * Keeps later messages behind those that an application has released (Jakarta Messaging 3.1, 6.2.10).
  *
- * <p>When returned messages are back in their lane, the prefetch of the returning session is recalled, and that of an only
- * consumer. The recall precedes the response to the rollback, so the application continues with an empty buffer, which is then
- * filled in lane order. With {@code redelivery-blocking}, a consumer also gets nothing during the redelivery delay.
+ * <p>When returned messages are back in their lane, the prefetch of the returning session is recalled, and that of an
+ * only consumer. The recall precedes the response to the rollback, so the application continues with an empty buffer,
+ * which is then filled in lane order. With {@code redelivery-blocking}, a consumer also gets nothing during the
+ * redelivery delay.
  */
 final class Redeliveries {
     private final SubscriptionDelivery delivery;
@@ -56,7 +57,7 @@ final class Redeliveries {
             }
         }
         if (holdings.delayedCount() > 0) {
-            delivery.signal(); // the delays that these consumers now answer for no longer block others
+            delivery.signal(); // delays attributed to these consumers no longer block others
         }
     }
 

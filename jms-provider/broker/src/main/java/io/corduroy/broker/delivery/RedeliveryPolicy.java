@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What a consumer says of the deliveries that come back from it: settings that hold over those of the destination, as these
- * are at the time. Only the leader knows it, and what it decides is in the records; so the destination's own settings hold for
- * what an earlier leader's consumers have left in prepared branches.
+ * A consumer's overrides of the destination's current redelivery settings. Only the leader knows them, and the log
+ * records only the resulting decisions. The destination's settings therefore apply to prepared branches of an earlier
+ * leader.
  */
 public final class RedeliveryPolicy {
-    /** The destination's own settings hold. */
+    /** No overrides. */
     public static final RedeliveryPolicy OF_DESTINATION = new RedeliveryPolicy(Map.of());
 
     private static final Set<DestinationSetting> ALLOWED = EnumSet.of(
@@ -32,7 +32,7 @@ public final class RedeliveryPolicy {
     }
 
     /**
-     * Reads what a client says.
+     * Parses a client's overrides.
      *
      * @throws InvalidArgumentException if a setting is not known or not about redelivery, or its value is not allowed
      */
@@ -71,7 +71,7 @@ public final class RedeliveryPolicy {
         return own == null ? ofDestination.redeliveryBlocking() : Boolean.parseBoolean(own);
     }
 
-    /** The settings that hold. */
+    /** Returns the effective settings. */
     public DestinationSettings over(DestinationSettings ofDestination) {
         try {
             return ofDestination.with(changes);

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds back browsers, moves and purges during a replay. They pass over a subscription once, so ahead of the cursor they
+ * Holds back browsers, moves and purges during a replay. They traverse a subscription once, so ahead of the cursor they
  * would skip what a rewind brings back, or remove what a fork has yet to copy.
  */
 public final class ReplayWaits {

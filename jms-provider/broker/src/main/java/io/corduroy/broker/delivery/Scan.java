@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the consumers with selectors go through a backlog: together, as far as they can, so that however many they are each message
- * is read once. Who comes later begins at the beginning; those who are further wait until it has caught up with them.
+ * Makes consumers with selectors scan a backlog together, so that each message is read once. A new consumer starts at
+ * the beginning, and the others wait until it catches up.
  */
 final class Scan {
     private final Consumers consumers;
@@ -21,7 +21,7 @@ final class Scan {
         this.consumers = consumers;
     }
 
-    /** Looks anew who is behind, in the lane that was looked at last, and who just wants the next message. */
+    /** Finds the rearmost consumer in the last scanned lane, and whether a consumer without a selector is waiting. */
     void begin() {
         rearmost = null;
         delaysOthers = false;
@@ -40,12 +40,12 @@ final class Scan {
         return consumer.selector() != null && consumer.canTake() && !consumer.exhausted;
     }
 
-    /** Whether somebody who takes everything would wait while others look: they take turns then. */
+    /** Whether scanning would delay a consumer without a selector. If so, consumers take turns. */
     boolean delaysOthers() {
         return delaysOthers;
     }
 
-    /** Whether somebody behind this consumer has to catch up first: somebody who can. */
+    /** Whether this consumer must wait for one that is behind and able to catch up. */
     boolean isToWait(Consumer consumer, int inLane) {
         Consumer last = rearmost;
         return consumer.selector() != null
@@ -57,10 +57,10 @@ final class Scan {
     }
 
     /**
-     * A consumer is done with a message, and so are those at the same place whom it does not concern.
+     * Advances a consumer past a message, with the others at the same position whose selectors reject it.
      *
      * @param isFor whether a selector may take the message
-     * @return how many others were at the same place
+     * @return the number of other consumers at that position
      */
     int lookedAt(Consumer consumer, int inLane, long sequence, Predicate<Selector> isFor) {
         lane = inLane;

@@ -3,8 +3,8 @@ package io.corduroy.broker.delivery;
 import io.corduroy.protocol.ClientInstanceId;
 
 /**
- * A client's session, for ever: what one of its consumers has seen another one may go on with, since a session sees one
- * message after the other.
+ * The permanent identity of a client's session. A session processes messages serially, so any of its consumers may
+ * follow a message that another has seen.
  */
 public record SessionName(ClientInstanceId client, int number) implements Holder {
     @Override

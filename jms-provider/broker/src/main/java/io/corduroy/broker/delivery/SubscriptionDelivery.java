@@ -53,15 +53,14 @@ public final class SubscriptionDelivery
         return subscription;
     }
 
-    /** Who consumes here. */
     public Consumers consumers() {
         return consumers;
     }
 
     /**
-     * Opens a consumer here.
+     * Adds a consumer.
      *
-     * @param before the one that it takes the place of, also as the exclusive one, null if there is none
+     * @param before the consumer that it replaces, also as the exclusive one; null if there is none
      */
     public void add(Consumer consumer, @Nullable Consumer before) {
         consumer.open(this);
@@ -77,7 +76,7 @@ public final class SubscriptionDelivery
         signal();
     }
 
-    /** Closes a consumer; it goes when it holds nothing any more. */
+    /** Closes a consumer. It is removed once it holds no messages. */
     public void close(Consumer consumer) {
         redeliveries.onClosing(consumer);
         consumer.markClosed(dispatcher.port.partition());
@@ -143,7 +142,7 @@ public final class SubscriptionDelivery
         redeliveries.onResumed(consumer);
     }
 
-    /** The same for some of its claims; {@link #onClaimed} follows with the rest. */
+    /** Like {@link #onClaimed}, for a slice of the claims; that method follows with the last one. */
     public void onPartClaimed(Consumer consumer, List<LaneRange> claimed) {
         if (consumer.order.onClaimed(claimed)) {
             onReservationEnded();
@@ -164,9 +163,9 @@ public final class SubscriptionDelivery
         return Math.max(holdings.inFlightEnd(lane), consumers.reservedEnd(lane));
     }
 
-    // Who has what
+    // Holders
 
-    /** Makes a consumer the holder of a taken entry, be the consumer closed or not. */
+    /** Makes a consumer, open or closed, the holder of a taken entry. */
     public void hold(Consumer consumer, int lane, long sequence) {
         consumers.addIfForgotten(consumer);
         onDispatched(consumer, lane, sequence);
@@ -182,7 +181,7 @@ public final class SubscriptionDelivery
         }
     }
 
-    /** What a taken entry is owed to, of an epoch before: a transaction, or the time until it is delivered again. */
+    /** Restores the holder of an entry taken in an earlier epoch: a transaction or a redelivery delay. */
     public void inherit(int lane, long sequence, Holder holder) {
         holdings.give(lane, sequence, holder);
     }
@@ -206,8 +205,8 @@ public final class SubscriptionDelivery
     }
 
     /**
-     * A consumer releases what was seen: what is behind it in its group follows it, also what was given ahead, to this
-     * consumer or to another one of its session.
+     * Recalls the later messages in the groups of seen messages that a consumer releases, from every consumer of its
+     * session.
      */
     public void recallGroups(Consumer releasing, List<LaneRange> ranges) {
         if (!mayHaveGroups()) {
@@ -224,7 +223,7 @@ public final class SubscriptionDelivery
                 .forEach(this::recall);
     }
 
-    /** The same where a consumer's session has acknowledged them, and goes on before it is known whether that holds. */
+    /** Like {@link #recallGroups}, for acknowledged messages whose session continues before their outcome is known. */
     public void recallBehind(Consumer acknowledging, List<LaneRange> ranges) {
         aheadOf(acknowledging.sessionName()::isFollowedBy, ranges).forEach(this::recall);
     }
@@ -288,7 +287,7 @@ public final class SubscriptionDelivery
     }
 
     /**
-     * The same.
+     * Reserves unseen messages.
      *
      * @deprecated the last argument has no effect; use {@link #onGivenBack(Consumer, List)}
      */
@@ -323,7 +322,7 @@ public final class SubscriptionDelivery
     /**
      * The release of messages that an application has seen is applied. Call before responding to that application.
      *
-     * @param returnedThem selects the consumers of the session that gave them back
+     * @param returnedThem selects the consumers of the session that released them
      */
     public void onReleased(List<LaneRange> ranges, Predicate<Consumer> returnedThem) {
         if (!subscription.isDeleted()) {
@@ -335,7 +334,7 @@ public final class SubscriptionDelivery
         return redeliveries.isBlocked(consumer);
     }
 
-    /** A message that came back rests. */
+    /** Records that a returned message is in its redelivery delay. */
     public void onResting(int lane, long sequence) {
         holdings.give(lane, sequence, Holder.Nobody.RESTING);
     }
@@ -351,7 +350,7 @@ public final class SubscriptionDelivery
         if (holder == Holder.Nobody.RESTING) {
             redeliveries.onDelayEnded(lane, sequence);
         }
-        if (!(holder instanceof Consumer)) { // which lets go by itself
+        if (!(holder instanceof Consumer)) { // a consumer releases its messages itself
             holdings.settle(lane, sequence);
             timers.onRoom();
         }
@@ -363,12 +362,12 @@ public final class SubscriptionDelivery
         signal();
     }
 
-    /** With an exclusive consumer all others stand by, and it waits until what they had is settled. */
+    /** An exclusive consumer blocks all others, and waits until their messages are settled. */
     private boolean standsBy(Consumer consumer, @Nullable Consumer exclusive) {
         return exclusive != null && (consumer != exclusive || isWithholding() || !holdings.isLeftTo(consumer));
     }
 
-    /** Whether something waits for clients of the epoch before, which may hold it. */
+    /** Whether messages are withheld because clients of the previous epoch may hold them. */
     public boolean isWithholding() {
         if (!dispatcher.isWithholding(subscription) || !subscription.isDurable()) {
             return false;
@@ -383,17 +382,17 @@ public final class SubscriptionDelivery
         return false;
     }
 
-    /** A closed consumer that holds nothing is forgotten. */
+    /** Removes a closed consumer that holds no messages. */
     public void forgetIfIdle(Consumer consumer) {
         consumers.forgetIfIdle(consumer);
     }
 
-    /** Who holds a delivery, null if no consumer does. */
+    /** The consumer that holds a delivery, or null. */
     public @Nullable Consumer holder(int lane, long sequence) {
         return holdings.holder(lane, sequence) instanceof Consumer consumer ? consumer : null;
     }
 
-    /** Who answers for a message that was handed out and is not settled, null if it is no such message. */
+    /** The holder of an in-flight message, or null if it is not in flight. */
     public @Nullable Holder owner(int lane, long sequence) {
         return holdings.holder(lane, sequence);
     }
@@ -433,7 +432,7 @@ public final class SubscriptionDelivery
         dispatcher.groupOwners.onDeleted(this);
     }
 
-    /** There may be something to do. */
+    /** Schedules a dispatch turn. */
     public void signal() {
         if (!queued && !reading && !consumers.all().isEmpty()) {
             queued = true;
@@ -441,7 +440,7 @@ public final class SubscriptionDelivery
         }
     }
 
-    /** What was withheld for clients of the epoch before is free now. */
+    /** Releases the messages withheld for clients of the previous epoch. */
     public void onWithheldFreed() {
         awaitsClients = false;
         steps.availableLanes = -1;
@@ -495,7 +494,7 @@ public final class SubscriptionDelivery
             }
             Step step = steps.take(consumer);
             if (step == Step.BLOCKED) {
-                return; // it is first when this goes on
+                return; // this consumer is first when dispatch resumes
             }
             if (step == Step.YIELDED) {
                 consumers.passTurn();
@@ -528,7 +527,7 @@ public final class SubscriptionDelivery
     }
 
     /**
-     * Checks that what is held is taken.
+     * Checks that every held message is pending and taken.
      *
      * @throws IllegalStateException if not
      */

@@ -3,27 +3,27 @@ package io.corduroy.broker.delivery;
 import io.corduroy.broker.state.Subscription;
 
 /**
- * A session as far as a transaction of it goes that is not decided: once the session goes on without the transaction, what
- * was acknowledged in it may come back, and is followed by nobody.
+ * Holds the messages acknowledged in an undecided transaction. Once the session abandons the transaction, they may
+ * return, so no consumer may follow them in their groups.
  */
 public final class UndecidedSession implements Holder {
     private final SessionName session;
     private boolean givenUp;
     private Selection kept = (subscription, lane, sequence) -> false;
 
-    /** Some messages. */
+    /** A set of messages. */
     @FunctionalInterface
     public interface Selection {
-        /** Whether a message is one of them. */
+        /** Whether the set contains a message. */
         boolean includes(Subscription subscription, int lane, long sequence);
     }
 
-    /** Of a transaction that the session is in. */
+    /** Creates the holder for a session's current transaction. */
     public UndecidedSession(SessionName session) {
         this.session = session;
     }
 
-    /** The session does not count on the transaction any more. */
+    /** Records that the session has abandoned the transaction. */
     public void giveUp() {
         givenUp = true;
     }

@@ -1,5 +1,5 @@
 /**
- * Who gets which message when: consumers, their credit and what they hold. Volatile: it dies with the epoch.
+ * Dispatch: consumers, credit and in-flight messages. The state lasts one epoch and uses the partition's thread.
  *
  * <p>The states of a pending message, and its {@link io.corduroy.broker.delivery.Holder} in each:
  *
