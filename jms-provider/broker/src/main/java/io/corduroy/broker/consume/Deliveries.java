@@ -34,7 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What becomes of deliveries: acknowledged, returned, claimed again. */
+/** Processes acknowledgments, releases and claims of deliveries. */
 public final class Deliveries {
     private final PartitionState state;
     private final Journal journal;
@@ -58,7 +58,7 @@ public final class Deliveries {
         this.clients = clients;
     }
 
-    /** What an earlier epoch left that is neither settled nor available: acknowledged in open transactions, or resting. */
+    /** Restores the holders of messages that an earlier epoch left in open transactions or redelivery delays. */
     public void onEpochStarted() {
         state.transactions().forEach(open -> {
             Holder holder = transactions.earlier(open).holder;
@@ -153,7 +153,7 @@ public final class Deliveries {
         }
     }
 
-    /** Returns how many of the messages are with other clients by now, and stay there. */
+    /** Returns how many of the messages now belong to other clients and stay unacknowledged. */
     private long acknowledge(
             AttachedClient client, Consumer consumer, SubscriptionDelivery delivery, List<LaneRange> ranges) {
         Subscription subscription = delivery.subscription();
@@ -179,10 +179,11 @@ public final class Deliveries {
     }
 
     /**
-     * What of the ranges may be acknowledged outside of a transaction: what this consumer holds, and what is available
-     * or rests after its client was given up. Not what others have or may get again, who would see it after its acknowledgment.
+     * Selects the messages that may be acknowledged outside a transaction: those that this consumer holds, and those
+     * available or delayed since its client was dropped. It excludes messages that other consumers could see after the
+     * acknowledgment.
      *
-     * @return how many of them others have or may get
+     * @return the number of excluded messages
      */
     private long sort(
             AttachedClient client,
@@ -194,7 +195,7 @@ public final class Deliveries {
         Ranges.forEachPending(delivery.subscription(), ranges, (progress, lane, s) -> {
             Holder owner = delivery.owner(lane, s);
             if (owner instanceof SessionName) {
-                return; // its acknowledgment is on the way already
+                return; // its acknowledgment is already appended
             }
             if (mayAcknowledge(client, consumer, owner)
                     && !(owner == Holder.Nobody.RESTING && redelivery.isReturning(delivery.subscription(), lane, s))
@@ -208,7 +209,7 @@ public final class Deliveries {
         return withOthers[0];
     }
 
-    /** What another consumer of the client has now it will show to its application. */
+    /** Another consumer of the same client would still pass the message to its application. */
     private static boolean mayAcknowledge(AttachedClient client, Consumer consumer, @Nullable Holder owner) {
         return owner == null
                 || owner == Holder.Nobody.RESTING
@@ -216,8 +217,9 @@ public final class Deliveries {
     }
 
     /**
-     * Whether a message is free, but not for this client: others of the epoch before have still to say what they hold, or this one was
-     * given up, and what comes before the message in its group may be with somebody else by now, or come again.
+     * Whether an available message is withheld from this client. Either other clients of the previous epoch have yet to
+     * claim theirs, or this client was dropped and earlier messages of the group may be dispatched elsewhere or
+     * redelivered.
      */
     private boolean isWithheldFrom(AttachedClient client, Subscription subscription, int lane, long sequence) {
         LaneProgress progress = subscription.lane(lane);
@@ -257,7 +259,7 @@ public final class Deliveries {
             List<LaneRange> ranges) {
         TransactionDraft draft = transactions.draft(client, command.sessionId(), command.transaction());
         if (draft == null) {
-            return; // decided already: this is a repetition
+            return; // a retry for a decided transaction
         }
         Subscription subscription = delivery.subscription();
         List<LaneRange> held = heldOf(consumer, ranges);
@@ -279,10 +281,10 @@ public final class Deliveries {
         }
     }
 
-    /** Of the ranges, what the consumer holds: others may have got the rest while its client was lost. */
+    /** The part of the ranges that the consumer holds; others may have received the rest during a disconnect. */
     private static List<LaneRange> heldOf(Consumer consumer, List<LaneRange> ranges) {
         RangeBuilder held = new RangeBuilder();
-        // A client may name as much as it likes; no more is looked at than the consumer holds.
+        // The cost depends on what the consumer holds, not on the length of the client's ranges.
         for (LaneRange range : ranges) {
             consumer.heldWithin(range).forEach(held::add);
         }
@@ -342,7 +344,9 @@ public final class Deliveries {
                 && !client.wasGivenUp;
     }
 
-    /** Deliveries that the application saw go back and count; former ones have counted when they were taken back. */
+    /**
+     * Returns seen messages and raises their delivery counts. Former deliveries were counted when they were revoked.
+     */
     public void returnSeen(WorkQueue work, Consumer consumer) {
         returnAll(work, consumer, consumer.redelivery());
     }
@@ -409,7 +413,7 @@ public final class Deliveries {
         returnCounted(consumer, others.build(), policy.withoutLimit());
     }
 
-    /** Deliveries that nobody saw go back as if nothing had happened. */
+    /** Returns unseen messages without raising their delivery counts. */
     private void returnUnseen(Consumer consumer, List<LaneRange> held) {
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery == null || delivery.subscription().isDeleted()) {
@@ -425,7 +429,7 @@ public final class Deliveries {
         delivery.forgetIfIdle(consumer);
     }
 
-    /** What it does not keep may still be on its way to the client, which will not show it to anybody. */
+    /** Closes a consumer. Messages that it does not keep may still be in transit, and the client discards them. */
     public void onClose(WorkQueue work, Consumer consumer, List<LaneRange> kept) {
         work.then(() -> {
             if (consumer.heldCount() > 0) {
@@ -471,7 +475,7 @@ public final class Deliveries {
 
     // Claiming
 
-    /** A consumer that was opened again says what its session still holds of the link before. */
+    /** Claims the messages that a reopened consumer's session holds from the previous link. */
     void claim(AttachedClient client, Consumer consumer, OpenConsumer command) {
         SubscriptionDelivery delivery = consumer.delivery();
         if (delivery == null) {
@@ -501,8 +505,8 @@ public final class Deliveries {
     }
 
     /**
-     * Claims what is free, or was held by the same consumer on the link before. What another consumer of the client had there
-     * this one had given back before. What cannot be claimed is a former delivery.
+     * Claims a message that is available or that the same consumer held on the previous link. If another consumer of
+     * the client held it, this one had released it. A rejected claim becomes a former delivery.
      */
     private void claim(
             AttachedClient client,
@@ -512,7 +516,7 @@ public final class Deliveries {
             LaneRange one) {
         long sequence = one.firstSequence();
         if (isWithheldFrom(client, delivery.subscription(), one.lane(), sequence)) {
-            consumer.addFormer(one.lane(), sequence); // it was given up, and comes too late
+            consumer.addFormer(one.lane(), sequence); // the client was dropped and is too late
             return;
         }
         if (!progress.isTaken(sequence)) {

@@ -20,7 +20,7 @@ import io.corduroy.protocol.Origin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What dispatch needs, from the partition's logs, its state and its journal. */
+/** Implements {@link DeliveryPort} on the partition's logs, state and journal. */
 public final class PartitionDeliveryPort implements DeliveryPort {
     private final int partition;
     private final PartitionSettings config;
@@ -31,7 +31,7 @@ public final class PartitionDeliveryPort implements DeliveryPort {
     private final Origins origins;
     /** The longest of the batches that were used lately; a cautious guess at first. */
     private int recentBatchBytes = 512 << 10;
-    // Set once all are made: expiry needs dispatch, and dispatch needs this.
+    // Set after construction, because expiry and dispatch depend on each other.
     private @Nullable Expiry expiry;
 
     public PartitionDeliveryPort(

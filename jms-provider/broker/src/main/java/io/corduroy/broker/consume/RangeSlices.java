@@ -54,7 +54,7 @@ final class RangeSlices {
         work.then(() -> of(work, union.iterator(), seek, action));
     }
 
-    /** The same for ranges that are normalized already. */
+    /** Like {@link #ofRequest}, for normalized ranges. */
     static void of(WorkQueue work, Iterator<LaneRange> ranges, Seek seek, Consumer<List<LaneRange>> action) {
         work.repeat(new RangeSlices(work, ranges, seek, action)::step);
     }

@@ -12,7 +12,7 @@ final class Ranges {
     /** No lane gets this far. Longer ranges are cut, so that counts and ends cannot overflow. */
     private static final long MAX_SEQUENCE = Long.MAX_VALUE >> 6;
 
-    /** Is told one message. */
+    /** Visits one message. */
     @FunctionalInterface
     interface Visitor {
         void visit(LaneProgress progress, int lane, long sequence);

@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Opens and closes consumers, and finds, makes and ends the subscriptions that they ask for (3.1, 4.2 and 8.3). */
+/** Opens and closes consumers, and finds, creates and deletes their subscriptions (3.1, 4.2 and 8.3). */
 public final class Subscriptions {
     private final PartitionState state;
     private final Journal journal;
@@ -53,7 +53,7 @@ public final class Subscriptions {
         this.transactions = transactions;
     }
 
-    /** A request that cannot be done. */
+    /** A rejected request. */
     private static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
         final ErrorCode code;
@@ -210,7 +210,7 @@ public final class Subscriptions {
         }
     }
 
-    /** After a reconnection a browser begins anew: there is nothing that it holds. */
+    /** A browser holds no messages, so it restarts after a reconnect. */
     private void browse(AttachedClient client, OpenConsumer command, Destination destination) throws Refused {
         Selector selector = parse(command.selector(), destination);
         Subscription shown = command.mode() == OpenConsumer.Mode.BROWSE
@@ -297,7 +297,7 @@ public final class Subscriptions {
         return (AttachedClient.LinkSide) consumer.link();
     }
 
-    /** The subscription that is meant, null if it has to be created. */
+    /** The requested subscription, or null if it has to be created. */
     private @Nullable Subscription find(AttachedClient client, Destination destination, OpenConsumer command)
             throws Refused {
         SubscriptionSpec spec = command.subscription();
@@ -375,7 +375,7 @@ public final class Subscriptions {
         return true;
     }
 
-    /** Consumers of the client's link before do not count: it is about to open them again, also one that was closed meanwhile. */
+    /** Ignores the consumers of the client's previous link: the client is about to reopen them, even closed ones. */
     private boolean isActiveElsewhere(AttachedClient client, Subscription subscription) {
         return deliveries.of(subscription).consumers().hasOpenBut(each -> client.stale.get(each.id()) == each);
     }
@@ -410,11 +410,11 @@ public final class Subscriptions {
         Subscription subscription = named.isEmpty() ? null : named.get(0);
         boolean active =
                 named.stream().anyMatch(each -> deliveries.of(each).consumers().hasOpen());
-        // A version 1 client would delete the subscription on some shares only.
+        // A version 1 client would delete the subscription on some stream partitions only.
         Optional<String> tooOld = named.stream()
                 .flatMap(each -> Placement.versionProblem(each.destination(), client.link.protocolVersion()).stream())
                 .findFirst();
-        if (subscription == null || (!subscription.isDurable() && !active)) { // which ends by itself
+        if (subscription == null || (!subscription.isDurable() && !active)) { // it ends automatically
             client.link.failed(
                     command.requestId(),
                     ErrorCode.SUBSCRIPTION_UNKNOWN,

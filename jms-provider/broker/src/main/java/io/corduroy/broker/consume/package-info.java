@@ -1,4 +1,4 @@
-/** Internal: opens consumers and processes their acknowledgments. */
+/** Internal: opens consumers and processes their acknowledgments. Runs on the partition's thread. */
 @NullMarked
 package io.corduroy.broker.consume;
 
