@@ -20,9 +20,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parts that are prepared here and decided elsewhere. As long as its client goes on with a transaction, the client brings the
- * decision; when the client has given it up, or is gone, the decider is asked, again and again until it answers. What is
- * prepared under a branch waits for its transaction manager and asks nobody.
+ * Tracks transaction parts that are prepared here and decided elsewhere. Normally the client delivers the outcome. If
+ * it abandons the transaction or is gone, the coordinator is polled until it responds. A prepared XA branch waits for
+ * its transaction manager instead.
  */
 public final class InDoubtTransactions {
     public static final int ASK_AGAIN_MS = 1_000;
@@ -40,10 +40,10 @@ public final class InDoubtTransactions {
 
     private long nextAskMs = PartitionTimers.NEVER;
 
-    /** One of them. */
+    /** A prepared part. */
     public static final class Part {
         public final TransactionDraft draft;
-        /** Its client does not count on it any more. */
+        /** The client has abandoned it. */
         boolean givenUp;
         /** Its end is appended. */
         private boolean ending;
@@ -57,7 +57,9 @@ public final class InDoubtTransactions {
             this.draft = draft;
         }
 
-        /** Its session goes on without it, and may still follow it in its message groups, as Artemis allows. */
+        /**
+         * The session continues without the transaction, and may still follow it in its message groups, as in Artemis.
+         */
         void leave() {
             givenUp = true;
         }
@@ -74,7 +76,7 @@ public final class InDoubtTransactions {
         this.shell = shell;
     }
 
-    /** What an earlier epoch left: its client has the grace period to bring the decision, if it may come back at all. */
+    /** Restores the parts of earlier epochs. A client that can resume has the grace period to deliver the outcome. */
     public void onEpochStarted(long graceMs, Function<Transaction, TransactionDraft> drafts) {
         state.transactions().forEach(open -> {
             Prepared prepared = open.prepared();
@@ -106,13 +108,13 @@ public final class InDoubtTransactions {
 
     private void askAt(Part part, long timeMs) {
         if (part.draft.branch != null) {
-            return; // a transaction manager comes by itself
+            return; // the transaction manager delivers the outcome
         }
         part.askAtMs = timeMs;
         nextAskMs = Math.min(nextAskMs, timeMs);
     }
 
-    /** Parts that are prepared under a branch, as far as their end is not appended, in the order of their numbers. */
+    /** A branch's prepared parts whose outcome is not appended yet, by ID. */
     List<Part> of(BranchId branch) {
         List<Part> found = new ArrayList<>(1);
         for (Part part : byBranch.getOrDefault(branch, List.of())) {
@@ -123,7 +125,7 @@ public final class InDoubtTransactions {
         return found;
     }
 
-    /** The client has gone on without it: whatever it acknowledged is its session's no more. */
+    /** Records that the client has abandoned a part; its session no longer holds the acknowledged messages. */
     void giveUp(TransactionDraft draft) {
         Part part = parts.get(draft.id);
         if (part != null && !part.ending) {
@@ -158,7 +160,7 @@ public final class InDoubtTransactions {
         });
     }
 
-    /** The part that the partition has under its own number. */
+    /** Looks up a part by this partition's transaction ID. */
     @Nullable
     Part get(long transaction) {
         return parts.get(transaction);
@@ -169,7 +171,7 @@ public final class InDoubtTransactions {
         return undecided.get(name);
     }
 
-    /** Its end is appended: nobody is asked any more. */
+    /** Stops polling for a part whose outcome is appended. */
     void onEnding(TransactionDraft draft) {
         Part part = parts.get(draft.id);
         if (part != null) {
@@ -183,7 +185,7 @@ public final class InDoubtTransactions {
         }
     }
 
-    /** A commit is applied: the decider has one less to remember it for. */
+    /** Confirms an applied commit to the coordinator. */
     void onCommitted(Transaction transaction) {
         Prepared prepared = transaction.prepared();
         if (prepared != null && !prepared.isDecidedHere()) {
@@ -191,12 +193,12 @@ public final class InDoubtTransactions {
         }
     }
 
-    /** It need not be told any more. */
+    /** Confirms an outcome, so that the coordinator stops resending it. */
     public void confirm(int decider, TransactionName name) {
         shell.confirmOutcome(decider, name);
     }
 
-    /** Asks about what is due. */
+    /** Sends the outcome queries that are due. */
     public void run() {
         if (nextAskMs > journal.nowMs()) {
             return;
@@ -215,12 +217,12 @@ public final class InDoubtTransactions {
         }
     }
 
-    /** When somebody is to be asked next; {@link PartitionTimers#NEVER} if nobody. */
+    /** The time of the next query, or {@link PartitionTimers#NEVER}. */
     public long nextDueMs() {
         return nextAskMs;
     }
 
-    /** Whether the decider is being asked about a transaction. */
+    /** Whether the coordinator is being polled for a transaction. */
     public boolean isAsking(long transaction) {
         Part part = parts.get(transaction);
         return part != null && part.askAtMs != PartitionTimers.NEVER;

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Answers for the transactions over several partitions that are decided here. A commit is remembered, and told again and
- * again, until every other partition with a part in it has confirmed it; a rollback is what is not remembered (presumed abort).
+ * Coordinates the cross-partition transactions that are decided here. A commit is stored and resent until every
+ * participant confirms it. Rollbacks are not stored (presumed abort).
  */
 public final class TransactionCoordinator {
     public static final int TELL_AGAIN_MS = 1_000;
     private static final int TOLD_AT_ONCE = 256;
-    /** Confirmed commits are forgotten by one record for so many, or after a while. */
+    /** Confirmed commits are forgotten in one record at this count, or after a delay. */
     private static final int FORGOTTEN_AT_ONCE = 64;
 
     private static final int FORGET_AFTER_MS = 1_000;
@@ -37,7 +37,7 @@ public final class TransactionCoordinator {
     private long nextTellMs = PartitionTimers.NEVER;
     private long forgetAtMs = PartitionTimers.NEVER;
 
-    /** A commit that some have not confirmed yet. */
+    /** A commit that some participants have not confirmed. */
     private static final class Unconfirmed {
         final Decision decision;
         final List<Integer> by;
@@ -56,7 +56,7 @@ public final class TransactionCoordinator {
         this.shell = shell;
     }
 
-    /** Nobody knows who has heard of what: all are told. */
+    /** Confirmations are not logged, so every commit is resent to all participants. */
     public void onEpochStarted() {
         preparations.decisions().forEach(decision -> remind(decision, journal.nowMs()));
     }
@@ -66,7 +66,7 @@ public final class TransactionCoordinator {
         nextTellMs = Math.min(nextTellMs, tellAtMs);
     }
 
-    /** A commit is applied: its client tells the others, and if they do not confirm it, so does this partition. */
+    /** The client notifies the participants of an applied commit. This partition resends it if they do not confirm. */
     void onCommitted(Transaction transaction) {
         Decision decision = preparations.decisions().get(transaction.id());
         if (decision != null) {
@@ -76,7 +76,7 @@ public final class TransactionCoordinator {
         }
     }
 
-    /** Somebody's part of the commit is durable. */
+    /** Records that a participant's commit is durable. */
     public void onConfirmed(int from, TransactionName name) {
         Decision decision = preparations.decision(name);
         Unconfirmed waiting = decision == null ? null : unconfirmed.get(decision.transaction());
@@ -91,16 +91,14 @@ public final class TransactionCoordinator {
         }
     }
 
-    // Answering
+    // Outcome queries
 
     /** Whether a transaction was, or is being, excluded from ever being committed here. */
     boolean denies(TransactionName name) {
         return denying.contains(name) || preparations.isDenied(name);
     }
 
-    /**
-     * Makes sure that a transaction of which nothing is known here will not be committed here, and runs an action then.
-     */
+    /** Durably prevents an unknown transaction from committing here, then runs an action. */
     public void deny(TransactionName name, Runnable then) {
         if (!denies(name)) {
             journal.append(journal.write.transactionDenied(name.instance(), name.session(), name.number()));
@@ -110,14 +108,14 @@ public final class TransactionCoordinator {
         journal.whenApplied(then);
     }
 
-    /** Says what became of a transaction, which is durable. */
+    /** Sends a transaction's durable outcome to a participant. */
     public void tell(int to, TransactionName name, boolean committed) {
         shell.tellOutcome(to, name, committed);
     }
 
-    // Time
+    // Timers
 
-    /** Tells those who did not confirm, and forgets what all have confirmed. */
+    /** Resends unconfirmed commits and forgets fully confirmed ones. */
     public void run() {
         if (forgetAtMs <= journal.nowMs() || toForget.size() >= FORGOTTEN_AT_ONCE) {
             journal.append(journal.write.transactionsForgotten(toForget));
@@ -147,7 +145,7 @@ public final class TransactionCoordinator {
         return Math.min(nextTellMs, forgetAtMs);
     }
 
-    /** How many commits are remembered here for others. */
+    /** The number of commits stored for participants. */
     int remembered() {
         return preparations.decisions().size();
     }

@@ -16,14 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the messages that a transaction acknowledged back to their consumers or subscriptions when it does not commit. */
+/** Returns the messages that a rolled-back transaction acknowledged to their consumers or subscriptions. */
 final class TransactionReturns {
     private final PartitionState state;
     private final Journal journal;
     private final Redelivery redelivery;
     private long firstIdOfEpoch;
 
-    /** Of an earlier epoch, whose rollback is not yet applied and returns their messages to the client. */
+    /** Transactions of earlier epochs whose rollback is not applied yet and returns their messages to the client. */
     private final NumberMap<TransactionDraft> rollingBack = new NumberMap<>();
 
     TransactionReturns(PartitionState state, Journal journal, Redelivery redelivery) {
@@ -48,7 +48,10 @@ final class TransactionReturns {
         return found[0];
     }
 
-    /** The session will release what it had acknowledged, though this partition returns it by itself, maybe before that. */
+    /**
+     * Marks the acknowledged messages as former deliveries: this partition may return them before the session releases
+     * them.
+     */
     void leaveFormer(AttachedClient client, TransactionDraft draft) {
         for (TransactionDraft.HeldBefore each : draft.acknowledged) {
             Consumer consumer = client.consumers.get(each.consumerId());
@@ -63,11 +66,14 @@ final class TransactionReturns {
         }
     }
 
-    /** A session that asks again hears that this is prepared. Of work in a branch it has nothing then, though it has just claimed it. */
+    /**
+     * Handles a repeated prepare. Its response makes the session drop a branch's messages, although it has just claimed
+     * them.
+     */
     void settleFormer(AttachedClient client, TransactionDraft draft) {
         draft.acknowledged.forEach(each -> settleFormer(client, each.subscription(), each.range()));
         Transaction open = state.transactions().get(draft.id);
-        if (open != null) { // what an earlier epoch left is known from there only
+        if (open != null) { // only the state knows an earlier epoch's acknowledgments
             open.forEachAcknowledged((number, range) -> settleFormer(client, state.subscription(number), range));
         }
     }
@@ -129,7 +135,7 @@ final class TransactionReturns {
         returnVolatile(draft);
     }
 
-    /** The same in slices. */
+    /** Like {@link #returnOnceDecided(TransactionDraft)}, in slices. */
     void returnOnceDecided(WorkQueue work, TransactionDraft draft) {
         inSlices(work, draft, select(draft.acknowledged, false), slice -> returnAcknowledged(draft, slice));
         work.then(() -> returnVolatile(draft));

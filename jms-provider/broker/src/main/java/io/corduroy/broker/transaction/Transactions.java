@@ -24,12 +24,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transactions on this partition: begun by their first send or acknowledgment, decided by one record. A part of a
- * transaction over several partitions is prepared before that; if another partition decides about it, nobody but
- * that one's decision ends it.
+ * The transactions of this partition. Each begins with its first send or acknowledgment, and one record decides it. A
+ * part of a cross-partition transaction is prepared first; then only its coordinator can end it.
  */
 public final class Transactions {
-    /** Parts in doubt, and commits remembered for others: beyond it nothing more is prepared. */
+    /** Limit on in-doubt parts plus commits stored for participants; further prepares are rejected. */
     static final int PREPARED_AT_MOST = 10_000;
 
     private final int partition;
@@ -41,7 +40,7 @@ public final class Transactions {
     private long nextId;
     /** Those that an earlier epoch left open, until they are decided. */
     private final NumberMap<TransactionDraft> earlier = new NumberMap<>();
-    /** Whose commit is decided and not yet applied. */
+    /** Transactions whose commit is appended and not yet applied. */
     private final NumberMap<TransactionDraft> committing = new NumberMap<>();
 
     public Transactions(
@@ -71,7 +70,9 @@ public final class Transactions {
         });
     }
 
-    /** Nobody claims what is prepared under a branch: if it is rolled back, this partition gives it back and counts. */
+    /**
+     * No client claims a prepared branch's messages. On rollback this partition returns them and counts the delivery.
+     */
     private void hold(TransactionDraft draft, Transaction open) {
         open.forEachAcknowledged((number, range) -> {
             Subscription subscription = state.subscription(number);
@@ -82,7 +83,7 @@ public final class Transactions {
         });
     }
 
-    /** What is known of a transaction that is open in the state. */
+    /** Returns the draft of a transaction that is open in the state. */
     public TransactionDraft earlier(Transaction open) {
         TransactionDraft draft = earlier.get(open.id());
         return draft == null ? TransactionDraft.of(open) : draft;
@@ -110,7 +111,7 @@ public final class Transactions {
         if (before != null && before.waits()) {
             setAside(session, before);
         } else if (before != null) {
-            // The client began another one: it has given this one up.
+            // Beginning another transaction abandons this one.
             client.work.atOnce(() -> abort(client, session, before));
         }
         TransactionDraft begun =
@@ -157,8 +158,8 @@ public final class Transactions {
     }
 
     /**
-     * The latest of the session's own that is open; one before it was prepared, and is left to its decider. Work in branches
-     * is looked for by its number: what the session has set aside in this epoch is open, too.
+     * The session's latest open local transaction; earlier ones are prepared and left to their coordinator. XA branches
+     * are looked up by number instead, because those suspended in this epoch are open too.
      */
     private @Nullable TransactionDraft ofEarlierEpoch(AttachedClient client, AttachedClient.SessionSide session) {
         Transaction[] latest = new Transaction[1];
@@ -179,9 +180,8 @@ public final class Transactions {
     }
 
     /**
-     * A consumer claims what was acknowledged in a transaction that is still open, of its own session or another one of the
-     * client: the transaction keeps it, and returns it to that consumer if it is rolled back, so that nobody gets it before
-     * it is released.
+     * Claims a message acknowledged in an open transaction of any session of the client. The transaction keeps it and
+     * returns it to this consumer on rollback, so that no other consumer gets it before its release.
      *
      * @return false if there is no such transaction
      */
@@ -210,7 +210,7 @@ public final class Transactions {
         return returns.isReturningUnclaimed(client, subscription, lane, sequence);
     }
 
-    /** A client is forgotten, and with it what it had under way: should it come back after all, that is not found any more. */
+    /** Drops a departed client's unprepared transactions, so that it cannot continue them if it returns. */
     public void onGone(ClientInstanceId client) {
         List<Long> undone = new ArrayList<>();
         earlier.forEach(left -> {
@@ -266,7 +266,7 @@ public final class Transactions {
         return found[0];
     }
 
-    /** Whether a rollback would give something back to a consumer: of its own session, or of another one that acknowledges. */
+    /** Whether a rollback in any of the client's sessions could return messages to a consumer. */
     public boolean mayReturnTo(AttachedClient client, Consumer consumer) {
         boolean[] found = {client.session(consumer.session()).draft != null};
         client.sessions.forEach(session -> found[0] |= session.draft != null && session.draft.hasOf(consumer.id()));
@@ -390,7 +390,7 @@ public final class Transactions {
             draft.decider = decidedBy;
             InDoubtTransactions.Part part = inDoubt.add(draft);
             if (TransactionNumber.isOfBranch(draft.name.number())) {
-                part.leave(); // the session goes on: what it has acknowledged is its own no more
+                part.leave(); // the session continues and no longer holds what it acknowledged
             }
         }
     }
@@ -426,7 +426,7 @@ public final class Transactions {
         }
     }
 
-    /** Rolls back whatever the session has under way. */
+    /** Rolls back all open transactions of a session. */
     public void abort(AttachedClient client, AttachedClient.SessionSide session) {
         TransactionDraft draft = session.draft == null ? ofEarlierEpoch(client, session) : session.draft;
         if (draft != null) {
@@ -456,7 +456,7 @@ public final class Transactions {
         returns.holdAgain(client, draft);
     }
 
-    // What other partitions say
+    // Messages from other partitions
 
     /** Whether a commit is decided and not yet applied. */
     public boolean isCommitting(TransactionName name) {
@@ -480,12 +480,12 @@ public final class Transactions {
         return true;
     }
 
-    /** Whether the session has had a later word, or this one was decided. */
+    /** Whether this transaction or a later one of its session was decided. */
     public boolean isDecided(AttachedClient client, TransactionName name) {
         return isDecided(client, client.session(name.session()), name.number());
     }
 
-    /** The decider has committed. */
+    /** Commits a part on the coordinator's decision. */
     public void commit(InDoubtTransactions.Part part, @Nullable AttachedClient client) {
         commit(part.draft);
         decided(client, part.draft);
@@ -499,7 +499,10 @@ public final class Transactions {
         }
     }
 
-    /** The decider has rolled back. Who has not given the part up holds again what it had acknowledged in it. */
+    /**
+     * Rolls back a part on the coordinator's decision. Unless the client has abandoned it, its consumers hold the
+     * acknowledged messages again.
+     */
     public void rollBack(InDoubtTransactions.Part part, @Nullable AttachedClient client) {
         journal.append(journal.write.transactionAborted(part.draft.id));
         onRollingBack(part.draft);
@@ -518,7 +521,7 @@ public final class Transactions {
         inDoubt.onEnding(draft);
     }
 
-    /** The durable part is visible: now the rest. */
+    /** Applies the volatile acknowledgments once the durable part of a commit is visible. */
     public void onCommitted(Transaction transaction) {
         inDoubt.onCommitted(transaction);
         decider.onCommitted(transaction);

@@ -32,14 +32,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Branches of global transactions that this partition keeps (X/Open XA): prepared by their clients, listed for recovery, decided
- * by whoever speaks for the transaction manager, or by an operator (decisions/0012). The first decision stands; whoever comes
- * later is told what it was. Partitions with a part of it hear of a rollback at once, and if not, when they ask.
+ * The XA branches that this partition coordinates. Clients prepare them, and the transaction manager or an operator
+ * decides them (decisions/0012). The first decision stands and is the response to later ones. Participants are notified
+ * of a rollback once, and otherwise poll for it.
  */
 public final class XABranches {
     private static final Logger LOG = LoggerFactory.getLogger(XABranches.class);
 
-    /** Operators' decisions that are not forgotten: beyond it there are no further ones. */
+    /** Limit on heuristic outcomes that are not forgotten; further ones are rejected. */
     private static final int HEURISTIC_AT_MOST = 10_000;
 
     private static final int LISTED_AT_ONCE = 1_000;
@@ -110,7 +110,8 @@ public final class XABranches {
         TransactionDraft draft = transactions.find(client, session, command.transaction());
         TransactionName name = new TransactionName(client.instance, session.id, command.transaction());
         if (draft == null && empty && !isDecided(command.branch()) && !decider.denies(name)) {
-            draft = transactions.begin(client, session, command.transaction()); // nothing is here but the decision
+            draft = transactions.begin(
+                    client, session, command.transaction()); // this partition only stores the decision
         }
         if (draft == null) {
             answerOutcome(client, command);
@@ -188,10 +189,10 @@ public final class XABranches {
             session.draft = null;
         }
         session.ofBranches.remove(draft.number);
-        inDoubt.add(draft).leave(); // the session goes on: what it has acknowledged is its own no more
+        inDoubt.add(draft).leave(); // the session continues and no longer holds what it acknowledged
     }
 
-    /** It is not there: committed in one phase and asked for again, or gone. */
+    /** Responds for a transaction that is not open: a retried one-phase commit, or a lost transaction. */
     private void answerOutcome(AttachedClient client, PrepareBranch command) {
         AttachedClient.LinkSide link = client.link;
         journal.whenApplied(() -> {
@@ -217,9 +218,9 @@ public final class XABranches {
     }
 
     /**
-     * Commits or rolls back what is prepared under a branch, unless that was decided before.
+     * Commits or rolls back a prepared branch, unless it is already decided.
      *
-     * @param then told what the branch has come to when that is durable
+     * @param then receives the outcome once it is durable
      */
     public void decide(BranchId branch, boolean commit, boolean byOperator, Consumer<BranchState> then) {
         List<InDoubtTransactions.Part> parts = inDoubt.of(branch);
@@ -260,7 +261,7 @@ public final class XABranches {
         Transactions.decided(clients.find(part.draft.name.instance()), part.draft);
     }
 
-    /** Whether an operator may decide: each decision is kept until somebody has forgotten it. */
+    /** Whether there is room for another heuristic outcome; each is stored until it is forgotten. */
     public boolean mayDecideByHand() {
         return known().heuristicCount() < HEURISTIC_AT_MOST;
     }
@@ -272,9 +273,9 @@ public final class XABranches {
     }
 
     /**
-     * An operator's decision is kept no longer.
+     * Forgets a heuristic outcome.
      *
-     * @return what it was, UNKNOWN if there was none
+     * @return the outcome, or UNKNOWN if there was none
      */
     public BranchState forget(BranchId branch) {
         Branches.Outcome outcome = known().heuristic(branch);

@@ -1,4 +1,4 @@
-/** Internal: local, cross-partition and XA transactions. */
+/** Internal: local, cross-partition and XA transactions. Runs on the partition's thread. */
 @NullMarked
 package io.corduroy.broker.transaction;
 
