@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Client instances: attached, lost, back again, gone. A resumable client whose link is lost keeps what it has for the
- * grace period, and so does one that was attached before a restart.
+ * Tracks the life cycle of client instances. A resumable client keeps its state for the grace period after a lost link
+ * or a broker restart.
  */
 public final class AttachedClients {
     private static final Logger LOG = LoggerFactory.getLogger(AttachedClients.class);
@@ -53,15 +53,15 @@ public final class AttachedClients {
     private final WorkScheduler scheduler;
     private final Map<ClientInstanceId, AttachedClient> byInstance = new HashMap<>();
     private final List<AttachedClient> inOrder = new ArrayList<>();
-    /** Clients of the epoch before that did not say yet what they hold. */
+    /** Clients of the previous epoch that have not claimed their messages yet. */
     private final AwaitedClients awaited;
-    /** Whose end is decided and not yet applied; for look-ups only. */
+    /** Clients whose detachment is appended and not yet applied; for look-ups only. */
     private final Map<ClientInstanceId, Integer> departing = new HashMap<>();
 
-    // Set once all are made: sessions need clients and the other way round.
+    // Set after construction, because sessions and clients depend on each other.
     private @Nullable Sessions sessions;
 
-    /** What ends with a session, besides its client. Each may add steps to the client's work queue. */
+    /** Session clean-up callbacks. Each may add steps to the client's work queue. */
     public interface Sessions {
         void rollBack(AttachedClient client, AttachedClient.SessionSide session);
 
@@ -132,7 +132,7 @@ public final class AttachedClients {
         detach(client);
     }
 
-    /** Who is attached now. */
+    /** The currently attached clients. */
     public List<Client> attached() {
         List<Client> all = new ArrayList<>();
         state.clients().forEach(all::add);
@@ -140,9 +140,9 @@ public final class AttachedClients {
     }
 
     /**
-     * The epoch has begun: waits for those that may come back, and forgets the others.
+     * Starts the grace period of resumable clients and drops the others.
      *
-     * @param earlier who was attached when the epoch before ended: others came while this one began, and have nothing to resume
+     * @param earlier the clients attached at the end of the previous epoch; later ones have nothing to resume
      */
     public void onEpochStarted(List<Client> earlier) {
         earlier.forEach(client -> {
@@ -174,7 +174,7 @@ public final class AttachedClients {
         }
     }
 
-    /** Tells the clients that a stream has more shares. */
+    /** Notifies clients that a stream has more partitions. */
     public void announceLayout(Destination home) {
         announce(new ServerFrame.DestinationOpened(partition, 0, home.id(), home.settingsForClients()));
     }
@@ -302,7 +302,7 @@ public final class AttachedClients {
         client.hasStaleSequences = false;
         NumberMap<Consumer> unclaimed = client.stale;
         client.stale = new NumberMap<>();
-        // Only if all its claims were accepted is the rest known to be unseen.
+        // The remaining messages are known to be unseen only if all claims were accepted.
         boolean complete = client.refusedClaims == 0;
         client.refusedClaims = 0;
         unclaimed.forEach(consumer -> {
@@ -319,7 +319,7 @@ public final class AttachedClients {
         });
     }
 
-    /** Whether it was attached in the epoch before and did not say yet, in this one, that it has resumed. */
+    /** Whether a client of the previous epoch has yet to resume in this one. */
     public boolean isAwaited(AttachedClient client) {
         Client durable = client.client;
         return durable != null && awaited.contains(durable);
@@ -405,7 +405,7 @@ public final class AttachedClients {
         }
     }
 
-    /** The client will not come back: everything it has ends. */
+    /** Detaches a client permanently and ends its sessions. */
     private void detach(AttachedClient client) {
         if (client.detaching) {
             return;
@@ -419,7 +419,7 @@ public final class AttachedClients {
             all.addAll(client.stale.select(any -> true));
             closeSessions(client);
             client.work.then(() -> forget(client));
-            all.forEach(consumer -> client.work.pauseDispatch(consumer.delivery())); // until the log has its end
+            all.forEach(consumer -> client.work.pauseDispatch(consumer.delivery())); // until the detachment is appended
         });
     }
 
@@ -485,7 +485,7 @@ public final class AttachedClients {
         }
     }
 
-    /** When the next grace period ends; far away if none runs. */
+    /** When the next grace period ends, or {@link Long#MAX_VALUE}. */
     public long nextDueMs() {
         long due = Long.MAX_VALUE;
         for (AttachedClient client : inOrder) {

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Carries dispatch from one epoch to the next. A subscription waits until the clients that consumed from it have said what they
- * hold, or are gone. If the previous epoch ended as planned and they all resumed, the unclaimed messages were never seen, and
- * are not flagged redelivered.
+ * Carries dispatch from one epoch to the next. A subscription waits until the clients that consumed from it have
+ * claimed their messages or are gone. If the previous epoch ended as planned and they all resumed, the unclaimed
+ * messages were never seen, and are not flagged redelivered.
  */
 public final class AwaitedClients {
     private final PartitionState state;

@@ -1,4 +1,4 @@
-/** Internal: tracks clients across disconnects and epochs. */
+/** Internal: tracks clients across disconnects and epochs. Runs on the partition's thread. */
 @NullMarked
 package io.corduroy.broker.connection;
 
