@@ -17,10 +17,10 @@ import io.corduroy.protocol.message.EncodedMessage;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** The volatile side of a client instance: its link, its consumers, what its sessions have under way. */
+/** The volatile state of a client instance: its link, consumers and open transactions. */
 public final class AttachedClient {
     public final ClientInstanceId instance;
-    /** As it came last: after a restart nothing is known of it before it comes. */
+    /** The identity from the latest connection; incomplete after a restart until the client reconnects. */
     public ClientIdentity info;
 
     public final ClientAccess access = new ClientAccess(this);
@@ -35,13 +35,13 @@ public final class AttachedClient {
     /** Commands that wait until there is room in the log, or for {@link #work}. */
     public final ArrayDeque<ClientFrame.Command> heldBack = new ArrayDeque<>();
 
-    /** Who reads pieces of large messages for the present link, or for the one before it. */
+    /** The chunk reader of the current or previous link. */
     public @Nullable PieceReader pieces;
 
     public LinkSide link;
     /** Null until the attachment is applied. */
     public @Nullable Client client;
-    /** Consumers of the link before, until the client has resumed. */
+    /** Consumers of the previous link, until the client has resumed. */
     public NumberMap<Consumer> stale = new NumberMap<>();
 
     public boolean connected;
@@ -54,14 +54,14 @@ public final class AttachedClient {
     public boolean attached;
     public boolean attaching;
     public boolean detaching;
-    /** It was attached before, and came back too late: what it had may be with others. */
+    /** The client returned after its grace period, so other consumers may hold its messages. */
     public boolean wasGivenUp;
     /** It was attached to this partition before. */
     public boolean reattached;
     /** Until Resumed: it was attached to a log that this one has replaced, and its protocol version does not notice that. */
     public boolean hasStaleSequences;
 
-    /** When it is given up, while it is not connected. */
+    /** The end of the grace period while disconnected. */
     public long graceEndMs;
 
     /** One bit per opened home of a partitioned queue, by ID modulo 64. */
@@ -84,7 +84,7 @@ public final class AttachedClient {
         return found;
     }
 
-    /** Whether a consumer is this client's, on this link or the one before. */
+    /** Whether a consumer belongs to this client's current or previous link. */
     public boolean has(Consumer consumer) {
         return consumers.get(consumer.id()) == consumer || stale.get(consumer.id()) == consumer;
     }
@@ -107,7 +107,7 @@ public final class AttachedClient {
         return session;
     }
 
-    /** One link of the client; answers meant for it never go to the next one, which numbers its requests anew. */
+    /** One link of the client. Its responses never go to the next link, which restarts request IDs. */
     public static final class LinkSide implements Consumer.ConsumerLink {
         private final ClientInstanceId instance;
         private final Effects shell;
@@ -179,12 +179,12 @@ public final class AttachedClient {
         }
     }
 
-    /** What one session has under way. */
+    /** The open transactions of one session. */
     public static final class SessionSide {
         public final int id;
 
         public @Nullable TransactionDraft draft;
-        /** Its work in branches of global transactions that it is not in at the moment, by number, not prepared. */
+        /** Unprepared XA branches that the session is not currently associated with, by number. */
         public final NumberMap<TransactionDraft> ofBranches = new NumberMap<>();
         /** Transactions up to this one were decided. */
         public long decidedTransaction;

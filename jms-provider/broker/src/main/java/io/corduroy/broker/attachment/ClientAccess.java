@@ -49,7 +49,7 @@ public final class ClientAccess {
                 && destination.owner() == client.client.number();
     }
 
-    /** Whether something belongs to this user, or to nobody. */
+    /** Whether the owner is this user or is unset. */
     public boolean isOwner(String owner) {
         return owner.isEmpty() || owner.equals(client.info.user());
     }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction as far as it was decided about, ahead of what is applied. */
+/** The leader's view of a transaction, including records that are not applied yet. */
 public final class TransactionDraft {
     public final long id;
     public final TransactionName name;
@@ -25,15 +25,15 @@ public final class TransactionDraft {
     public long sends;
     public long acknowledgments;
     public final List<HeldBefore> acknowledged = new ArrayList<>();
-    /** Who answers for what was acknowledged in it. */
+    /** The holder of its acknowledged messages. */
     public final UndecidedSession holder;
-    /** Nothing is added to it any more, and its counts were right. */
+    /** Its counts are verified, and it accepts no more work. */
     public boolean prepared;
-    /** The other partition that decides about it, 0 if there is none. */
+    /** The coordinator's partition, or 0 if it is decided here. */
     public int decider;
-    /** The branch that it is prepared under, for a transaction manager to decide about. */
+    /** The XA branch that it is prepared under, or null. */
     public @Nullable BranchId branch;
-    /** If so: the other partitions with a part of it. */
+    /** The branch's other participants. */
     public List<Integer> others = List.of();
 
     /** The first entries of {@link #acknowledged}, which only grows. Filled when a client resumes. */
@@ -41,7 +41,7 @@ public final class TransactionDraft {
 
     private int indexedCount;
 
-    /** What a consumer held when it was acknowledged: it gets it back if the transaction is rolled back. */
+    /** Acknowledged messages and their consumer, which gets them back on rollback. */
     public record HeldBefore(Subscription subscription, int consumerId, RedeliveryPolicy redelivery, LaneRange range) {
         public boolean isVolatile() {
             return !subscription.isDurable(range.lane());
@@ -55,7 +55,7 @@ public final class TransactionDraft {
         this.holder = new UndecidedSession(new SessionName(name.instance(), name.session()));
     }
 
-    /** Of what an earlier epoch left open. */
+    /** Creates the draft of a transaction that an earlier epoch left open. */
     public static TransactionDraft of(Transaction open) {
         TransactionDraft draft = new TransactionDraft(open.id(), open.name());
         draft.sends = open.sendCount();
@@ -75,7 +75,7 @@ public final class TransactionDraft {
         return acknowledged.stream().anyMatch(held -> held.consumerId() == consumerId);
     }
 
-    /** Whether it is known to have acknowledged a message; of what an earlier epoch left the state knows more. */
+    /** Whether it is known to have acknowledged a message. For an earlier epoch's transaction, also check the state. */
     public boolean hasAcknowledged(Subscription subscription, int lane, long sequence) {
         for (; indexedCount < acknowledged.size(); indexedCount++) {
             HeldBefore held = acknowledged.get(indexedCount);
@@ -86,12 +86,12 @@ public final class TransactionDraft {
         return found != null && found.contains(lane, sequence);
     }
 
-    /** Whether it is not for its client, nor for this partition, to roll it back. */
+    /** Whether only a remote coordinator or a transaction manager may roll it back. */
     public boolean isDecidedElsewhere() {
         return prepared && (decider != 0 || branch != null);
     }
 
-    /** Whether its session may go on without its being given up. */
+    /** Whether it stays open when its session begins another transaction. */
     public boolean waits() {
         return TransactionNumber.isOfBranch(number);
     }

@@ -32,7 +32,7 @@ public final class WorkQueue {
     private boolean unlimited;
     private long retainedBytes;
 
-    /** @param onBusy told when steps are left for later turns, and when they are done */
+    /** @param onBusy called when steps are left for later turns, and when they are done */
     WorkQueue(WorkScheduler scheduler, Consumer<Boolean> onBusy) {
         this.scheduler = scheduler;
         this.onBusy = onBusy;

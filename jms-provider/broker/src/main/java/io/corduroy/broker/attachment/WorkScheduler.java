@@ -30,10 +30,10 @@ public final class WorkScheduler {
     private final ArrayDeque<WorkQueue> ready = new ArrayDeque<>();
 
     /**
-     * A scheduler without work.
+     * Creates a scheduler.
      *
      * @param sliceSize how many messages the commands of one turn may handle, and how many the queued steps may
-     * @param memoryBytes the partition's share of the heap
+     * @param memoryBytes the partition's heap budget
      * @param whenApplied runs a task when everything appended so far is applied
      */
     public WorkScheduler(int sliceSize, long memoryBytes, Consumer<Runnable> whenApplied) {
@@ -43,7 +43,7 @@ public final class WorkScheduler {
         this.whenApplied = whenApplied;
     }
 
-    /** An empty queue. Its listener is told when steps are left for later turns, and when they are done. */
+    /** Creates a queue. Its listener is called when steps are left for later turns, and when they are done. */
     public WorkQueue newQueue(Consumer<Boolean> onBusy) {
         return new WorkQueue(this, onBusy);
     }
@@ -76,7 +76,7 @@ public final class WorkScheduler {
         left = sliceSize;
     }
 
-    /** Whether {@link #run} has something to do at once. */
+    /** Whether a queue is ready to run. */
     public boolean hasReady() {
         return !ready.isEmpty();
     }
@@ -88,7 +88,9 @@ public final class WorkScheduler {
         return !all.isEmpty();
     }
 
-    /** The epoch ends as planned, so its successor relies on whole requests: no step is left for later any more. */
+    /**
+     * Finishes all work and stops slicing: after a planned end of the epoch, the next leader relies on whole requests.
+     */
     public void stop() {
         stopped = true;
         finishAll();
