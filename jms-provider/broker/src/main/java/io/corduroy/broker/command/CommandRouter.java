@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Brings each command to who decides about it, in the name of the client that it came from. */
+/** Routes each client command to its handler. */
 public final class CommandRouter implements ClientFrame.CommandHandler {
     /** Commands that may follow an Attach before its response; released clients send none. */
     private static final int MAX_DEFERRED = 8;
@@ -110,7 +110,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
                     && client.deferred.size() < MAX_DEFERRED
                     && !(command instanceof ClientFrame.Send)
                     && !(command instanceof ClientFrame.SendPiece)) {
-                client.deferred.add(KeptCommand.copyOf(command)); // it came on the heels of Attach
+                client.deferred.add(KeptCommand.copyOf(command)); // pipelined behind Attach
             } else {
                 refuse(client, command, ErrorCode.PROTOCOL, "attach to partition " + partition + " first");
             }
@@ -133,13 +133,13 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         });
     }
 
-    /** When {@link #runOperations} has something to do next. */
+    /** When {@link #runOperations} is next due. */
     public long nextDueMs() {
         return Math.min(administration.operations().nextDueMs(), waits.nextDueMs());
     }
 
     private void execute(AttachedClient client, ClientFrame.Command command) {
-        client.work.finish(); // there is some only if this command has waited for an attachment or an operation
+        client.work.finish(); // work remains only if this command waited for an attachment or an operation
         if (command instanceof ClientFrame.OpenConsumer open && !open.held().isEmpty()) {
             if (client.hasStaleSequences) {
                 clients.refuseStaleClaim(client);
@@ -170,7 +170,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
         return client;
     }
 
-    /** Answers a command, whatever it is, with a refusal. */
+    /** Rejects a command of any type. */
     public void refuse(AttachedClient client, ClientFrame.Command command, ErrorCode code, String text) {
         if (command instanceof ClientFrame.Send send) {
             client.link.send(new ServerFrame.SendRejected(partition, send.producer(), send.sequence(), code, text));
@@ -332,8 +332,7 @@ public final class CommandRouter implements ClientFrame.CommandHandler {
     @Override
     public void onDrain(ClientFrame.Drain command) {
         Consumer consumer = client().consumers.get(command.consumerId());
-        if (consumer == null
-                || consumer.isClosed()) { // its session may be closed by another thread: nothing more comes
+        if (consumer == null || consumer.isClosed()) { // another thread may have closed its session
             client().link.send(new ServerFrame.Drained(partition, command.requestId(), command.consumerId()));
         } else {
             consumer.drain(partition, command.requestId());

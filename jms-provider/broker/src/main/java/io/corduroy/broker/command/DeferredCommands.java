@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Commands that came while a log had no room prepared for more: what was on its way when reading from the clients was paused.
- * They wait in their order, and with a send all that its client says after it. On a full disk with its reserve used up every
- * command waits. So do the commands of a client whose last one runs in slices.
+ * Queues the commands that were in transit when a log ran out of preallocated space and reading from clients paused. A
+ * waiting send also holds back its client's later commands. All commands wait when the disk is full and the reserve is
+ * used up, and so do those of a client whose last command runs in slices.
  */
 public final class DeferredCommands {
     private final PartitionLog log;
     private final PartitionLog transientLog;
     private final Journal journal;
-    /** Whose commands wait for room. A client joins when its own work is done. */
+    /** Clients whose commands wait for space. A client joins once its sliced work is done. */
     private final ArrayDeque<AttachedClient> waiting = new ArrayDeque<>();
 
     private final List<Runnable> whenEmpty = new ArrayList<>();
@@ -34,7 +34,7 @@ public final class DeferredCommands {
         this.journal = journal;
     }
 
-    /** Whether one of the logs takes no new work for the moment, which ends by itself. */
+    /** Whether either log is temporarily refusing new work. */
     public boolean isBusy() {
         return log.admission() == Admission.BUSY || transientLog.admission() == Admission.BUSY;
     }
@@ -61,7 +61,7 @@ public final class DeferredCommands {
         CommandSizes.retainIfBusy(client, command);
     }
 
-    /** Executes what there is room for now. */
+    /** Executes the commands for which there is space. */
     public void release(BiConsumer<AttachedClient, Command> executor) {
         while (!waiting.isEmpty()) {
             AttachedClient client = waiting.peek();
@@ -86,7 +86,7 @@ public final class DeferredCommands {
         tasks.forEach(Runnable::run);
     }
 
-    /** Runs a task when nothing waits for room, and all commands of a client are finished. */
+    /** Runs a task once no command waits for space and all commands of a client are finished. */
     public void whenEmpty(AttachedClient client, Runnable task) {
         whenEmpty(() -> {
             if (client.work.isIdle()) {
@@ -97,7 +97,7 @@ public final class DeferredCommands {
         });
     }
 
-    /** Runs a task when nothing waits for room, at once if nothing does. */
+    /** Runs a task once no command waits for space, which may be immediately. */
     public void whenEmpty(Runnable task) {
         if (waiting.isEmpty()) {
             task.run();

@@ -50,7 +50,7 @@ public final class FrameRules {
         allow(ClientFrame.GroupCall.class);
         // Checked by Administration with VerbRules.
         allow(ClientFrame.Admin.class);
-        // Filtered by GlobalBranches.
+        // Filtered by XABranches.
         allow(ClientFrame.RecoverBranches.class);
 
         // These reach only the connection's own sessions, and consumers that are still permitted.
@@ -159,7 +159,7 @@ public final class FrameRules {
                 : user(client).denialToSee(name);
     }
 
-    /** The client supplies the settings of a partitioned queue's share, so any but the configured ones count as its choice. */
+    /** The client supplies a queue partition's settings, so any but the configured ones count as its choice. */
     private Optional<String> share(AttachedClient client, DestinationName name, Map<String, String> settings) {
         if (!ShareLayout.idIn(ShareLayout.textIn(settings)).isEmpty()) {
             return user(client).denialToSee(name); // LayoutFence takes the settings from the home
@@ -221,7 +221,9 @@ public final class FrameRules {
                 : user(client).deny("subscription \"" + existing.spec().name() + "\" belongs to another user");
     }
 
-    /** A piece names no destination; the send that completes the message does. The creator may send to a temporary one. */
+    /**
+     * A chunk names no destination; the send that completes the message does. The creator may send to a temporary one.
+     */
     private Optional<String> sendPiece(AttachedClient client) {
         return user(client).has(Right.CREATE) ? Optional.empty() : user(client).denial(Right.SEND);
     }

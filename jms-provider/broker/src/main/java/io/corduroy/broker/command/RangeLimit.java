@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * limits them to as many as it could have held, so that one short range cannot walk a whole backlog.
  */
 final class RangeLimit {
-    /** The dispatch budget allows one unacknowledged message for this much of the heap share. */
+    /** The dispatch budget allows one unacknowledged message for this much of the heap budget. */
     private static final int HEAP_BYTES_PER_MESSAGE = 512;
 
     private static final int MIN_MESSAGES = 65_536;
@@ -23,7 +23,7 @@ final class RangeLimit {
     private final PartitionState state;
     private final long maxMessages;
 
-    /** @param memoryBytes the share at the start; a client may still hold what it got before the share was lowered */
+    /** @param memoryBytes the initial heap budget; a client may still hold what it got before the budget was lowered */
     RangeLimit(PartitionState state, long memoryBytes) {
         this.state = state;
         this.maxMessages = Math.max(MIN_MESSAGES, memoryBytes / HEAP_BYTES_PER_MESSAGE);

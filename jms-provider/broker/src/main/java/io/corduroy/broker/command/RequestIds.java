@@ -2,13 +2,13 @@ package io.corduroy.broker.command;
 
 import io.corduroy.protocol.frame.ClientFrame;
 
-/** Finds the request's number of any command. */
+/** Extracts the request ID of any command. */
 public final class RequestIds implements ClientFrame.CommandHandler {
     private long id;
 
     private RequestIds() {}
 
-    /** The command's request, 0 if it has none. */
+    /** The command's request ID, or 0 if it has none. */
     public static long idOf(ClientFrame.Command command) {
         RequestIds reader = new RequestIds();
         command.dispatch(reader);

@@ -76,8 +76,8 @@ public final class RequestLimits {
     }
 
     /**
-     * If a command of a transaction may add a session or branch that no producer or consumer accounts for: how many of its
-     * kind there are. Otherwise 0.
+     * If a transactional command may add a session or branch that no producer or consumer accounts for, returns the
+     * number of existing ones. Otherwise 0.
      */
     private static int extrasBefore(AttachedClient client, ClientFrame.Command command) {
         if (command instanceof ClientFrame.Acknowledge acknowledge) {
@@ -113,7 +113,7 @@ public final class RequestLimits {
         return Math.max(0, client.sessions.size() - client.consumers.size() - producers);
     }
 
-    /** What a client had open before a reconnection or failover was admitted once, and is not taken from it. */
+    /** What a client had open before a reconnect or failover is exempt from the limits. */
     private static @Nullable String unlessResuming(AttachedClient client, @Nullable String refusal) {
         return client.resuming && client.reattached ? null : refusal;
     }

@@ -11,7 +11,7 @@ import io.corduroy.broker.transaction.Transactions;
 import io.corduroy.protocol.ClientInstanceId;
 import java.util.List;
 
-/** Ends what a session has, when it is closed or its client is gone. */
+/** Releases a session's resources when it closes or its client is gone. */
 public final class SessionCleanup implements AttachedClients.Sessions {
     private final Sends sends;
     private final Transactions transactions;

@@ -19,8 +19,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Commands that a prepared step of an operation would refuse. They wait for its outcome, usually for milliseconds, and so does
- * what their client sends after them. When the time or the memory for that is used up, they are executed and refused.
+ * Holds the commands that a prepared step of an operation would reject, and their client's later commands, until the
+ * step's outcome, usually for milliseconds. At the time or memory limit they are executed and rejected.
  */
 final class StepWaits {
     private static final int MAX_WAIT_MS = 15_000;

@@ -1,4 +1,4 @@
-/** Internal: admits client commands and routes them to their handlers. */
+/** Internal: admits client commands and routes them to their handlers. Runs on the partition's thread. */
 @NullMarked
 package io.corduroy.broker.command;
 
