@@ -221,7 +221,7 @@ final class Appends {
         }
     }
 
-    /** A retry of a stored batch is confirmed, whatever holds now; the first attempt may still be unapplied. */
+    /** A retry of a stored batch is confirmed despite the rejection; the first attempt may still be unapplied. */
     private void refuse(Request request, BatchRecord batch, Refusal refusal) {
         journal.whenApplied(() -> {
             long offset = state.batches().producers().offsetOf(request.stream, batch);

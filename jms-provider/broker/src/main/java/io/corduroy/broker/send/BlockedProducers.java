@@ -149,7 +149,7 @@ final class BlockedProducers {
         }
     }
 
-    /** Ends a producer's block, if it has one, and answers its request. */
+    /** Ends a producer's block, if it has one, and responds to its request. */
     void release(ProducerProgress side) {
         Block block = side.block;
         side.block = null;

@@ -3,7 +3,7 @@ package io.corduroy.broker.send;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Merges the confirmations of one round into ranges, one frame per producer where the sequences are dense. */
+/** Merges the confirmations of one round into ranges, one frame per run of a producer's consecutive sequences. */
 final class Confirmations {
     private final List<ProducerProgress> dirty = new ArrayList<>();
     private final Sink sink;
@@ -41,7 +41,7 @@ final class Confirmations {
         dirty.clear();
     }
 
-    /** Nothing is confirmed any more. */
+    /** Discards the pending confirmations. */
     void drop() {
         dirty.clear();
     }

@@ -16,11 +16,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bodies that come in pieces: takes them in their order, finds repetitions, confirms what is stored, and lets go of what will
- * not become a message. A producer has one at a time. A body that was refused stays refused, whatever comes of it later.
+ * Receives the chunks of large messages: appends them in order, detects retries, confirms them and drops abandoned
+ * bodies. A producer sends one body at a time. Once a body is rejected, all its later chunks are too.
  */
 public final class LargeSends {
-    /** All pieces of a body but the last have so many bytes at least, which bounds how many there can be. */
+    /** Minimum size of every chunk but the last, which bounds the number of chunks. */
     public static final int MIN_PIECE_BYTES = 4 << 10;
 
     private final int partition;
@@ -30,7 +30,7 @@ public final class LargeSends {
     private final MemoryLimits limits;
     private final List<ProducerProgress> toConfirm = new ArrayList<>();
 
-    /** Why a piece is not taken. */
+    /** Why a chunk is rejected. */
     private record Refusal(ErrorCode code, String text) {}
 
     LargeSends(int partition, PartitionSettings config, Journal journal, AttachedClients clients, MemoryLimits limits) {
@@ -66,7 +66,7 @@ public final class LargeSends {
         }
     }
 
-    /** It comes again, and its message as well, which is there or was refused; or a restart has taken what was not durable. */
+    /** Handles a resent chunk whose message was already stored, rejected or lost in a restart. */
     private void onPieceOfDecided(AttachedClient client, ProducerProgress side, SendPiece command) {
         boolean lost = command.sequence() <= side.durableBefore && !side.producer.has(command.sequence());
         if (lost) {
@@ -98,7 +98,7 @@ public final class LargeSends {
                     "chunk " + command.piece() + " of send " + command.sequence() + " arrived, expected chunk " + next);
         }
         if (command.piece() < next) {
-            return null; // a repetition
+            return null; // a retry
         }
         if (length == 0 || length > config.maxMessageBytes()) {
             return new Refusal(
@@ -135,14 +135,14 @@ public final class LargeSends {
                 partition, command.producer(), command.sequence(), refusal.code(), refusal.text()));
     }
 
-    /** A message comes: what was begun before it will not be finished. */
+    /** Drops an unfinished body that precedes this send. */
     void onSend(ProducerProgress side, Send send) {
         if (side.openBody != null && side.openBody.sequence < send.sequence()) {
             drop(side);
         }
     }
 
-    /** Why a message in pieces cannot be made of what is there; null if it can. */
+    /** Why the received chunks do not form the message; null if they do. */
     @Nullable
     String missing(ProducerProgress side, Send send) {
         PartialBody body = side.openBody;
@@ -158,21 +158,21 @@ public final class LargeSends {
                 : "the message and its chunks differ in their delivery mode";
     }
 
-    /** How long a message is, with what came of its body before. */
+    /** The size of a message, including its chunks. */
     int bytesOf(ProducerProgress side, Send send) {
         PartialBody body = side.openBody;
         long before = send.pieces() == 0 || body == null || body.sequence != send.sequence() ? 0 : body.bytes;
         return (int) Math.min(Integer.MAX_VALUE, before + send.message().remaining());
     }
 
-    /** The message exists, or will when its record is applied: its pieces are its own. */
+    /** The accepted message now owns its chunks. */
     void onAccepted(ProducerProgress side, Send send) {
         if (send.pieces() > 0) {
             side.openBody = null;
         }
     }
 
-    /** The message is refused, and with it what came of its body. */
+    /** Rejects a message and drops its chunks. */
     void refuse(ProducerProgress side, long sequence, ErrorCode why) {
         side.refuse(sequence, why);
         if (side.openBody != null && side.openBody.sequence == sequence) {
@@ -180,7 +180,7 @@ public final class LargeSends {
         }
     }
 
-    /** What the producer has begun will not be finished. */
+    /** Drops the producer's unfinished body. */
     void drop(ProducerProgress side) {
         PartialBody body = side.openBody;
         side.openBody = null;

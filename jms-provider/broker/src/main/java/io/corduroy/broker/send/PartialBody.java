@@ -1,12 +1,12 @@
 package io.corduroy.broker.send;
 
-/** A body that a producer has begun to send in pieces, as far as it was appended in this epoch. */
+/** The progress of a large-message body whose chunks are being appended. */
 final class PartialBody {
     final long sequence;
     final boolean persistent;
     int pieces;
     long bytes;
-    /** Only the last piece may be short. */
+    /** Only the last chunk may be short. */
     int lastPieceBytes = Integer.MAX_VALUE;
 
     PartialBody(long sequence, boolean persistent) {

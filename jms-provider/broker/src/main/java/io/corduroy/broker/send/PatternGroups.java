@@ -24,7 +24,7 @@ final class PatternGroups {
     private final PartitionState state;
     private final Journal journal;
 
-    /** IDs of the topics that have drawn the warning. */
+    /** IDs of the topics already warned about. */
     private final Set<Integer> reported = new HashSet<>();
 
     PatternGroups(int partition, PartitionState state, Journal journal) {

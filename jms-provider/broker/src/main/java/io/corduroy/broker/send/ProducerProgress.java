@@ -7,22 +7,22 @@ import io.corduroy.broker.state.Producer;
 import io.corduroy.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** The volatile side of a producer: what was decided about in this epoch, and what is to be confirmed at the end of a round. */
+/** The volatile state of a producer: the sends accepted or rejected in this epoch, and pending confirmations. */
 final class ProducerProgress {
     private static final int REMEMBERED = Producer.MAX_UNCONFIRMED;
 
     final Producer producer;
-    /** What was durable when this epoch, or this side, began. */
+    /** The last durable sequence when this object was created. */
     final long durableBefore;
 
     long highestDecided;
     /** Its session has sent before, through a producer that was dropped: it may have used the log for any topic. */
     boolean continuesSession;
-    /** Why, by sequence: the number of the code. */
+    /** Error code numbers by sequence. */
     private CountMap refused = new CountMap();
-    /** Topics that it has sent to by the log: what follows must not overtake. */
+    /** Topics that it has sent to through the durable log; later sends must not overtake those messages. */
     private final CountMap topicsInLog = new CountMap();
-    /** At this size the deleted topics are dropped from it. */
+    /** At this size, deleted topics are removed from {@link #topicsInLog}. */
     private int sweepAtSize = 64;
 
     @Nullable
@@ -36,12 +36,12 @@ final class ProducerProgress {
     boolean dirty;
     long firstToConfirm;
     long lastToConfirm;
-    /** Pieces up to this one are to be confirmed, −1: none. */
+    /** The highest chunk to confirm, or −1. */
     int pieceToConfirm = -1;
 
     long pieceSequence;
 
-    /** What it has begun in an earlier epoch goes on; null if nothing. */
+    /** Continues the body that an earlier epoch left unfinished, if {@code begun} is not null. */
     ProducerProgress(Producer producer, @Nullable LargeMessage begun) {
         this.producer = producer;
         this.durableBefore = producer.lastSequence();

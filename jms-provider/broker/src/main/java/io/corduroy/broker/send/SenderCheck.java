@@ -8,14 +8,14 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nobody sends in another one's name: JMSXUserID of a message is the user that the server let in, or is not there. Clients
- * write it, being told who they are by Welcome; so a message stays the bytes that were sent.
+ * Prevents impersonation: a message's JMSXUserID must be the authenticated user or absent. The client sets it from the
+ * Welcome frame, so the broker never rewrites a message.
  */
 public final class SenderCheck {
 
     private SenderCheck() {}
 
-    /** What is wrong about the JMSXUserID of a message, null if nothing is. */
+    /** Why a message's JMSXUserID is invalid, or null if it is valid. */
     public static @Nullable String complaint(ClientIdentity client, ByteBuffer message) {
         EncodedMessage view = EncodedMessage.of(message);
         boolean present;

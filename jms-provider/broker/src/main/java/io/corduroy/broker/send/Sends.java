@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Producers and what they send: checks, finds repetitions, appends, confirms. */
+/** Opens producers, and validates, deduplicates, appends and confirms their sends. */
 public final class Sends {
     private static final Logger LOG = LoggerFactory.getLogger(Sends.class);
     private static final String REFUSED_BEFORE = "the first attempt of this send was rejected";
@@ -115,7 +115,7 @@ public final class Sends {
         });
     }
 
-    /** A session ends, and with it what the state knows of it. */
+    /** Removes a closed session and its producer from the state. */
     public void onSessionClosed(Client client, AttachedClient.SessionSide session) {
         if (session.decidedTransaction > 0 || client.knowsSession(session.id)) {
             journal.append(journal.write.sessionClosed(client.number(), session.id));
@@ -145,7 +145,7 @@ public final class Sends {
         return side != null && blocked.hasSkipped(client, side, transaction);
     }
 
-    /** Lets the blocked producers continue for which there is room; once in each turn. */
+    /** Resumes the blocked producers for which there is room; called once per turn. */
     public void unblock() {
         blocked.run();
     }
@@ -176,7 +176,7 @@ public final class Sends {
         }
     }
 
-    /** A session gives up what it has under way. */
+    /** Drops a session's unfinished large message. */
     public void onRollback(AttachedClient client, int session) {
         Producer producer = client.client().producer(session);
         ProducerProgress side = producer == null ? null : sides.get(producer.number());
@@ -264,8 +264,8 @@ public final class Sends {
     }
 
     /**
-     * Its sender learns that it is there, as it is. A transaction, though, is one whole: if one of its messages was there, it was
-     * sent before, and none of it shall happen again.
+     * Confirms a duplicate without storing it. In a transaction, one duplicate means that the whole transaction was
+     * sent before, so the send is rejected.
      */
     private void onDuplicate(
             AttachedClient client, ProducerProgress side, Send send, Destination destination, String name) {
@@ -279,7 +279,7 @@ public final class Sends {
         confirmations.add(side, send.sequence());
     }
 
-    /** Later sends may be accepted: if this one is repeated it has to be refused again, and not taken for one that is there. */
+    /** Records the rejection, so that a retry after later accepted sends is not mistaken for a stored message. */
     private void refuse(AttachedClient client, ProducerProgress side, Send send, ErrorCode code, String text) {
         large.refuse(side, send.sequence(), code);
         reject(client, send, code, text);
@@ -304,7 +304,7 @@ public final class Sends {
         boolean retained = isStored(send, destination) && destination.settings().retains();
         if (transaction == 0 && !listened && !retained) {
             large.drop(side);
-            confirmations.add(side, send.sequence()); // a topic that nobody listens to
+            confirmations.add(side, send.sequence()); // the topic has no subscribers
             return;
         }
         int bytes = large.bytesOf(side, send);
@@ -326,9 +326,10 @@ public final class Sends {
     }
 
     /**
-     * Where somebody durable waits for it, its pieces are, or something that its session has sent there before may still be. In
-     * a transaction also what nobody durable waits for: it is whole or not at all, and outlives what it outlives. A group that
-     * a pattern collects from several topics uses this log for all of them, because the two logs have no common order.
+     * Selects the log. A persistent message uses the durable log if its destination keeps persistent messages, if it
+     * has chunks, or if its session's earlier messages may still be there. So does one in a transaction, which must
+     * survive or fail as a whole, and a grouped message that a pattern collects from several topics, because the two
+     * logs have no common order.
      */
     private LogKind logFor(ProducerProgress side, Send send, Destination destination) {
         boolean durable = isStored(send, destination)
@@ -342,8 +343,8 @@ public final class Sends {
     }
 
     /**
-     * Messages of one session to one topic keep their order (Jakarta Messaging 3.1, 6.2.9), and between the two logs there is
-     * none: once it has used the log for a topic, it goes on until nothing of that can be left.
+     * A session's messages to one topic keep their order (Jakarta Messaging 3.1, 6.2.9), but the two logs have no
+     * common order. The session therefore stays on the durable log until none of its messages can be left there.
      */
     private boolean staysInLog(ProducerProgress side, Destination topic, long transaction) {
         if (!side.hasUsedLogFor(topic.id())) {
@@ -356,7 +357,10 @@ public final class Sends {
         return false;
     }
 
-    /** A number that an earlier epoch passed over may come for the first time now, unless its place in the order is gone. */
+    /**
+     * Whether a sequence that an earlier epoch skipped may be accepted now, without breaking the order of stored
+     * messages.
+     */
     private boolean isNewDespiteItsNumber(ProducerProgress side, Send send, @Nullable Destination destination) {
         boolean ordered = destination != null
                 && isStored(send, destination)
@@ -371,7 +375,7 @@ public final class Sends {
             reject(client, send, refusal == null ? ErrorCode.RESOURCE_EXHAUSTED : refusal, REFUSED_BEFORE);
             return;
         }
-        // Perhaps it is not applied yet: what was appended until now includes it.
+        // The first attempt may be appended and not yet applied.
         journal.whenApplied(() -> confirmations.add(side, send.sequence()));
     }
 

@@ -1,4 +1,4 @@
-/** Internal: validates, stores and confirms what producers send. */
+/** Internal: validates, stores and confirms sends. Runs on the partition's thread. */
 @NullMarked
 package io.corduroy.broker.send;
 
