@@ -68,7 +68,7 @@ final class DeliveryCountLimit {
         return false;
     }
 
-    /** So many admitted counts are in the state now. */
+    /** Records that this many admitted counts are applied. */
     void onApplied(int count) {
         unapplied -= count;
     }

@@ -15,12 +15,12 @@ import java.util.Objects;
 
 /**
  * Removes messages that a subscription's selector has rejected, by acknowledging them. They stop counting toward the
- * topic's limits at once: a send that follows a commit must not be refused while the record is on its way.
+ * topic's limits at once: a send that follows a commit must not be refused while the record is unapplied.
  */
 final class Discards {
     private final PartitionState state;
     private final Journal journal;
-    /** For how many subscriptions a record that discards an entry is on its way. For look-ups only. */
+    /** Per entry, the number of subscriptions whose discard record is unapplied. For look-ups only. */
     private final Map<Entry, Integer> underWay = new HashMap<>();
 
     private RangeBuilder found = new RangeBuilder();

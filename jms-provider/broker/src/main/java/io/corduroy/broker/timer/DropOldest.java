@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class DropOldest {
     private static final Logger LOG = LoggerFactory.getLogger(DropOldest.class);
 
-    /** Messages and subscriptions that one turn handles, about. */
+    /** The approximate number of messages and subscriptions per turn. */
     private static final int PER_RUN = 4_096;
 
     private static final int PRIORITIES = 10;

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds messages that expired, by the leader's clock (Jakarta Messaging 3.1, 3.4.9): dispatch comes upon them, or a
- * sweep in the background, which goes through some destinations per turn and passes over chunks without any. What is
- * in flight is left to its consumer.
+ * Finds expired messages by the leader's clock (Jakarta Messaging 3.1, 3.4.9), during dispatch and in a background
+ * sweep. The sweep visits some destinations per turn and skips index chunks without expired messages. In-flight
+ * messages are left to their consumers.
  */
 public final class Expiry {
     private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
@@ -59,7 +59,7 @@ public final class Expiry {
         this.selectors = selectors;
     }
 
-    /** A message that is available has expired. */
+    /** Takes an expired message for removal. */
     public void onExpired(Subscription subscription, int lane, long sequence) {
         state.volatileChanges().take(subscription, new LaneRange(lane, sequence, sequence));
         found.computeIfAbsent(subscription, any -> new RangeBuilder()).add(lane, sequence);
@@ -67,9 +67,9 @@ public final class Expiry {
     }
 
     /**
-     * Sweeps on, or begins to; returns whether there is more to do at once.
+     * Starts or continues a sweep; returns whether more work is ready.
      *
-     * @param visited told of each destination, about once a second
+     * @param visited called for each destination, about once a second
      */
     boolean sweep(int atMost, Consumer<Destination> visited) {
         if (swept == destinations.length) {
@@ -93,7 +93,7 @@ public final class Expiry {
         return swept < destinations.length;
     }
 
-    /** Looks through a destination; false if there may be more. */
+    /** Sweeps one destination; returns false if it is not finished. */
     private boolean sweep(Destination destination, int atMost) {
         for (Subscription subscription : destination.subscriptions()) {
             for (int number = 0; number < LaneRange.LANES; number++) {
@@ -108,7 +108,7 @@ public final class Expiry {
 
     private boolean sweep(Subscription subscription, int number, LaneProgress progress, int atMost) {
         Lane lane = progress.lane();
-        // Clients of the epoch before may hold what is withheld for them.
+        // Clients of the previous epoch may hold the withheld messages.
         boolean withheld = dispatcher.isWithholding(subscription) && subscription.isDurable(number);
         long from = withheld ? progress.redeliveredBelow() : 0;
         // What the selector rejects must not go to the expiry queue.
@@ -126,12 +126,12 @@ public final class Expiry {
         return true;
     }
 
-    /** Whether there is something to remove. */
+    /** Whether expired messages await removal. */
     boolean hasFound() {
         return !found.isEmpty();
     }
 
-    /** Removes what was found. */
+    /** Removes the expired messages found so far. */
     void removeFound() {
         while (!found.isEmpty()) {
             Subscription subscription = found.keySet().iterator().next();

@@ -3,10 +3,10 @@ package io.corduroy.broker.timer;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.state.PartitionState;
 
-/** What happens because time passes. The leader's clock decides, and says so by records. */
+/** Runs a partition's time-based work. The leader decides by its clock and logs the decisions as records. */
 public final class PartitionTimers {
     public static final long NEVER = Long.MAX_VALUE;
-    /** Messages that one record or turn is about. */
+    /** Maximum messages per record or turn. */
     private static final int AT_ONCE = 512;
 
     private final PartitionState state;
@@ -39,9 +39,9 @@ public final class PartitionTimers {
     }
 
     /**
-     * Does what is due, or a part of it.
+     * Runs a bounded part of the work that is due.
      *
-     * @return whether there is more to do at once
+     * @return whether more work is ready
      */
     public boolean run() {
         long nowMs = journal.nowMs();
@@ -58,7 +58,7 @@ public final class PartitionTimers {
         return more || state.nextTransientDueMs() <= nowMs;
     }
 
-    /** Whether something has come up since then that can be removed, or looked at, now. */
+    /** Whether expired or unfiltered messages were found since the last run. */
     public boolean hasFound() {
         return expiry.hasFound() || selectors.hasWork();
     }
@@ -69,10 +69,10 @@ public final class PartitionTimers {
         }
         journal.append(journal.write.due(nowMs, AT_ONCE));
         releasing = true;
-        journal.whenApplied(() -> releasing = false); // more may be due: the turn's end asks again
+        journal.whenApplied(() -> releasing = false); // the end of the turn checks for more
     }
 
-    /** When there is something to do next; {@link #NEVER} if nothing waits. */
+    /** When work is next due, or {@link #NEVER}. */
     public long nextDueMs() {
         long durableMs = releasing ? NEVER : state.nextDueMs();
         return Math.min(Math.min(durableMs, state.nextTransientDueMs()), redelivery.nextDueMs());

@@ -21,9 +21,9 @@ import java.util.PriorityQueue;
 import java.util.function.Predicate;
 
 /**
- * What becomes of deliveries that come back seen: they count, rest for the redelivery delay, and once they were delivered
- * as often as is allowed they go to the dead-letter queue, as the destination's settings say, or their consumer. What rests
- * is hidden from consumers and stays at its place; the others pass it.
+ * Handles released deliveries that an application has seen. It raises their delivery count, applies the redelivery
+ * delay and dead-letters them at the delivery limit, by the destination's or the consumer's settings. A delayed message
+ * keeps its position and is hidden, so later messages pass it.
  */
 public final class Redelivery {
     private final PartitionState state;
@@ -50,7 +50,7 @@ public final class Redelivery {
         this.removals = removals;
     }
 
-    /** Derives the limit of delivery counts from another share of the heap. */
+    /** Derives the limit of delivery counts from a new heap budget. */
     public void resize(long memoryBytes) {
         counts.resize(memoryBytes);
     }
@@ -60,7 +60,7 @@ public final class Redelivery {
         counts.lift();
     }
 
-    /** After a restart: what rested rests on, as long as no record says that it may be delivered. */
+    /** Resumes the redelivery delays that no record has ended. */
     public void onRecovered() {
         state.subscriptions()
                 .forEach(subscription -> subscription.forEachResting(0, (key, dueMs) -> {
@@ -71,17 +71,17 @@ public final class Redelivery {
                 }));
     }
 
-    /** A message that is taken, and held by nobody, shall rest. */
+    /** Schedules the redelivery of a taken message that no consumer holds. */
     public void onResting(Subscription subscription, int lane, long sequence, long dueMs) {
         resting.add(new Rest(dueMs, subscription, lane, sequence));
     }
 
     /**
-     * Returns what is taken and was held until now, or is in a transaction whose end is decided: that end must not return
-     * it uncounted and ahead of its rest, see {@link #isReturning}.
+     * Returns taken messages from a consumer or a rolled-back transaction. Applying the rollback must not return them
+     * uncounted or before their delay; see {@link #isReturning}.
      *
      * @param policy of the consumer that it was delivered to
-     * @param returnedThem selects the consumers of the session that gives them back
+     * @param returnedThem selects the consumers of the releasing session
      */
     public void release(
             Subscription subscription,
@@ -147,7 +147,7 @@ public final class Redelivery {
         return delayMs == 0 ? 0 : journal.nowMs() + delayMs;
     }
 
-    /** Whether a delivery was released, and it is not applied yet whether it rests, dies or is available. */
+    /** Whether a message's release is appended and not yet applied. */
     public boolean isReturning(Subscription subscription, int lane, long sequence) {
         return returning.contains(subscription, lane, sequence);
     }
@@ -167,8 +167,8 @@ public final class Redelivery {
     }
 
     /**
-     * Makes available what has rested; returns whether there is more. That is a decision like others: a leader whose clock is behind would otherwise let a message rest again
-     * that this one has handed out.
+     * Ends the delays that are due; returns whether more are. The end is logged, or a next leader with a slower clock
+     * could delay a message that was already dispatched.
      */
     boolean run(int atMost) {
         Map<Subscription, RangeBuilder> rested = new LinkedHashMap<>();

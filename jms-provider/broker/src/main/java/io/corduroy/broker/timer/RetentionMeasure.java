@@ -15,9 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds out how long messages are that were moved to a destination that retains, from one that does not and so has not
- * remembered it. Dead letters come that way: without this a bound by size would not see them. One read, or one record, is under way at
- * a time.
+ * Measures messages, such as dead letters, that moved into a retaining destination from one that does not record
+ * lengths. A size limit would otherwise miss them. At most one read or record is pending.
  */
 public final class RetentionMeasure implements Dispatcher.ReadWaiter {
     private static final int INTERVAL_MS = 1_000;
@@ -70,7 +69,7 @@ public final class RetentionMeasure implements Dispatcher.ReadWaiter {
         return destinations.length > 0;
     }
 
-    /** Measures what is in memory of a destination, or has the next batch read; false if there is nothing to measure. */
+    /** Measures a destination's cached messages or reads the next batch; returns false if nothing is left. */
     private boolean measure(Destination destination) {
         List<RetainedLength> lengths = new ArrayList<>();
         for (int number = 0; number < LaneRange.FIRST_VOLATILE && !waiting; number++) {

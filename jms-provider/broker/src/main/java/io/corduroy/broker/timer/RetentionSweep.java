@@ -11,19 +11,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets go of what destinations have retained for long enough, by the leader's clock, and of what is more than they may
- * retain: the oldest first, whatever its priority, so that what is left is everything since some moment. A sweep goes through some
- * destinations per turn, and has one record under way at most.
+ * Discards retained messages that exceed a destination's age limit, by the leader's clock, or its size limit. It goes
+ * oldest first, regardless of priority, so the remainder has no gaps. A sweep visits some destinations per turn and has
+ * at most one unapplied record.
  *
- * <p>When a full disk has used up half of its reserve, each destination lets go of an eighth per sweep: what waits to be
- * consumed could not be without the reserve, and nothing could be let go any more.
+ * <p>When a full disk has used half of its reserve, each destination discards an eighth per sweep. Without the reserve,
+ * messages could be neither consumed nor discarded.
  */
 public final class RetentionSweep {
     private static final Logger LOG = LoggerFactory.getLogger(RetentionSweep.class);
 
     private static final int INTERVAL_MS = 1_000;
     private static final int DESTINATIONS_PER_STEP = 256;
-    /** What a record is about at most: a turn that applies it is not much longer than others. */
+    /** Keeps the turn that applies a record short. */
     private static final int ENTRIES_PER_RECORD = 4_096;
 
     private static final int LANES = LaneRange.FIRST_VOLATILE;
@@ -38,9 +38,9 @@ public final class RetentionSweep {
     private int swept;
     private boolean appending;
     private boolean reserveIsLow;
-    /** How many bytes the present destination may keep, −1 if that is not known yet. */
+    /** The bytes that the current destination may keep, or −1 if not computed yet. */
     private long keptBytes = -1;
-    /** Up to where each lane of the present destination is to be let go. */
+    /** Per lane of the current destination, the end of the entries to discard. */
     private final long[] ends = new long[LANES];
 
     public RetentionSweep(int partition, PartitionState state, Journal journal) {
@@ -49,7 +49,7 @@ public final class RetentionSweep {
         this.journal = journal;
     }
 
-    /** Sweeps on, or begins to; returns whether there is more to do at once. */
+    /** Starts or continues a sweep; returns whether more work is ready. */
     boolean run() {
         if (appending || !begin()) {
             return false;
@@ -58,7 +58,7 @@ public final class RetentionSweep {
         while (swept < last && !appending) {
             Destination destination = state.retention().destinations().get(destinations[swept]);
             if (destination == null || !sweep(destination)) {
-                swept++; // where something was let go, there may be more
+                swept++; // a destination that discarded entries is visited again
                 keptBytes = -1;
             }
         }
@@ -79,7 +79,7 @@ public final class RetentionSweep {
         return true;
     }
 
-    /** Lets go of what is too old or too much, or some of it; returns whether there was any. */
+    /** Discards some of the entries beyond the limits; returns whether there were any. */
     private boolean sweep(Destination destination) {
         if (!reserveIsLow && state.replays().isPinned(destination)) {
             return false;
@@ -97,7 +97,7 @@ public final class RetentionSweep {
                 break;
             }
             long sequence = end(oldest, lane);
-            // What somebody still has to consume takes nothing of the size: it is there anyway.
+            // A message that a subscription still needs does not count toward the size.
             excess -= lane.referencesOf(sequence) == 1 ? lane.lengthOf(sequence) : 0;
             ends[oldest] = sequence + 1;
             entries++;
@@ -127,7 +127,7 @@ public final class RetentionSweep {
         return ends[number] < 0 ? lane.retainedFrom() : ends[number];
     }
 
-    /** The lane whose first entry that is to stay came first, −1 if nothing is retained beyond what is let go. */
+    /** The lane with the oldest remaining retained entry, or −1. */
     private int oldestLane(Destination destination) {
         int oldest = -1;
         long oldestMs = Long.MAX_VALUE;

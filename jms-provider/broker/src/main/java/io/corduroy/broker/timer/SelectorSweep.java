@@ -20,9 +20,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Applies a subscription's selector to the messages that entered it unread, at a commit, after a delay or because of its cost, and discards
- * those that it rejects. Dispatch does the same, but only for a consumer with credit. Runs on the leader; one read is
- * under way at a time.
+ * Applies a subscription's selector to the messages that entered it unread, at a commit, after a delay or because of
+ * its cost, and discards those that it rejects. Dispatch does the same, but only for a consumer with credit. Runs on
+ * the leader; one read is pending at a time.
  */
 public final class SelectorSweep implements Dispatcher.ReadWaiter {
     /** Messages looked at for one lane of a subscription before the next has its turn; they fit one record. */
@@ -67,7 +67,7 @@ public final class SelectorSweep implements Dispatcher.ReadWaiter {
         this.discards = new Discards(state, journal);
     }
 
-    /** How far an earlier leader has come is not recorded, so a new one looks at the whole backlog. */
+    /** An earlier leader's progress is not recorded, so a new one scans the whole backlog. */
     private void begin() {
         begun = true;
         state.subscriptions().forEach(subscription -> {

@@ -1,4 +1,4 @@
-/** Internal: delivery delays, redelivery, expiry, retention and the deferred evaluation of selectors. */
+/** Internal: delivery delays, redelivery, expiry, retention and deferred selectors. Runs on the partition's thread. */
 @NullMarked
 package io.corduroy.broker.timer;
 
