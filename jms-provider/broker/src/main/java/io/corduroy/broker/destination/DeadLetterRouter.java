@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes messages out of a subscription because they expired or cannot be consumed: to the queue that settings
- * name for that (through {@link Outboxes} if it is on another partition), which is created when it is needed, or to nowhere.
+ * Removes expired or undeliverable messages from a subscription. It discards them or moves them to the configured
+ * queue, which is created on demand, through {@link Outboxes} if that is on another partition.
  */
 public final class DeadLetterRouter {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterRouter.class);
@@ -36,7 +36,7 @@ public final class DeadLetterRouter {
         this.placement = placement;
     }
 
-    /** Whether the queue of a name in settings, empty for none, is the one that the messages are in. */
+    /** Whether the messages are already in the configured target queue; an empty name means none. */
     public boolean isThereAlready(String target, Subscription subscription) {
         DestinationName own = subscription.destination().name().withShare(0);
         return !target.isEmpty()
@@ -58,9 +58,9 @@ public final class DeadLetterRouter {
     }
 
     /**
-     * Removes messages that are taken and held by nobody.
+     * Removes taken messages that no consumer holds.
      *
-     * @param named the queue that settings name for the reason; empty for none
+     * @param named the configured target queue; empty for none
      */
     public void remove(MoveReason reason, String named, Subscription subscription, List<LaneRange> ranges) {
         List<LaneRange> durable = new ArrayList<>();
@@ -104,7 +104,10 @@ public final class DeadLetterRouter {
         return outboxes.canForward() ? outboxes.open(queue(named)) : placement.queueHere(named);
     }
 
-    /** The records of such a queue name a destination that has its own copy, so a retry must not return them there. */
+    /**
+     * The records of such a queue name a destination that already has the message, so a retry must not return them
+     * there.
+     */
     private boolean holdsCopies(Destination source) {
         return state.replays().isFork(source)
                 || (source.isQueue() && VirtualQueue.of(source.name().name()).isPresent());

@@ -106,7 +106,7 @@ public final class Deletions {
         });
     }
 
-    /** What a destination has that an unforced deletion must not destroy. */
+    /** What prevents deleting a destination without {@code --force}. */
     public Optional<String> useOf(Destination destination) {
         if (destination.scheduledCount() > 0) {
             return Optional.of(destination.scheduledCount() + " messages that are not due yet");

@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps clients from using a destination's former layout.
  *
- * <p>A change of the count announces itself, deletes the empty shares and replaces the home. A share is created only after the
- * home has confirmed the client's count. A confirmation before the announcement leaves a share that the change finds; one
- * after it cancels the change; one after the replacement fails. A deletion is announced by reading
- * the home, as every release does first. Nothing here is durable: a new leader refuses the change.
+ * <p>A change of the partition count announces itself, deletes the empty queue partitions and replaces the home. A
+ * queue partition is created only after the home has confirmed the client's count. If the confirmation precedes the
+ * announcement, the change finds that partition; if it follows, it cancels the change; after the replacement it fails.
+ * Reading the home announces a deletion, as every release reads it first. This state is volatile: a new leader rejects
+ * the change.
  *
  * <p>Below cluster level 2, a home that an older release leads cannot be asked, and the client's count is trusted.
  */
@@ -47,7 +48,7 @@ public final class LayoutFence {
     /** Announced repartitionings. Each has its own client. */
     private final Set<Reader> announced = new LinkedHashSet<>();
 
-    /** Who has read which home since a share of it was last confirmed. */
+    /** The clients that have read a home since it last confirmed a queue partition. */
     private final Set<Reader> readers = new LinkedHashSet<>();
 
     private record Reader(ClientInstanceId client, int destinationId) {}
@@ -85,7 +86,7 @@ public final class LayoutFence {
     }
 
     /**
-     * Calls {@code open} with the settings for a missing share, unless the client's layout is outdated.
+     * Calls {@code open} with the settings for a missing queue partition, unless the client's layout is outdated.
      *
      * @param mayCreate whether the client may create the destination automatically
      */
@@ -98,7 +99,7 @@ public final class LayoutFence {
             Destination opened = state.destination(command.destination());
             if (opened != null
                     && (journal.level() < ClusterLevel.L2 || shell.forwarder().isEmpty())) {
-                cancelDeletions(opened); // the client may create a share without a confirmation
+                cancelDeletions(opened); // the client may create a queue partition without a confirmation
             }
             open.accept(command.settings());
         } else if (openings.size() >= MAX_OPENING) {
@@ -107,7 +108,7 @@ public final class LayoutFence {
                     ErrorCode.RESOURCE_EXHAUSTED,
                     "too many partitioned queues are being opened; try again");
         } else {
-            // After the restart of an in-memory broker, a client may reach a share before the home.
+            // After the restart of an in-memory broker, a client may reach a queue partition before the home.
             boolean createsHome = mayCreate && (isGathered(command) || hasConfiguredLayout(command));
             openings.add(new Opening(link, command, createsHome, open));
             shell.continueSoon();
@@ -191,7 +192,7 @@ public final class LayoutFence {
         }
         boolean leftover = share != null && needsConfirmation(command);
         if (share != null && leftover && share.hasLayout()) {
-            journal.append(journal.write.destinationDeleted(share.id())); // the rest of a forced deletion
+            journal.append(journal.write.destinationDeleted(share.id())); // left over from a deletion with --force
             journal.whenApplied(() -> resume(opening, 0));
             return;
         }
@@ -232,7 +233,7 @@ public final class LayoutFence {
         shell.continueSoon();
     }
 
-    /** A share is deleted by force: confirmations that are under way no longer count. */
+    /** Invalidates the pending confirmations of a queue partition that is deleted with {@code --force}. */
     public void onForcedDeletion(DestinationName share) {
         openings.stream()
                 .filter(each -> each.command.destination().equals(share))
@@ -261,7 +262,7 @@ public final class LayoutFence {
         readers.removeIf(each -> each.destinationId() == destination.id());
     }
 
-    /** Whether a share of the queue may be about to be created here. */
+    /** Whether this queue partition may be about to be created here. */
     public boolean isOpening(DestinationName queue) {
         return openings.stream().anyMatch(each -> each.command.destination().equals(queue));
     }
@@ -281,12 +282,12 @@ public final class LayoutFence {
         }
     }
 
-    /** Whether a share may have been created again since a client began to delete the destination. */
+    /** Whether a queue partition may have been created again since a client began to delete the destination. */
     public boolean isDeletionCancelled(ClientInstanceId client, Destination destination) {
         return isHomeOfShares(destination) && !readers.remove(new Reader(client, destination.id()));
     }
 
-    /** What the destination has that keeps a client from deleting or replacing it. */
+    /** What prevents a client from deleting or replacing a destination. */
     Optional<String> obstacle(ClientInstanceId client, Destination destination, boolean replacing) {
         boolean isAnnounced = announced.remove(new Reader(client, destination.id()));
         boolean disturbed = replacing
@@ -299,7 +300,7 @@ public final class LayoutFence {
         return replacing || isAnnounced ? immovable(destination) : Optional.empty();
     }
 
-    /** What a destination has that cannot follow it to another partition. */
+    /** What prevents moving a destination to another log partition. */
     public Optional<String> immovable(Destination destination) {
         if (destination.isQueue() && destination.retainedCount() > 0) {
             return Optional.of(destination.retainedCount() + " retained messages, which would be lost");

@@ -308,8 +308,8 @@ public final class Outboxes {
     }
 
     /**
-     * Finds outboxes of an earlier leader, and shares that hold messages: a client that cached a queue's former partition count
-     * can create a share which no consumer opens.
+     * Finds outboxes of an earlier leader, and queue partitions that hold messages: a client that cached a queue's
+     * former partition count can create one that no consumer opens.
      */
     private void scan() {
         nextScanMs = journal.nowMs() + SCAN_MS;

@@ -34,7 +34,7 @@ public final class Placement {
         return name.share() == 0 && isHere(name);
     }
 
-    /** Whether settings put the named share on this partition. */
+    /** Whether the settings put the named queue or stream partition on this log partition. */
     public boolean holds(DestinationName name, DestinationSettings settings) {
         ShareLayout layout = layoutOf(name, settings);
         return layout.isExplicit()

@@ -14,15 +14,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much may wait at a destination: {@code max-messages}, {@code max-bytes} and {@code subscription-limits}. What is
- * under way to the log counts, so that many producers do not run over a limit together; what an open transaction has
- * sent does not until it is committed. What is moved here, as dead letters are, is never refused.
+ * Enforces {@code max-messages}, {@code max-bytes} and {@code subscription-limits}. Unapplied sends count, so that
+ * concurrent producers cannot exceed a limit; sends in a transaction count from its commit. Moved messages, such as
+ * dead letters, are never rejected.
  *
- * <p>Bytes are reckoned as messages times the average size of those that were accepted lately: the size of each message
- * would be an index of its own.
+ * <p>Bytes are estimated as the message count times the recent average size, because exact sizes would need an index.
  */
 public final class Quotas {
-    /** How many messages the average is about. */
+    /** The window of the moving average, in messages. */
     private static final double LATELY = 1_000;
 
     private final PartitionState state;
@@ -104,7 +103,7 @@ public final class Quotas {
                 limit.policy() == OverflowPolicy.BLOCK);
     }
 
-    /** The binding of a virtual topic only passes messages on to its queue, which has limits of its own. */
+    /** The binding of a virtual topic only passes messages on to its queue, which has separate limits. */
     private static Optional<Limit> limitOf(Subscription subscription) {
         return subscription
                 .destination()

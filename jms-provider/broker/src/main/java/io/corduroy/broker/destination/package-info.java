@@ -1,4 +1,4 @@
-/** Internal: placement, quotas and deletion of destinations, and moves between them. */
+/** Internal: placement, quotas and deletion of destinations, and moves between them. Runs on the partition's thread. */
 @NullMarked
 package io.corduroy.broker.destination;
 
