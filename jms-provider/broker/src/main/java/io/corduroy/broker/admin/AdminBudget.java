@@ -6,7 +6,7 @@ import io.corduroy.protocol.AdminRequest;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The memory of administrative requests that are not yet answered. A user gets at most half of what the others leave. */
+/** Limits the memory of pending administrative requests. A user gets at most half of what the others leave. */
 public final class AdminBudget {
     /** The error text for a request that is not admitted. */
     public static final String EXHAUSTED =
@@ -36,7 +36,7 @@ public final class AdminBudget {
         return true;
     }
 
-    /** An admitted request is answered. */
+    /** Releases the charge of a completed request. */
     public void release(String user, AdminRequest request) {
         long bytes = bytesOf(request);
         usedBytes -= bytes;

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Figures for administrators, as rows of text; nothing is counted twice, depth is what subscriptions still need. */
+/** Formats metrics as rows for administrators. Nothing is counted twice; depth is what subscriptions still need. */
 public final class AdminTables {
     private final int partition;
     private final PartitionState state;
@@ -37,7 +37,7 @@ public final class AdminTables {
         this.log = log;
     }
 
-    /** Counts what is flushed. */
+    /** Counts a flush. */
     public void onFlushed(boolean forced) {
         batches++;
         forces += forced ? 1 : 0;
@@ -157,7 +157,7 @@ public final class AdminTables {
         return row(verb, cells);
     }
 
-    /** A consumer is open on every share of its destination, and counts once. */
+    /** A consumer is open on every partition of its destination, and counts once. */
     private static long distinctConsumers(Map<DestinationName, Long> byShare) {
         Map<DestinationName, Long> byDestination = new LinkedHashMap<>();
         byShare.forEach((share, count) -> byDestination.merge(share.withShare(0), count, Math::max));
@@ -170,7 +170,7 @@ public final class AdminTables {
         return count[0];
     }
 
-    /** A subscription with all that a copy on another share needs. */
+    /** A subscription's row, with everything needed to copy it to another stream partition. */
     Map<String, String> subscriptionToCopy(Subscription subscription, long nowMs) {
         Map<String, String> row = new LinkedHashMap<>(
                 subscription(AdminVerb.SUBSCRIPTION_STAT, subscription, OldestMessageSearch.NONE, nowMs));

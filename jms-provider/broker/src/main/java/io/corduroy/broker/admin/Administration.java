@@ -160,7 +160,8 @@ public final class Administration {
                 throw new Refused(ErrorCode.NOT_AUTHORIZED, denial.get());
             }
             Permissions user = client.access.permissions(state);
-            if (BUDGETED.contains(request.verb()) && !client.instance.isInternal()) { // the node has charged its own
+            if (BUDGETED.contains(request.verb())
+                    && !client.instance.isInternal()) { // the node has already charged internal requests
                 if (!budget.admit(client.info.user(), request)) {
                     throw new Refused(ErrorCode.RESOURCE_EXHAUSTED, AdminBudget.EXHAUSTED);
                 }
@@ -261,7 +262,7 @@ public final class Administration {
         }
     }
 
-    /** All partitions are asked, and copied at one moment: the first one answers for all. */
+    /** Every partition gets the request. Partition 1 backs up all of them at one moment and responds for all. */
     private void backUp(Asked asked) {
         if (partition != 1) {
             asked.answer(List.of());

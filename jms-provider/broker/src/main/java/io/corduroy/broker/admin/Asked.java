@@ -59,7 +59,7 @@ record Asked(
         link.failed(requestId, code, text);
     }
 
-    /** The shares of a destination or subscription count as one row. */
+    /** The partitions of a destination or subscription count as one row. */
     <T> Predicate<T> withinLimit(Function<T, Object> identity) {
         Set<Object> seen = new HashSet<>();
         return each -> {

@@ -68,7 +68,7 @@ record ClientTables(int partition, AttachedClients clients) {
         return row;
     }
 
-    /** On the other shares of an explicit layout, the same consumer has other numbers. */
+    /** On the other partitions of an explicit layout, the same consumer has other numbers. */
     private static boolean isOnFirstShare(Consumer consumer) {
         Destination destination = consumer.destination();
         return destination == null || destination.name().share() == 0;

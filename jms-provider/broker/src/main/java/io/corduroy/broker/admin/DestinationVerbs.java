@@ -230,7 +230,7 @@ final class DestinationVerbs {
             return;
         }
         journal.whenApplied(
-                () -> { // the share's creation may be appended already
+                () -> { // the queue partition's creation may be appended already
                     try {
                         deleteNow(asked);
                     } catch (Refused e) {
@@ -246,7 +246,8 @@ final class DestinationVerbs {
             if (needed.isPresent()) {
                 throw new Refused(ErrorCode.IN_USE, destination.name() + " has " + needed.get());
             }
-            // A version 1 client deletes the other shares only before the home, and level 1 looks for no stray ones.
+            // A version 1 client deletes the other queue partitions only before the home, and level 1 looks for no
+            // stray ones.
             if (journal.level() < ClusterLevel.L2
                     && asked.link().protocolVersion() < ProtocolVersion.V2
                     && fence.isDeletionCancelled(asked.link().instance(), destination)) {
@@ -280,7 +281,7 @@ final class DestinationVerbs {
         };
     }
 
-    /** The share that a request is addressed to. */
+    /** The queue or stream partition that a request addresses. */
     static DestinationName shareOf(Asked asked) {
         return nameIn(asked, asked.verb().destinationArgument().orElse(AdminArgument.NAME));
     }

@@ -3,9 +3,9 @@ package io.corduroy.broker.admin;
 import io.corduroy.broker.state.SelectorBudget;
 import java.util.ArrayDeque;
 
-/** Work that takes many steps and goes on over turns, so that nobody waits long for it. */
+/** Runs long tasks in steps across turns, so that they do not block other work. */
 public final class IncrementalTasks {
-    /** How many steps of how many chores a turn has. */
+    /** Maximum steps per turn, over all tasks. */
     private static final int STEPS_PER_TURN = 4;
 
     /** Shared by the steps of a turn. */
@@ -13,25 +13,25 @@ public final class IncrementalTasks {
 
     private final ArrayDeque<Chore> ready = new ArrayDeque<>();
 
-    /** One such work. */
+    /** A task that runs in steps. */
     interface Chore {
         /**
-         * Does a bounded part of it.
+         * Does a bounded part of the work.
          *
-         * @return whether to call it again soon; false when it is done, or will be {@link IncrementalTasks#add}ed again
+         * @return whether to call it again; false when it is done, or will be {@link IncrementalTasks#add}ed again
          */
         boolean step();
     }
 
-    /** Gives a chore its steps from the next turn on. */
+    /** Schedules a task from the next turn on. */
     void add(Chore chore) {
         ready.add(chore);
     }
 
     /**
-     * Goes on with what there is.
+     * Runs the next steps.
      *
-     * @return whether there is more to do at once
+     * @return whether more work is ready
      */
     public boolean run() {
         budget.renew();

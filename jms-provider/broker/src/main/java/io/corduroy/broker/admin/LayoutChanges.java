@@ -69,7 +69,7 @@ final class LayoutChanges {
             }
             settings.put(PARTITIONS, String.valueOf(count));
         }
-        // A version 1 client could not use such a queue, so it gets one share per log partition.
+        // A version 1 client could not use such a queue, so it gets one queue partition per log partition.
         boolean exceeds = count > shell.hashModulus() && protocolVersion >= ProtocolVersion.V2;
         if (journal.level() < ClusterLevel.L2
                 && (exceeds || !ShareLayout.textIn(given).isEmpty())) {
@@ -103,7 +103,10 @@ final class LayoutChanges {
         return settings;
     }
 
-    /** At level 1 an older release may lead a share and not ask its home, so a client that knew a deleted queue could create a share that nobody reads. */
+    /**
+     * At level 1 an older release may lead a queue partition without asking its home, so a client that knew a deleted
+     * queue could create a partition that no consumer reads.
+     */
     boolean couldStrandSends(Destination queue, ClientInstanceId deleter) {
         return journal.level() < ClusterLevel.L2
                 && placement.isHome(queue.name())
@@ -123,7 +126,7 @@ final class LayoutChanges {
         return listed;
     }
 
-    /** Appends shares to a stream's layout, or lets producers use more of its shares. */
+    /** Appends partitions to a stream's layout, or makes more of them writable. */
     void widen(Destination stream, Map<String, String> changes) throws InvalidArgumentException {
         ShareLayout before = placement.layoutOf(stream.name(), stream.settings());
         List<Integer> partitions = changes.containsKey(LAYOUT) ? listedIn(changes) : before.partitions();

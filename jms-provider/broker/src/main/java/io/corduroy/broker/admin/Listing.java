@@ -76,7 +76,7 @@ final class Listing<T> implements IncrementalTasks.Chore {
         source.forEach(items::add);
     }
 
-    /** Returns whether more steps are needed; otherwise the request is answered. */
+    /** Returns whether more steps are needed; otherwise the response is sent. */
     @Override
     public boolean step() {
         work = 0;

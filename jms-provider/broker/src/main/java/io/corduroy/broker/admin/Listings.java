@@ -18,7 +18,7 @@ final class Listings implements IncrementalTasks.Chore {
         add(user, () -> new Listing<>(asked, source));
     }
 
-    /** The first step of a turn's first list runs at once, so a short list is answered in the order of the requests. */
+    /** The first step of a turn's first list runs at once, so short lists respond in request order. */
     void add(String user, Supplier<IncrementalTasks.Chore> start) {
         waiting.add(user, start);
         if (!scheduled) {

@@ -23,11 +23,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes messages that are there and not in flight out of a queue, oldest first, a few per step. Messages of the
- * transient log come after the others: there is no order between the two logs.
+ * Removes a queue's available messages, oldest first, a few per step. Messages of the transient log come last, because
+ * the two logs have no common order.
  */
 final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWaiter {
-    /** Messages looked at, and with them entries of one record, in a step. */
+    /** Maximum messages examined per step, and so per record. */
     private static final int PER_STEP = 256;
 
     private static final Pattern STATED_ORIGIN =
@@ -48,18 +48,18 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
     private long left;
     private long removed;
 
-    /** What becomes of the messages, which are taken already. */
+    /** Disposes of the taken messages. */
     interface Removal {
-        /** Of a lane whose facts are records. */
+        /** Removes messages of a durable lane. */
         void remove(Subscription subscription, List<LaneRange> ranges);
 
-        /** Of the transient log. */
+        /** Removes messages of the transient log. */
         void removeVolatile(Subscription subscription, List<LaneRange> ranges);
     }
 
-    /** Who is told how it ended. */
+    /** Receives the result. */
     interface Outcome {
-        /** So many messages were taken out. */
+        /** Reports the number of removed messages. */
         void onRemoved(long count);
     }
 
@@ -82,7 +82,7 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
         this.outcome = outcome;
         for (int lane = 0; lane < LaneRange.LANES; lane++) {
             LaneProgress progress = subscription.lane(lane);
-            ends[lane] = progress == null ? 0 : progress.lane().nextSequence(); // what comes later is not meant
+            ends[lane] = progress == null ? 0 : progress.lane().nextSequence(); // excludes later messages
         }
     }
 
@@ -223,7 +223,7 @@ final class MessageRemoval implements IncrementalTasks.Chore, Dispatcher.ReadWai
                 : Origin.HERE;
     }
 
-    /** Takes out what is taken. */
+    /** Removes the taken messages. */
     private void remove(@Nullable RangeBuilder[] taken) {
         List<LaneRange> records = new ArrayList<>();
         List<LaneRange> withoutRecord = new ArrayList<>();

@@ -174,7 +174,7 @@ final class MessageVerbs {
     }
 
     private void requireHere(DestinationName target) throws Refused {
-        if (!placement.isHere(target) && state.destination(target) == null) { // else it has a share here
+        if (!placement.isHere(target) && state.destination(target) == null) { // otherwise it has a queue partition here
             throw new Refused(
                     ErrorCode.INVALID_ARGUMENT,
                     target + " lives on partition " + placement.partitionOf(target)

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Finds out when the oldest message of some subscriptions came, of which the first of each lane can be it. What is not in
- * memory is read, one after the other, and the search goes on where it was.
+ * Finds the arrival time of the oldest message of some subscriptions, from the first message of each lane. It reads
+ * uncached batches one at a time.
  */
 final class OldestMessageSearch implements Dispatcher.ReadWaiter {
     /** When there is no message. */
@@ -34,14 +34,14 @@ final class OldestMessageSearch implements Dispatcher.ReadWaiter {
     }
 
     /**
-     * When a message came. A sender's timestamp may be missing or wrong; a relocated record tells the base of the batch that
-     * it came in.
+     * A message's arrival time. The sender's timestamp may be missing or wrong, so this uses the base timestamp of the
+     * original batch, which a relocated record preserves.
      */
     static long cameMs(RecordBatch batch, int recordIndex) {
         return batch.baseTimestampMs() + RelocatedRecord.skipHead(batch.record(recordIndex));
     }
 
-    /** Tells the time, now or after reads: milliseconds since 1970 by the leader's clock, or {@link #NONE}. */
+    /** Reports the time, now or after reads: milliseconds since 1970 by the leader's clock, or {@link #NONE}. */
     void find() {
         for (; next < subscriptions.size() * LaneRange.LANES; next++) {
             int lane = next % LaneRange.LANES;

@@ -16,9 +16,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the oldest messages of destinations came, by the leader's clock, for figures that are looked at every few seconds. Looking neither
- * scans nor waits: the first message of each lane counts, its time is remembered, and if it has to be read from the disk
- * the time that was told before stands until it is there, so that an age is never told too low for long.
+ * Tracks the arrival time of each destination's oldest message, by the leader's clock, for metrics that are polled
+ * every few seconds. A query neither scans nor blocks: it caches the time of each lane's first message. While a disk
+ * read is pending, the previous result stands, so an age is never understated for long.
  */
 public final class OldestMessages {
     /** When there is no message, or nothing is known yet. */
@@ -29,12 +29,12 @@ public final class OldestMessages {
     private final PartitionState state;
     private final DeliveryPort port;
     private final Dispatcher dispatcher;
-    /** Of destinations that hold something. */
+    /** Only for destinations with messages. */
     private final NumberMap<Heads> headsByDestination = new NumberMap<>();
 
     private int reads;
 
-    /** The first messages of a destination's lanes, by address, and when they came. */
+    /** The arrival times of the first messages of a destination's lanes, by address. */
     private static final class Heads {
         Map<Long, Long> cameMs = new HashMap<>();
         long toldMs = NONE;
@@ -47,7 +47,7 @@ public final class OldestMessages {
     }
 
     /**
-     * When the oldest message came that is still to be consumed.
+     * Returns the arrival time of the oldest unconsumed message.
      *
      * @return milliseconds since 1970, or {@link #NONE}
      */

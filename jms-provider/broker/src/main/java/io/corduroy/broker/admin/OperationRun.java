@@ -21,7 +21,7 @@ final class OperationRun {
     private static final Logger LOG = LoggerFactory.getLogger(OperationRun.class);
     private static final int RETRY_MS = 250;
 
-    /** If a step still fails after this time, the requester is told that the operation is unfinished. */
+    /** If a step still fails after this time, the operation is reported as unfinished. */
     private static final int RESPONSE_MS = 10_000;
 
     private static final int WARNING_MS = 60_000;
@@ -44,7 +44,7 @@ final class OperationRun {
         final int number;
         final int partition;
         OperationCall call = OperationCall.COMMIT;
-        /** The maximum while a call is under way. */
+        /** {@link Long#MAX_VALUE} while a call is pending. */
         long dueMs;
 
         Step(int number, int partition) {

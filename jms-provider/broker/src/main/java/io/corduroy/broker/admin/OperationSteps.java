@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Prepares, commits and releases this partition's steps of operations. A step is recorded before it is checked, so what the
- * check finds stays true. If no one releases a step, the partition asks the operation's home about it.
+ * Prepares, commits and releases this partition's steps of operations. A step is recorded before it is checked, so what
+ * the check finds stays true. If a step is not released, the partition asks the operation's home about it.
  */
 final class OperationSteps {
     private static final int ASK_MS = 1_000;
@@ -39,7 +39,7 @@ final class OperationSteps {
 
     private static final class Watch {
         final long sinceMs;
-        /** The maximum while the home is being asked. */
+        /** {@link Long#MAX_VALUE} while a query to the home is pending. */
         long askMs;
 
         Watch(long sinceMs) {
@@ -91,7 +91,7 @@ final class OperationSteps {
             throws Refused, InvalidArgumentException {
         Asked asked = asked(verb, arguments, link, requestId);
         DestinationName share = DestinationVerbs.shareOf(asked);
-        // The share's creation may be appended already.
+        // The queue or stream partition's creation may be appended already.
         afterApplied(asked, () -> {
             Destination present = state.destination(share);
             verbs.survey(

@@ -32,7 +32,7 @@ public final class Operations {
     }
 
     /**
-     * Deletes a subscription that has several shares or a deep backlog by an operation.
+     * Deletes a subscription that has several partitions or a deep backlog by an operation.
      *
      * @param deleteHere responds to the frame if it needs no operation
      */

@@ -2,7 +2,7 @@ package io.corduroy.broker.admin;
 
 import io.corduroy.protocol.ErrorCode;
 
-/** A request that cannot be done. */
+/** A rejected request. */
 final class Refused extends Exception {
     private static final long serialVersionUID = 1L;
     final ErrorCode code;

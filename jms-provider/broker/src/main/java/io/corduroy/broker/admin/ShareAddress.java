@@ -7,7 +7,7 @@ import io.corduroy.protocol.ShareLayout;
 import java.util.Map;
 
 /**
- * What an administrative request says beyond its verb's arguments when it is one step of an operation on several shares.
+ * The extra arguments of an administrative request that addresses one queue or stream partition (share).
  *
  * @param given whether the request names a share
  * @param layoutId if not empty, the share must belong to this layout

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** What it means for each verb to be a step of an operation: how it is checked, and how it is done so that it can be repeated. */
+/** Checks and idempotently executes each verb as a step of an operation. */
 record StepVerbs(
         PartitionState state,
         Journal journal,
@@ -132,7 +132,10 @@ record StepVerbs(
         }
     }
 
-    /** Others may need the same entries, so each has to be visited. For a deep backlog, a purge does that in slices. */
+    /**
+     * Other subscriptions may need the same entries, so each is visited. For a deep backlog, a purge does that in
+     * slices.
+     */
     private void deleteSubscription(Asked asked) throws Refused {
         Subscription subscription = subscriptions.subscription(asked);
         Runnable delete = () -> {
@@ -161,7 +164,7 @@ record StepVerbs(
         return ends;
     }
 
-    /** The target of a fork: the steps that follow need all its shares. */
+    /** The target of a fork: the steps that follow need all its partitions. */
     private void createWithShares(Asked asked) throws Refused, InvalidArgumentException {
         DestinationName name = DestinationVerbs.shareOf(asked);
         if (state.destination(name) == null) {

@@ -10,7 +10,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Visits a destination's subscriptions in steps: adds up their figures, and finds the one that is furthest behind in each lane. */
+/**
+ * Visits a destination's subscriptions in steps: adds up their metrics, and finds the one that is furthest behind in
+ * each lane.
+ */
 final class SubscriptionSurvey implements IncrementalTasks.Chore {
     static final int PER_STEP = 256;
 

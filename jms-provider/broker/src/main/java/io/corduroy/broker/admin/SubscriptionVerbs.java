@@ -88,7 +88,7 @@ final class SubscriptionVerbs {
                 || !(topic.isEmpty() || topic.equals(destination.name().name()))) {
             return false;
         }
-        // An unnamed subscription cannot be recognized across shares, so share 0 stands for it.
+        // An unnamed subscription cannot be recognized across stream partitions, so partition 0 stands for it.
         return address.given()
                 ? address.matches(destination)
                 : !subscription.spec().name().isEmpty() || destination.name().share() == 0;
@@ -105,7 +105,7 @@ final class SubscriptionVerbs {
                 request.flag(AdminArgument.NO_LOCAL));
     }
 
-    /** Returns whether this share has the subscription already; others may still lack it. */
+    /** Returns whether this stream partition has the subscription already; others may still lack it. */
     boolean checkCreation(Asked asked) throws Refused {
         Destination topic = destinations.destination(asked, AdminArgument.TOPIC);
         SubscriptionSpec spec = spec(asked);

@@ -21,8 +21,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Turns the {@code Unsubscribe} of a subscription with several shares or a deep backlog into a recorded operation. A client sends the frame to
- * every partition. The one with the subscription's first share deletes all shares, and the others report nothing to delete.
+ * Turns the {@code Unsubscribe} of a partitioned subscription, or one with a deep backlog, into a recorded operation. A
+ * client sends the frame to every log partition. The one with the subscription's first part deletes all parts, and the
+ * others report nothing to delete.
  */
 final class Unsubscriptions {
     private static final int MAX_PENDING = 1_024;

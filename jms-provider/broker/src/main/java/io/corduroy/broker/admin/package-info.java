@@ -1,4 +1,4 @@
-/** Internal: administrative requests on one partition. */
+/** Internal: administrative requests on one partition. Not thread-safe. */
 @NullMarked
 package io.corduroy.broker.admin;
 
