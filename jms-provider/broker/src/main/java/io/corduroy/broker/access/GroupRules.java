@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 
-/** A consumer group has no rights of its own: they follow from the topics that it subscribes to or has offsets for. */
+/** A consumer group's rights follow from the topics that it subscribes to or has offsets for. */
 public final class GroupRules {
     private GroupRules() {}
 
