@@ -217,7 +217,7 @@ final class Membership {
         return state == rejectedIn ? GroupError.REBALANCE_IN_PROGRESS : GroupError.NONE;
     }
 
-    /** An administrator removes a static member by its instance ID alone. */
+    /** An administrator removes a static member by instance ID only. */
     GroupError leave(GroupMember asked) {
         if (reservedIds.remove(asked.id()) != null) {
             return GroupError.NONE;
@@ -248,7 +248,7 @@ final class Membership {
                 : members.get(asked.id());
     }
 
-    // Time
+    // Timeouts
 
     void onTimer() {
         long nowMs = context.nowMs();
@@ -394,7 +394,7 @@ final class Membership {
         member.respond(GroupResponse.of(member.id(), view(List.of(member.info()))), context.nowMs());
     }
 
-    // Looking
+    // Queries
 
     boolean isEmpty() {
         return members.isEmpty();

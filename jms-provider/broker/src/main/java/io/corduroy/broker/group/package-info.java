@@ -1,4 +1,6 @@
-/** The coordinator of consumer groups, by Kafka's classic protocol. Internal; not a supported API. */
+/**
+ * Coordinates consumer groups by Kafka's classic protocol, on the partition's thread. Internal; not a supported API.
+ */
 @NullMarked
 package io.corduroy.broker.group;
 
