@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How partitions come to the same outcome of a transaction when its client does not bring it to all of them. Whatever is
- * answered is durable before; what is not decided when somebody asks is rolled back (decisions/0006).
+ * Resolves a cross-partition transaction whose client does not deliver the outcome to every participant. An outcome is
+ * durable before it is sent, and a query for an undecided transaction rolls it back (decisions/0006).
  */
 final class Agreement implements PartitionMessage.Handler {
     private static final Logger LOG = LoggerFactory.getLogger(Agreement.class);
@@ -80,7 +80,7 @@ final class Agreement implements PartitionMessage.Handler {
         }
     }
 
-    /** Everything that was decided about it is applied. */
+    /** Sends the outcome, once all records about the transaction are applied. */
     private void tellOutcome(AskOutcome message) {
         TransactionName name = message.transaction();
         Client client = state.client(name.instance());
@@ -88,7 +88,7 @@ final class Agreement implements PartitionMessage.Handler {
                 || (client != null && client.outcome(name.session(), name.number()) == null);
         if (committed) {
             decider.tell(message.from(), name, true);
-        } else { // what is known of its client's sessions may be forgotten with it, and it may come back and try again
+        } else { // the client's session state may be dropped, after which it could return and retry
             decider.deny(name, () -> decider.tell(message.from(), name, false));
         }
     }
@@ -97,7 +97,7 @@ final class Agreement implements PartitionMessage.Handler {
     public void onTellOutcome(TellOutcome message) {
         InDoubtTransactions.Part part = inDoubt.find(message.transaction());
         if (part == null) {
-            if (message.committed()) { // by its client, or when this was told before
+            if (message.committed()) { // already committed by its client or by an earlier message
                 journal.whenApplied(() -> inDoubt.confirm(message.from(), message.transaction()));
             }
             return;
@@ -127,13 +127,13 @@ final class Agreement implements PartitionMessage.Handler {
         decider.onConfirmed(message.from(), message.transaction());
     }
 
-    /** Asks, tells again and forgets, as far as it is time. */
+    /** Sends the queries and outcomes that are due, and forgets confirmed commits. */
     void run() {
         inDoubt.run();
         decider.run();
     }
 
-    /** When there is something to do next; {@code PartitionTimers.NEVER} if nothing. */
+    /** When work is next due, or {@code PartitionTimers.NEVER}. */
     long nextDueMs() {
         return Math.min(inDoubt.nextDueMs(), decider.nextDueMs());
     }

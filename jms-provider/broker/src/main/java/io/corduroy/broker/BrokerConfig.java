@@ -8,24 +8,23 @@ import io.corduroy.protocol.DestinationSettings;
 import java.util.function.Function;
 
 /**
- * How a partition behaves.
+ * The settings of a partition.
  *
- * @param durability what a confirmation of something durable waits for
- * @param autoCreate whether destinations are created when somebody opens them
- * @param maxMessageBytes longest message, and longest piece of one, that is accepted in one frame
- * @param maxBodyBytes longest body, whole or in pieces
+ * @param durability what the confirmation of a persistent send waits for
+ * @param autoCreate whether destinations are created when a client opens them
+ * @param maxMessageBytes maximum size of a message or chunk in one frame
+ * @param maxBodyBytes maximum body size, including large messages
  * @param maxPendingBytes appended and not yet committed bytes beyond which reading from clients pauses
- * @param graceMs how long a resumable client is waited for, after a loss of its link or a restart
- * @param readAheadBytes how far a read for a backlog goes on
- * @param checkpointBytes how far the log grows between two checkpoints at least: what a restart has to replay
- * @param relocationBytesPerSecond how much of old segments is read at most, to append the little that is needed of them
- *     again; 0 never
- * @param laneMemoryBytes for the places of waiting messages, 8 bytes each or more; beyond it the places of those in the
- *     middle of backlogs are on the disk alone
- * @param entriesPerChunk so many messages of a backlog go to the disk and come back together; a power of two up to 4,096
- * @param newDestinations the settings that a destination is created with; they go into its record, so that every replica
- *     and every later start agree on them
- * @param memoryBytes the partition's share of the heap; the limits on everything that clients can grow derive from it
+ * @param graceMs how long a resumable client may take to reconnect after a lost link or a restart
+ * @param readAheadBytes size of a sequential backlog read
+ * @param checkpointBytes minimum log growth between checkpoints, which a restart has to replay
+ * @param relocationBytesPerSecond read rate limit for relocating the live records of old segments; 0 disables it
+ * @param laneMemoryBytes heap for the index of waiting messages, at least 8 bytes each; beyond it, the middle of a
+ *     backlog's index is paged to disk
+ * @param entriesPerChunk index entries that are paged together; a power of two up to 4,096
+ * @param newDestinations the initial settings of a destination; they are logged, so that all replicas and restarts
+ *     agree
+ * @param memoryBytes the partition's heap budget, from which all limits on client-driven memory derive
  */
 public record BrokerConfig(
         Durability durability,
@@ -76,7 +75,7 @@ public record BrokerConfig(
                 DEFAULT_MEMORY_BYTES);
     }
 
-    /** What is in force if nothing is set; it fits to {@link LogConfig#durable()}. */
+    /** The default settings, which match {@link LogConfig#durable()}. */
     public static BrokerConfig defaults() {
         return new BrokerConfig(
                 Durability.FORCED,
@@ -94,10 +93,10 @@ public record BrokerConfig(
     }
 
     /**
-     * Refuses a log that cannot hold what this lets in.
+     * Checks that the largest allowed message fits into a log record.
      *
-     * @throws IllegalArgumentException if a message of {@code maxMessageBytes} and the head that the partition gives it,
-     *     at its place or relocated, would not fit into a record of the log; the text names both
+     * @throws IllegalArgumentException if {@code maxMessageBytes} plus the record header, original or relocated, does
+     *     not fit
      */
     void requireFit(LogConfig log) {
         if (maxMessageBytes + RECORD_HEAD_BYTES > log.maxRecordBytes()) {
@@ -107,17 +106,17 @@ public record BrokerConfig(
         }
     }
 
-    /** Begins with the {@linkplain #defaults() defaults}. */
+    /** Returns a builder with the {@linkplain #defaults() defaults}. */
     public static Builder builder() {
         return defaults().toBuilder();
     }
 
-    /** Begins with this. */
+    /** Returns a builder with these settings. */
     public Builder toBuilder() {
         return new Builder(this);
     }
 
-    /** A configuration in the making; each method sets the component of its name. */
+    /** A builder; each method sets the component of the same name. */
     public static final class Builder {
         private Durability durability;
         private boolean autoCreate;
@@ -214,7 +213,7 @@ public record BrokerConfig(
             return this;
         }
 
-        /** The configuration as it is now. */
+        /** Builds the configuration. */
         public BrokerConfig build() {
             return new BrokerConfig(
                     durability,

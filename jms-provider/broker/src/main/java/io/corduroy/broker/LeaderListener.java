@@ -13,7 +13,7 @@ import io.corduroy.broker.state.Transaction;
 import io.corduroy.broker.timer.Redelivery;
 import io.corduroy.broker.transaction.Transactions;
 
-/** Tells those who answer and deliver what has been applied. */
+/** Forwards applied state changes to the leader's send, transaction and delivery components. */
 final class LeaderListener implements StateListener {
     private final Sends sends;
     private final Transactions transactions;

@@ -80,15 +80,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition: its two logs, its state machine and its deliveries, composed without a thread, a clock or a file.
+ * The engine of one log partition: its two logs, state machine and dispatch. It owns no thread, clock or file.
  *
- * <p>Life: make it, {@link #recover}, then tell it what happens. After every burst of events (one is enough) call
- * {@link #onTurnEnd}: it applies what came to the transient log, dispatches, and starts a flush if none runs. Answers to
- * what has to be durable come after {@link #onFlushed}, in the order of the commands. All methods are for the one
- * thread that owns the partition; times are milliseconds since 1970 and never run backwards by more than a client
- * may notice.
+ * <p>Create it, call {@link #recover}, then pass it events. After each burst of events, call {@link #onTurnEnd}, which
+ * applies the transient log, dispatches, and starts a flush if none is running. Responses that require durability
+ * follow {@link #onFlushed}, in command order. Only the partition's thread may call it. Times are milliseconds since
+ * 1970 and must not go back noticeably.
  *
- * <p>After {@link PartitionShell#failed} it answers every command with {@link ErrorCode#PARTITION_FAILED} and does nothing else.
+ * <p>After {@link PartitionShell#failed}, it only rejects commands with {@link ErrorCode#PARTITION_FAILED}.
  */
 public final class PartitionEngine {
     private static final int TURNS_PER_RUN = 64;
@@ -138,19 +137,19 @@ public final class PartitionEngine {
     private long wakeAskedForMs = Long.MAX_VALUE;
 
     /**
-     * Composes a partition.
+     * Creates a standalone partition.
      *
      * @param partition its number, 1 or more
      * @param log as opened, not replayed yet
      * @param transientLog replayed (it is empty) and without an epoch
-     * @throws IllegalArgumentException if a log has no room for the messages that the configuration lets in
+     * @throws IllegalArgumentException if the largest allowed message does not fit into a log record
      */
     public PartitionEngine(
             int partition, BrokerConfig config, PartitionLog log, PartitionLog transientLog, PartitionShell shell) {
         this(partition, config, log, transientLog, shell, new Alone(log, shell));
     }
 
-    /** Composes a partition whose log has other replicas; {@link #follow} comes next, not {@link #recover}. */
+    /** Creates a replicated partition; call {@link #follow} next, not {@link #recover}. */
     public PartitionEngine(
             int partition,
             BrokerConfig config,
@@ -266,12 +265,12 @@ public final class PartitionEngine {
         folding = new FollowerApplier(log, state, replica, effects);
     }
 
-    // Beginning
+    // Start-up
 
     /**
      * Rebuilds the state from the log and begins a new epoch. Blocks on the disk; call it before the loop runs.
      *
-     * @param opened the log that this was made with
+     * @param opened the log passed to the constructor
      * @param newLogId random identity for a log that is empty; ignored otherwise
      * @throws IOException if the log cannot be read
      */
@@ -283,12 +282,12 @@ public final class PartitionEngine {
     }
 
     /**
-     * Begins as a replica that does not lead: takes the state from the newest checkpoint and applies no more than is known to be committed. Blocks on the disk; call it before
-     * the loop runs.
+     * Starts as a follower: loads the newest checkpoint and applies only records known to be committed. Blocks on the
+     * disk; call it before the loop runs.
      *
-     * @param opened the log that this was made with
-     * @param replicas takes what the checkpoint keeps for {@link Replication}, if there is one
-     * @param found takes every batch behind the checkpoint
+     * @param opened the log passed to the constructor
+     * @param replicas receives the checkpoint's data for {@link Replication}, if any
+     * @param found receives every batch after the checkpoint
      * @throws IOException if the log cannot be read
      */
     public void follow(OpenedLog opened, Consumer<ByteBuffer> replicas, OpenedLog.BatchConsumer found, long nowMs)
@@ -301,7 +300,7 @@ public final class PartitionEngine {
         maintenance.hurry();
     }
 
-    /** Whether it has begun an epoch and takes commands: what it has applied is all that was ever confirmed. */
+    /** Whether it has begun an epoch and accepts commands; every confirmed record is then applied. */
     public boolean isLeading() {
         return started && !following;
     }
@@ -312,8 +311,8 @@ public final class PartitionEngine {
     }
 
     /**
-     * This replica leads from now on. Its log has begun the epoch, and all in it is committed and applied. There is no way back: a partition that leads no more is opened
-     * again.
+     * Makes this replica the leader. Its log must have begun the epoch and be fully committed and applied. A leader
+     * cannot become a follower again; the partition is reopened instead.
      *
      * @param newLogId random identity for a log that is new
      */
@@ -363,7 +362,9 @@ public final class PartitionEngine {
         }
     }
 
-    /** The node shuts down: dispatch stops for good, and the log records what is in flight. {@link #whenDone} tells when it does. */
+    /**
+     * Prepares a shutdown: stops dispatch and logs what is in flight. Use {@link #whenDone} to wait for the records.
+     */
     public void prepareStop() {
         if (isLeading() && failure == null) {
             onEpochEnding();
@@ -384,12 +385,12 @@ public final class PartitionEngine {
         return clients.admits(client, user);
     }
 
-    /** A link of a client is up; a second one of the same instance takes the first one's place. */
+    /** Registers a client's link, replacing any earlier link of the same instance. */
     public void onConnected(ClientInstanceId client, ClientInfo info) {
         clients.onConnected(client, info.identity());
     }
 
-    /** A client commands something; payloads need to be valid only during the call. */
+    /** Handles a client command. Payloads need to be valid only during the call. */
     public void onCommand(ClientInstanceId instance, ClientFrame.Command command, long nowMs) {
         journal.setNow(nowMs);
         AttachedClient client = clients.find(instance);
@@ -422,9 +423,9 @@ public final class PartitionEngine {
     }
 
     /**
-     * A client's link is down.
+     * Handles the end of a client's link.
      *
-     * @param orderly it said Bye and will not come back
+     * @param orderly whether the client sent Bye and will not return
      */
     public void onDisconnected(ClientInstanceId instance, boolean orderly, long nowMs) {
         journal.setNow(nowMs);
@@ -435,8 +436,8 @@ public final class PartitionEngine {
     }
 
     /**
-     * Runs a task when everything that was decided so far is applied, at once if nothing is pending. What had to be
-     * answered is answered by the end of that turn.
+     * Runs a task once all pending work is applied, which may be immediately. Pending responses are sent by the end of
+     * that turn.
      */
     public void whenDone(Runnable task) {
         heldBack.whenEmpty(() -> {
@@ -448,7 +449,7 @@ public final class PartitionEngine {
         });
     }
 
-    /** The same for the commands of one client: it does not wait for the slices of others. */
+    /** Like {@link #whenDone(Runnable)} for one client; it does not wait for the sliced work of others. */
     public void whenDone(ClientInstanceId instance, Runnable task) {
         AttachedClient client = clients.find(instance);
         if (client == null) {
@@ -458,7 +459,7 @@ public final class PartitionEngine {
         }
     }
 
-    /** Runs a task when a client that has disconnected in order has no sessions any more, which is usually at once. */
+    /** Runs a task once the sessions of an orderly disconnected client are closed, usually immediately. */
     public void whenGone(ClientInstanceId instance, Runnable task) {
         AttachedClient client = clients.find(instance);
         if (client == null) {
@@ -468,7 +469,7 @@ public final class PartitionEngine {
         }
     }
 
-    /** Another partition says something; what cannot be answered now is dropped, for it will be said again. */
+    /** Handles a message from another partition, or drops it if that is not possible now; the sender retries. */
     public void onPartitionMessage(PartitionMessage message, long nowMs) {
         journal.setNow(nowMs);
         if (started && failure == null && !journal.isStuck()) {
@@ -482,7 +483,7 @@ public final class PartitionEngine {
         }
     }
 
-    /** The client's link takes deliveries again. */
+    /** Resumes deliveries on a link that is writable again. */
     public void onWritable(ClientInstanceId client) {
         clients.onWritable(client);
         streams.onWritable(client);
@@ -490,7 +491,7 @@ public final class PartitionEngine {
 
     // Turns and time
 
-    /** A burst of events is over. */
+    /** Ends a burst of events. */
     public void onTurnEnd(long nowMs) {
         journal.setNow(nowMs);
         if (failure != null) {
@@ -540,7 +541,7 @@ public final class PartitionEngine {
         relocate();
         state.laneMemory().trim();
         flushes.begin();
-        maintenance.consider(heldBack.isBusy()); // a log that waits for its next segment is looked after at once
+        maintenance.consider(heldBack.isBusy()); // a log that needs its next segment gets maintenance at once
         wake();
         pause(journal.isStuck()
                 || heldBack.isBusy()
@@ -557,7 +558,7 @@ public final class PartitionEngine {
         }
     }
 
-    /** Asks to be woken when something is due next, unless it will be woken earlier anyway. */
+    /** Sets the timer for the next deadline, unless it is set earlier. */
     private void wake() {
         long dueMs = Math.min(nextDueMs(), streams.nextDueMs());
         if (started && !journal.isStuck()) {
@@ -572,7 +573,7 @@ public final class PartitionEngine {
     }
 
     /**
-     * Starts a checkpoint of everything that is applied, unless one is under way. Before an orderly stop call it once
+     * Starts a checkpoint of everything that is applied, unless one is running. Before an orderly stop call it once
      * {@link #isSettled}: the next start then has nothing to replay.
      */
     public void checkpoint() {
@@ -601,7 +602,7 @@ public final class PartitionEngine {
         }
     }
 
-    /** It is as late as {@link PartitionShell#wakeAt} asked for, or later. */
+    /** Handles the timer set by {@link PartitionShell#wakeAt}. */
     public void onTimer(long nowMs) {
         journal.setNow(nowMs);
         if (failure == null && started) {
@@ -613,7 +614,7 @@ public final class PartitionEngine {
 
     // Tasks
 
-    /** A flush has ended: what it made durable is applied and answered. */
+    /** Applies the records that a flush made durable, and sends their responses. */
     public void onFlushed(LogName name, FlushTask.Result result, long nowMs) {
         journal.setNow(nowMs);
         if (failure != null) {
@@ -627,7 +628,7 @@ public final class PartitionEngine {
         }
     }
 
-    /** Replicas have more of the log: what is committed by that is applied and answered. */
+    /** Applies the records that replication has committed, and sends their responses. */
     public void onCommitted(long nowMs) {
         journal.setNow(nowMs);
         if (failure == null && !following) {
@@ -637,7 +638,7 @@ public final class PartitionEngine {
     }
 
     private void confirm() {
-        sends.flushConfirmations(); // first, so that who waits goes on while the others are told
+        sends.flushConfirmations(); // first, so that blocked producers continue while other responses are sent
         journal.answer();
     }
 
@@ -658,7 +659,7 @@ public final class PartitionEngine {
         }
     }
 
-    /** A read has ended. Every possible requester is told in every role: metrics read on followers too. */
+    /** Notifies every possible requester of a read, in every role: metrics read on followers too. */
     public void onRead(LogName name, ReadTask.Result result) {
         logs.of(name.kind()).onRead(result);
         folding.onRead(result.task().position());
@@ -666,13 +667,13 @@ public final class PartitionEngine {
         dispatcher.onRead(name == LogName.TRANSIENT, result.task().position());
     }
 
-    /** A read failed: bytes that were once confirmed cannot be had, so the partition stops. */
+    /** Stops the partition after a failed read, because confirmed data is unavailable. */
     public void onReadFailed(LogName name, ReadTask task, IOException cause) {
         logs.of(name.kind()).onReadFailed(task);
         fail(cause);
     }
 
-    /** A checkpoint was written, or not. */
+    /** Handles a completed or failed checkpoint. */
     public void onCheckpointed(CheckpointTask.Result result) {
         maintenance.onCheckpointed(result);
         if (failure == null && logs.durable().isFailed()) {
@@ -690,11 +691,11 @@ public final class PartitionEngine {
         maintenance.hurry();
     }
 
-    // Looking
+    // Queries
 
     /**
-     * When the oldest message of a destination came that is still to be consumed; asked every few seconds, it costs no
-     * scan and waits for no disk, and may lag behind by one or two askings.
+     * The arrival time of a destination's oldest unconsumed message. It is meant to be polled every few seconds: it
+     * neither scans nor blocks, and may lag by one or two calls.
      *
      * @return milliseconds since 1970, by the leader's clock; empty if there is none, or it is not known yet
      */
@@ -703,7 +704,7 @@ public final class PartitionEngine {
         return cameMs == OldestMessages.NONE ? OptionalLong.empty() : OptionalLong.of(cameMs);
     }
 
-    /** The folded state, for those who look at it on the partition's thread. */
+    /** The applied state; use it only on the partition's thread. */
     public PartitionState state() {
         return state;
     }
@@ -714,9 +715,9 @@ public final class PartitionEngine {
     }
 
     /**
-     * Checks what must hold between events.
+     * Checks the invariants that hold between events.
      *
-     * @throws IllegalStateException if it does not
+     * @throws IllegalStateException if one is violated
      */
     public void assertInvariants() {
         state.assertInvariants();
@@ -724,7 +725,7 @@ public final class PartitionEngine {
                 .forEach(subscription -> dispatcher.of(subscription).assertInvariants());
     }
 
-    /** A log without other replicas: each record is as durable as it asked to be once a flush has ended. */
+    /** A standalone log: a record is committed once it is flushed with the durability that it requires. */
     private record Alone(PartitionLog log, PartitionShell shell) implements Replication {
         @Override
         public int level() {

@@ -5,18 +5,18 @@ import io.corduroy.broker.state.TransactionName;
 import java.util.Optional;
 
 /**
- * What one partition says to another about a shared transaction or the access policy. Any of them may be lost, repeated or
- * overtaken: who needs an answer asks again, and hearing something twice changes nothing.
+ * A message between partitions about a transaction, the access policy or a wildcard subscription. Messages may be lost,
+ * duplicated or reordered, so senders retry and handlers are idempotent.
  */
 public sealed interface PartitionMessage {
 
-    /** Who says it. */
+    /** The sending partition. */
     int from();
 
     /** The transaction that it is about; a {@link Policy} has none. */
     TransactionName transaction();
 
-    /** Calls the method of this kind. */
+    /** Calls the handler's method for this type. */
     void dispatch(Handler handler);
 
     /** One method per kind. */
@@ -50,8 +50,8 @@ public sealed interface PartitionMessage {
     }
 
     /**
-     * To the decider, from a partition whose part is prepared and whose client may not come back: answered by
-     * {@link TellOutcome}. What is not decided by then is rolled back before the answer.
+     * Asks the coordinator for the outcome of a prepared part whose client may not return. The response is {@link
+     * TellOutcome}; an undecided transaction is rolled back first.
      */
     record AskOutcome(int from, TransactionName transaction) implements PartitionMessage {
         @Override
@@ -60,7 +60,7 @@ public sealed interface PartitionMessage {
         }
     }
 
-    /** From the decider: the decision, which is durable. A commit is told until it is confirmed. */
+    /** The coordinator's durable decision. A commit is resent until it is confirmed. */
     record TellOutcome(int from, TransactionName transaction, boolean committed) implements PartitionMessage {
         @Override
         public void dispatch(Handler handler) {
@@ -68,7 +68,7 @@ public sealed interface PartitionMessage {
         }
     }
 
-    /** To the decider: the commit is durable here too, and will not be asked about again. */
+    /** Confirms to the coordinator that a participant's commit is durable. */
     record ConfirmOutcome(int from, TransactionName transaction) implements PartitionMessage {
         @Override
         public void dispatch(Handler handler) {
@@ -79,7 +79,7 @@ public sealed interface PartitionMessage {
     /**
      * The access policy that the sender has applied. From cluster level 2.
      *
-     * @param text empty in a confirmation, which is not answered
+     * @param text empty in a confirmation, which gets no response
      */
     record Policy(int from, long version, String text) implements PartitionMessage {
         @Override

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What partitions say to each other as bytes, for partitions that are led by different nodes:
+ * Encodes messages between partitions that different nodes lead:
  *
  * <pre>
  * kind:1 (1 ask, 2 tell "rolled back", 3 tell "committed", 4 confirm)  from:4  instance:16  session:4  number:8
@@ -69,7 +69,7 @@ public final class PartitionMessageCodec {
     /**
      * Reads a message.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if it is malformed
      */
     public static PartitionMessage decode(ByteBuffer in) {
         try {

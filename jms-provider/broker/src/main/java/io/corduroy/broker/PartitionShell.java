@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The effects of a partition. The real shell hands tasks to threads, the simulated one to its heap of events; either
- * brings the outcome back through the method of {@link PartitionEngine} that is named here, on the partition's thread
- * and never from within the call.
+ * The side effects of a partition. The server runs tasks on threads, and the simulator queues them as events. Both
+ * report the result through the {@link PartitionEngine} method named here, on the partition's thread and never from
+ * within the call.
  */
 public interface PartitionShell {
     /** Runs a flush: {@link PartitionEngine#onFlushed} or {@link PartitionEngine#onFlushFailed}. One per log at a time. */
@@ -34,7 +34,7 @@ public interface PartitionShell {
     void send(ClientInstanceId client, ServerFrame frame);
 
     /**
-     * Says something to another partition, on whatever node it is led: {@link PartitionEngine#onPartitionMessage} there.
+     * Sends a message to another partition's leader, which gets it in {@link PartitionEngine#onPartitionMessage}.
      * Messages may be lost, delayed and repeated.
      */
     void toPartition(int partition, PartitionMessage message);
@@ -78,7 +78,7 @@ public interface PartitionShell {
     /** Calls {@link PartitionEngine#onTimer} at that time or soon after; an earlier time asked for replaces it. */
     void wakeAt(long timeMs);
 
-    /** {@link PartitionEngine#onTurnEnd} is to be called again soon, after other events had their turn. */
+    /** Requests another {@link PartitionEngine#onTurnEnd} after the pending events. */
     void continueSoon();
 
     /** Stops or resumes reading from clients: the disk is behind. */
@@ -93,24 +93,24 @@ public interface PartitionShell {
     }
 
     /**
-     * Writes what all partitions of this node have at one moment into a new directory, while they go on.
+     * Writes a consistent online backup of this node's partitions into a new directory.
      *
      * @param label name of the directory
-     * @param outcome told when it is complete, or why it cannot be
+     * @param outcome notified of completion or failure
      */
     default void backUp(String label, BackupOutcome outcome) {
         outcome.failed("this node has no disk to write a backup to");
     }
 
-    /** What became of a backup. */
+    /** Receives the result of a backup. */
     interface BackupOutcome {
-        /** Takes where it is, and where the copy of each partition ends, partition 1 first. */
+        /** Reports the backup's location and each partition's end position, partition 1 first. */
         void done(String location, List<Long> endPositions);
 
-        /** Takes what stood in the way, in words for an operator. */
+        /** Reports a failure, in words for an operator. */
         void failed(String why);
     }
 
-    /** The partition is stopped, for good in this process: its disk failed. */
+    /** Reports that a disk failure has stopped the partition until the process restarts. */
     void failed(Throwable why);
 }

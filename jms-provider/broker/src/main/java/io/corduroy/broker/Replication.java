@@ -4,22 +4,23 @@ import io.corduroy.broker.record.ClusterLevel;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** What a partition has to know of its log's other replicas. */
+/** The replication state that a partition needs. */
 public interface Replication {
 
-    /** Up to where the log is committed: only what lies below is applied, confirmed and delivered. */
+    /** The commit position. Only records below it are applied, confirmed and delivered. */
     long commitPosition();
 
     /**
-     * Whether messages may be handed out at this moment: another replica may lead already, and a process that was stopped for a while would not know. Asked again with each turn.
+     * Whether messages may be dispatched now: another replica may have become leader while this process was paused.
+     * Checked on every turn.
      */
     boolean mayHandOut();
 
     /**
-     * What a checkpoint keeps for the replica, beside the partition's state; its first byte is 0, which begins nothing else there.
+     * The replica's data for a checkpoint. Its first byte is 0, which distinguishes it from the partition's state.
      *
      * @param appliedPosition everything below is covered by the checkpoint
-     * @param firstPosition what lies below is deleted
+     * @param firstPosition everything below is deleted
      */
     Optional<ByteBuffer> history(long appliedPosition, long firstPosition);
 

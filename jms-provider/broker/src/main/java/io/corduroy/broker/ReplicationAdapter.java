@@ -4,7 +4,7 @@ import io.corduroy.broker.port.ReplicaView;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Shows the shell's {@link Replication} to the parts of a partition. */
+/** Adapts the shell's {@link Replication} for the components of a partition. */
 record ReplicationAdapter(Replication replication) implements ReplicaView {
 
     @Override

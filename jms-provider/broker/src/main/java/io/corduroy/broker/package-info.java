@@ -1,5 +1,5 @@
 /**
- * One partition as the server and the simulator drive it: commands in, frames and tasks out, nothing else.
+ * One log partition as the server and the simulator drive it: commands in, frames and tasks out.
  *
  * <p>Internal; not a supported API.
  */
