@@ -10,7 +10,9 @@ import io.corduroy.protocol.frame.ClientFrame;
 import io.corduroy.protocol.frame.ServerFrame;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What little is needed of old segments moves on, so that they can go. */
@@ -82,6 +84,37 @@ class RelocationTest {
                 .filter(each -> each.consumerId() >= 100)
                 .toList();
         assertThat(deliveries).extracting(TestClient::textOf).containsExactlyElementsOf(expected);
+    }
+
+    @Test
+    void recordsThatAreReadFromDiskAreAppendedAMebibyteAtATime() {
+        LogConfig large =
+                LogConfig.durable().withSegmentBytes(16 << 20, 16 << 20).withCacheBytes(1 << 20, 1 << 20);
+        TestPartition big = new TestPartition(
+                BrokerConfig.builder()
+                        .checkpointBytes(8 << 20)
+                        .relocationBytesPerSecond(1L << 30)
+                        .build(),
+                large,
+                1);
+        big.checking = false;
+        TestClient sender = TestClient.attached(big);
+        int consumed = sender.open(TestClient.ORDERS);
+        int kept = sender.open(new DestinationName(DestinationName.Kind.QUEUE, "kept"));
+        long number = sender.producer(1);
+        sender.consume(1, consumed, 10);
+        Map<Long, Integer> readsByLogEnd = new HashMap<>();
+        big.beforeRead = () -> readsByLogEnd.merge(big.log.endPosition(), 1, Integer::sum);
+        String text = "x".repeat(240 << 10);
+
+        for (int i = 0; i < 400; i++) {
+            sender.send(number, i < 60 && i % 10 == 0 ? kept : consumed, text);
+            sender.acknowledge(1, sender.takeDeliveries());
+            sender.credit(1, 1);
+            big.advance(1_000);
+        }
+
+        assertThat(readsByLogEnd.values()).containsExactlyInAnyOrder(5, 1);
     }
 
     @Test

@@ -87,6 +87,8 @@ final class TestPartition implements PartitionShell {
     /** Takes effect at the next start. */
     int messagesPerSlice = PartitionShell.super.messagesPerSlice();
 
+    Runnable beforeRead = () -> {};
+
     final Set<ClientInstanceId> pausedClients = new HashSet<>();
     boolean checking = true;
     int partitionCount = 1;
@@ -390,6 +392,7 @@ final class TestPartition implements PartitionShell {
 
     @Override
     public void submitRead(LogName name, ReadTask task) {
+        beforeRead.run();
         reads++;
         tasks.add(() -> {
             ReadTask.Result result;

@@ -245,7 +245,7 @@ final class Relocation {
             return append();
         }
         refill();
-        while (copyIndex < found.size()) {
+        while (copyIndex < found.size() && copiedBytes < BYTES_PER_APPEND) {
             Found next = found.get(copyIndex);
             if (!isNeeded(next)) {
                 copyIndex++;
@@ -261,9 +261,6 @@ final class Relocation {
                 return false;
             }
             copyFrom(batch);
-            if (copiedBytes >= BYTES_PER_APPEND) {
-                return append();
-            }
         }
         if (!copies.isEmpty()) {
             return append();
