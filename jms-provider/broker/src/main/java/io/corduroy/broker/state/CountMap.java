@@ -58,6 +58,14 @@ public final class CountMap {
         }
     }
 
+    CountMap copy() {
+        CountMap copy = new CountMap();
+        copy.keys = keys.clone();
+        copy.counts = counts.clone();
+        copy.size = size;
+        return copy;
+    }
+
     public int size() {
         return size;
     }

@@ -34,13 +34,20 @@ abstract class ItemWriter {
         }
         int needed = 256 + atMostBytes;
         if (out.position() > 0 && out.position() + needed > ENTRY_BYTES) {
-            entries.add(out.flip());
+            entries.add(trimmed(out.flip()));
             out = ByteBuffer.allocate(Math.max(ENTRY_BYTES, needed));
         } else if (out.remaining() < needed) {
             ByteBuffer larger = ByteBuffer.allocate(Math.max(2 * out.capacity(), out.position() + needed));
             out = larger.put(out.flip());
         }
         Varints.put(out, type);
+    }
+
+    /** An item reserves three bytes per character, so one with a long text can leave most of its entry empty. */
+    private static ByteBuffer trimmed(ByteBuffer entry) {
+        return entry.limit() > entry.capacity() / 4 * 3
+                ? entry
+                : ByteBuffer.allocate(entry.limit()).put(entry).flip();
     }
 
     /** Begins an item, and passes the entry before it to a sink if that is full. */

@@ -11,7 +11,6 @@ import io.corduroy.broker.schedule.Schedule;
 import io.corduroy.protocol.BranchId;
 import io.corduroy.protocol.DestinationSettings;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -171,7 +170,6 @@ final class StateWriter extends ItemWriter {
     static final int OPERATION_DECIDED = 106;
     static final int STEP_PREPARED = 108;
 
-    private static final int COUNTS_PER_ITEM = 4_096;
     private static final int PIECES_PER_ITEM = 4_096;
     private static final int DUPLICATES_PER_ITEM = 4_096;
 
@@ -316,8 +314,10 @@ final class StateWriter extends ItemWriter {
         int characters = subscription.spec().clientId().length()
                 + subscription.spec().name().length()
                 + subscription.selectorText().length();
-        long[] keys = durableCounts(subscription);
-        int first = version < 2 ? keys.length : Math.min(keys.length, COUNTS_PER_ITEM);
+        CountMap counts = subscription.deliveryCounts();
+        boolean defersCounts = pages && version >= 2 && counts.size() > CountsWriter.PER_ITEM;
+        long[] keys = defersCounts ? new long[0] : CountsWriter.durableKeys(counts);
+        int first = version < 2 ? keys.length : Math.min(keys.length, CountsWriter.PER_ITEM);
         begin(SUBSCRIPTION, 3 * characters + 2 * Varints.MAX_BYTES * first);
         Varints.put(out, subscription.id());
         Varints.put(out, subscription.destination().id());
@@ -327,25 +327,16 @@ final class StateWriter extends ItemWriter {
         Varints.put(out, subscription.spec().noLocal() ? 1 : 0);
         Varints.putString(out, subscription.selectorText());
         Varints.put(out, subscription.unfiltered() ? 1 : 0);
-        counts(subscription, keys, 0, first);
-        for (int from = first; from < keys.length; from += COUNTS_PER_ITEM) {
-            begin(MORE_COUNTS, 2 * Varints.MAX_BYTES * COUNTS_PER_ITEM);
-            Varints.put(out, subscription.id());
-            counts(subscription, keys, from, Math.min(keys.length, from + COUNTS_PER_ITEM));
+        CountsWriter.write(this, counts, keys, 0, first);
+        CountsWriter.writeMore(this, subscription.id(), counts, keys, first);
+        if (defersCounts) {
+            defer(CountsWriter.frozen(subscription.id(), counts.copy(), version));
         }
         resting(subscription);
         if (!pagedLanes.isEmpty()) {
             begin(SLOT, 0);
             Varints.put(out, subscription.id());
             Varints.put(out, subscription.slot());
-        }
-    }
-
-    private void counts(Subscription subscription, long[] keys, int from, int end) {
-        Varints.put(out, end - from);
-        for (int i = from; i < end; i++) {
-            Varints.put(out, keys[i]);
-            Varints.put(out, subscription.deliveryCounts().get(keys[i]));
         }
     }
 
@@ -358,17 +349,6 @@ final class StateWriter extends ItemWriter {
                 Varints.putZigzag(out, untilMs);
             }
         });
-    }
-
-    private static long[] durableCounts(Subscription subscription) {
-        long[] keys = subscription.deliveryCounts().sortedKeys();
-        int durable = 0;
-        for (long key : keys) {
-            if ((key & 31) < Lanes.FIRST_TRANSIENT) {
-                keys[durable++] = key;
-            }
-        }
-        return Arrays.copyOf(keys, durable);
     }
 
     private void lanes(Destination destination) {

@@ -1,0 +1,45 @@
+package io.corduroy.broker.state;
+
+import io.corduroy.broker.record.Varints;
+import java.util.Arrays;
+
+/** Writes a subscription's delivery counts, in the order of their keys, as items of a {@link StateWriter}. */
+final class CountsWriter extends ItemWriter {
+    static final int PER_ITEM = 4_096;
+
+    private CountsWriter(int version) {
+        super(version);
+    }
+
+    /** Leaves the sorting and encoding to the checkpoint thread. The counts must not change any more. */
+    static SnapshotPart frozen(long subscription, CountMap counts, int version) {
+        return (sink, emptied) -> {
+            CountsWriter writer = new CountsWriter(version);
+            writeMore(writer, subscription, counts, durableKeys(counts), 0);
+            write(writer.takeEntries(), sink);
+        };
+    }
+
+    static long[] durableKeys(CountMap counts) {
+        return Arrays.stream(counts.sortedKeys())
+                .filter(key -> Subscription.laneOf(key) < Lanes.FIRST_TRANSIENT)
+                .toArray();
+    }
+
+    /** Writes the keys from an index on as MORE_COUNTS items. */
+    static void writeMore(ItemWriter to, long subscription, CountMap counts, long[] keys, int first) {
+        for (int from = first; from < keys.length; from += PER_ITEM) {
+            to.begin(StateWriter.MORE_COUNTS, 2 * Varints.MAX_BYTES * PER_ITEM);
+            Varints.put(to.out, subscription);
+            write(to, counts, keys, from, Math.min(keys.length, from + PER_ITEM));
+        }
+    }
+
+    static void write(ItemWriter to, CountMap counts, long[] keys, int from, int end) {
+        Varints.put(to.out, end - from);
+        for (int i = from; i < end; i++) {
+            Varints.put(to.out, keys[i]);
+            Varints.put(to.out, counts.get(keys[i]));
+        }
+    }
+}
