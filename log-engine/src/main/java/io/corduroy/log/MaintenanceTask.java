@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ public final class MaintenanceTask {
     private final List<Condemned> condemned;
     private final @Nullable Spare toPrepare;
     private final boolean preallocate;
+    private final AtomicLong zeroedBytes = new AtomicLong();
 
     /** A dead segment. It is deleted if {@code recycleAs} is empty. */
     record Condemned(Segment segment, String recycleAs) {}
@@ -84,7 +86,7 @@ public final class MaintenanceTask {
         }
         if (toPrepare != null) {
             try {
-                prepare(storage, toPrepare, preallocate);
+                prepare(storage, toPrepare, preallocate, zeroedBytes);
                 result.prepared = true;
                 if (preallocate) {
                     result.spares.add(toPrepare);
@@ -115,8 +117,13 @@ public final class MaintenanceTask {
         result.spares.addAll(recycled); // usable only now: a crash must not restore the old name after reuse
     }
 
+    /** How much of its segment the task has zeroed, from 0 to 1. Any thread. */
+    double progress() {
+        return toPrepare == null || !preallocate ? 0 : (double) zeroedBytes.get() / toPrepare.sizeBytes;
+    }
+
     /** Zero-fills a file under a temporary name, fsyncs it and renames it. */
-    static void prepare(Storage storage, Spare spare, boolean preallocate) throws IOException {
+    static void prepare(Storage storage, Spare spare, boolean preallocate, AtomicLong zeroedBytes) throws IOException {
         String temporary = spare.name + FileNames.TEMPORARY;
         storage.delete(temporary); // left by a failed attempt
         try (LogFile file = storage.create(temporary)) {
@@ -127,6 +134,7 @@ public final class MaintenanceTask {
                 int lengthBytes = zeros.remaining();
                 file.write(at, List.of(zeros));
                 steps.onWritten(lengthBytes);
+                zeroedBytes.addAndGet(lengthBytes);
             }
             file.force();
         } catch (IOException e) {

@@ -495,11 +495,10 @@ public final class PartitionLog {
         if (flushes.unwrittenBytes() > config.maxUnwrittenBytes()) {
             return Admission.BUSY;
         }
-        long remaining = tail.remainingBytes();
-        long reserve = Math.min(config.reserveBytes(), tail.activeBytes() / 2);
         boolean roomForOne = space.spareBytes() > 0
-                || remaining >= LogConfig.longestBatchBytes(config.maxRecordBytes(), config.alignmentBytes());
-        return roomForOne && remaining + space.spareBytes() > reserve ? Admission.OPEN : Admission.BUSY;
+                || tail.remainingBytes()
+                        >= LogConfig.longestBatchBytes(config.maxRecordBytes(), config.alignmentBytes());
+        return roomForOne && usableBytes() > 0 ? Admission.OPEN : Admission.BUSY;
     }
 
     /** Bytes of short records that can be appended before another segment must be prepared. */
@@ -556,7 +555,19 @@ public final class PartitionLog {
      * @param nowMs the owner's clock, paces the attempts on a full disk
      */
     public @Nullable MaintenanceTask takeMaintenance(long nowMs) {
-        return failure == null ? maintenance.begin(nowMs, appliedPosition, tail.keptFrom()) : null;
+        return failure == null ? maintenance.begin(nowMs, appliedPosition, tail.keptFrom(), usableBytes()) : null;
+    }
+
+    /**
+     * Whether appends are using up the space faster than the next segment is preallocated. Writers that wait while this
+     * is true have many short waits, instead of one for the whole segment. No event reports its end.
+     */
+    public boolean isOutrunningPreallocation() {
+        return maintenance.isBehind(usableBytes());
+    }
+
+    private long usableBytes() {
+        return tail.remainingBytes() + space.spareBytes() - Math.min(config.reserveBytes(), tail.activeBytes() / 2);
     }
 
     public void onMaintained(MaintenanceTask.Result result) {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -371,7 +372,7 @@ final class Recovery {
     private void prepareFirst(SegmentSpace space) throws IOException {
         MaintenanceTask.Spare first = new MaintenanceTask.Spare(space.nextSpareName(), config.firstSegmentBytes());
         try {
-            MaintenanceTask.prepare(storage, first, true);
+            MaintenanceTask.prepare(storage, first, true, new AtomicLong());
             space.add(first);
         } catch (DiskFullException e) {
             LOG.warn("disk full, the log can be read but not appended to: directory={}", storage.location(), e);

@@ -22,6 +22,9 @@ final class SegmentMaintenance {
     private final BatchCache cache;
     private @Nullable MaintenanceTask maintenance;
 
+    /** The log's space above the reserve when that task began. */
+    private long usableAtStartBytes;
+
     SegmentMaintenance(
             Storage storage,
             LogConfig config,
@@ -55,7 +58,7 @@ final class SegmentMaintenance {
 
     /** See {@link PartitionLog#takeMaintenance}. */
     @Nullable
-    MaintenanceTask begin(long nowMs, long appliedPosition, long keptFrom) {
+    MaintenanceTask begin(long nowMs, long appliedPosition, long keptFrom, long usableBytes) {
         if (maintenance != null) {
             return null;
         }
@@ -66,7 +69,17 @@ final class SegmentMaintenance {
             return null;
         }
         maintenance = new MaintenanceTask(storage, condemned, toPrepare, !config.isTransient());
+        usableAtStartBytes = usableBytes;
         return maintenance;
+    }
+
+    /** A quarter of the space is free to use at once, and the rest in step with the preallocation. */
+    boolean isBehind(long usableBytes) {
+        double progress = maintenance == null ? 0 : maintenance.progress();
+        return progress > 0
+                && progress < 1
+                && usableAtStartBytes > 0
+                && usableBytes < 0.75 * usableAtStartBytes * (1 - progress);
     }
 
     private List<MaintenanceTask.Condemned> condemn(long appliedPosition, long keptFrom) {

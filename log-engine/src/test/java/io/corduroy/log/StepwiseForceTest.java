@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Background work fsyncs in small steps, because senders wait for small fsyncs on the same disk. */
@@ -15,7 +16,7 @@ class StepwiseForceTest {
 
     @Test
     void preparesASegmentInSteps() throws IOException {
-        MaintenanceTask.prepare(disk, new MaintenanceTask.Spare("spare-000001", SEGMENT_BYTES), true);
+        MaintenanceTask.prepare(disk, new MaintenanceTask.Spare("spare-000001", SEGMENT_BYTES), true, new AtomicLong());
 
         assertThat(disk.mostBytes()).isBetween(1L << 20, 10L << 20);
         assertThat(disk.bytes()).isZero();

@@ -92,6 +92,9 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionEngine {
     private static final int TURNS_PER_RUN = 64;
 
+    /** How long clients are not read while they outrun the preallocation. */
+    private static final int PACING_MS = 2;
+
     private final int partition;
     private final BrokerConfig config;
     private final Logs logs;
@@ -542,8 +545,10 @@ public final class PartitionEngine {
         state.laneMemory().trim();
         flushes.begin();
         maintenance.consider(heldBack.isBusy()); // a log that needs its next segment gets maintenance at once
-        wake();
-        pause(journal.isStuck()
+        boolean paced = logs.durable().isOutrunningPreallocation();
+        wake(paced ? nowMs + PACING_MS : Long.MAX_VALUE);
+        pause(paced
+                || journal.isStuck()
                 || heldBack.isBusy()
                 || !heldBack.isEmpty()
                 || maintenance.isPagingBehind()
@@ -559,8 +564,8 @@ public final class PartitionEngine {
     }
 
     /** Sets the timer for the next deadline, unless it is set earlier. */
-    private void wake() {
-        long dueMs = Math.min(nextDueMs(), streams.nextDueMs());
+    private void wake(long latestMs) {
+        long dueMs = Math.min(latestMs, Math.min(nextDueMs(), streams.nextDueMs()));
         if (started && !journal.isStuck()) {
             dueMs = Math.min(Math.min(dueMs, clockwork.nextDueMs()), dispatcher.nextDueMs());
             dueMs = Math.min(dueMs, Math.min(groups.nextDueMs(), sends.nextDueMs()));
@@ -609,7 +614,7 @@ public final class PartitionEngine {
             clients.onTimer();
         }
         wakeAskedForMs = Long.MAX_VALUE;
-        wake();
+        wake(Long.MAX_VALUE);
     }
 
     // Tasks
