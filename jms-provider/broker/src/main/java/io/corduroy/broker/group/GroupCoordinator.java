@@ -38,6 +38,9 @@ import org.slf4j.LoggerFactory;
  * ahead of the applied state, and holds every response until the records before it are committed.
  */
 public final class GroupCoordinator {
+    /** A client's calls to a larger group run one at a time, because each response may list all its offsets. */
+    private static final int MAX_PIPELINED_BYTES = 64 << 10;
+
     private static final Logger LOG = LoggerFactory.getLogger(GroupCoordinator.class);
 
     private static final int MAX_NAME_LENGTH = 1_024;
@@ -113,6 +116,10 @@ public final class GroupCoordinator {
                 request,
                 response -> journal.whenApplied(() ->
                         link.send(new ServerFrame.GroupReply(partition, requestId, GroupWriter.encode(response)))));
+        Group group = groups.get(request.group());
+        if (group != null && group.bytes() > MAX_PIPELINED_BYTES) {
+            client.work.yieldUntilApplied();
+        }
     }
 
     private void onRequest(AttachedClient client, GroupRequest request, Consumer<GroupResponse> reply) {

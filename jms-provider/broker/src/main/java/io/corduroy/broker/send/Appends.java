@@ -6,6 +6,7 @@ import io.corduroy.broker.destination.Overflow;
 import io.corduroy.broker.destination.Quotas;
 import io.corduroy.broker.journal.Journal;
 import io.corduroy.broker.limit.MemoryLimits;
+import io.corduroy.broker.port.ClientIdentity;
 import io.corduroy.broker.port.LogKind;
 import io.corduroy.broker.port.PartitionSettings;
 import io.corduroy.broker.record.BatchRecord;
@@ -62,6 +63,29 @@ final class Appends {
 
         @Nullable
         String invalid;
+
+        private final PlainMessage plain = new PlainMessage();
+        private final EncodedMessage view = new EncodedMessage();
+
+        /** Checks the next message. Returns false if there is none, or the batch is already refused. */
+        boolean addNext(MessageBatch messages, ClientIdentity client) {
+            if (invalid != null || groupIds.size() > MAX_MESSAGES || !messages.next()) {
+                return false;
+            }
+            ByteBuffer message = messages.message();
+            boolean isPlain = !client.userIdRequired()
+                    && message.hasArray()
+                    && plain.wrap(message.array(), message.arrayOffset() + message.position(), message.remaining());
+            String groupId = isPlain && plain.groupIdBytes() < 0
+                    ? ""
+                    : view.wrap(message).groupId().orElse("");
+            int bytes = message.remaining() + 3 * groupId.length();
+            groupIds.add(groupId);
+            logBytes += bytes + MESSAGE_OVERHEAD_BYTES;
+            longestBytes = Math.max(longestBytes, bytes);
+            invalid = isPlain ? null : SenderCheck.complaint(client, message); // a plain message names no sender
+            return true;
+        }
     }
 
     Appends(
@@ -122,24 +146,8 @@ final class Appends {
     private static Contents inspect(AttachedClient client, Append append) {
         Contents contents = new Contents();
         MessageBatch messages = new MessageBatch(append.messages());
-        PlainMessage plain = new PlainMessage();
-        EncodedMessage view = new EncodedMessage();
-        boolean checksEverySender =
-                client.info.userIdRequired() || !append.messages().hasArray();
         try {
-            while (contents.invalid == null && contents.groupIds.size() <= MAX_MESSAGES && messages.next()) {
-                ByteBuffer message = messages.message();
-                boolean isPlain = !checksEverySender
-                        && plain.wrap(message.array(), message.arrayOffset() + message.position(), message.remaining());
-                String groupId = isPlain && plain.groupIdBytes() < 0
-                        ? ""
-                        : view.wrap(message).groupId().orElse("");
-                int bytes = message.remaining() + 3 * groupId.length();
-                contents.groupIds.add(groupId);
-                contents.logBytes += bytes + MESSAGE_OVERHEAD_BYTES;
-                contents.longestBytes = Math.max(contents.longestBytes, bytes);
-                contents.invalid = isPlain ? null : SenderCheck.complaint(client.info, message); // it names no sender
-            }
+            while (contents.addNext(messages, client.info)) {}
         } catch (MalformedMessageException e) {
             contents.invalid = "message " + contents.groupIds.size() + " of the batch is malformed: " + e.getMessage();
         }
@@ -201,24 +209,29 @@ final class Appends {
         journal.append(batch.encode(), stream);
         MessageBatch messages = new MessageBatch(append.messages());
         for (int i = 0; messages.next(); i++) {
-            Send send = new Send(
-                    partition,
-                    state.batchProducer(),
-                    sequence + i,
-                    stream.id(),
-                    0,
-                    true,
-                    false,
-                    Streams.LANE,
-                    messages.timestampMs(),
-                    0,
-                    0,
-                    contents.groupIds.get(i),
-                    0,
-                    messages.message());
-            journal.appendReserved(journal.write.messageHead(send, 0, false, false, baseMs), send.message());
-            quotas.onAppended(stream, send.message().remaining(), LogKind.DURABLE);
+            write(stream, messages, sequence + i, contents.groupIds.get(i), baseMs);
         }
+    }
+
+    /** A method of its own, because the JVM compiles one after 200 calls, but a loop only after 60,000 rounds. */
+    private void write(Destination stream, MessageBatch messages, long sequence, String groupId, long baseMs) {
+        Send send = new Send(
+                partition,
+                state.batchProducer(),
+                sequence,
+                stream.id(),
+                0,
+                true,
+                false,
+                Streams.LANE,
+                messages.timestampMs(),
+                0,
+                0,
+                groupId,
+                0,
+                messages.message());
+        journal.appendReserved(journal.write.messageHead(send, 0, false, false, baseMs), send.message());
+        quotas.onAppended(stream, send.message().remaining(), LogKind.DURABLE);
     }
 
     /** A retry of a stored batch is confirmed despite the rejection; the first attempt may still be unapplied. */

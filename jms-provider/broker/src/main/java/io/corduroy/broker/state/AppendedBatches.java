@@ -57,18 +57,20 @@ public final class AppendedBatches {
 
     private long store(Destination stream, BatchRecord batch, RecordBatch records, int firstIndex) {
         long baseOffset = stream.endOffset();
-        long position = records.position();
-        long timeMs = records.baseTimestampMs();
         for (int i = firstIndex; i < firstIndex + batch.count(); i++) {
-            message.read(records.record(i), timeMs);
-            state.traceIndex().onMessage(message, state.logId);
-            if (!message.groupId().isEmpty()) {
-                stream.onGroup();
-            }
-            state.lanes.enqueue(
-                    stream, Streams.LANE, position, i, message.recordBytes(), 0, null, message, state.logId);
+            store(stream, records, i);
         }
-        producers.onStored(stream, batch, baseOffset, timeMs);
+        producers.onStored(stream, batch, baseOffset, records.baseTimestampMs());
         return baseOffset;
+    }
+
+    private void store(Destination stream, RecordBatch records, int index) {
+        message.read(records.record(index), records.baseTimestampMs());
+        state.traceIndex().onMessage(message, state.logId);
+        if (!message.groupId().isEmpty()) {
+            stream.onGroup();
+        }
+        state.lanes.enqueue(
+                stream, Streams.LANE, records.position(), index, message.recordBytes(), 0, null, message, state.logId);
     }
 }

@@ -47,7 +47,8 @@ public final class GroupWriter {
 
     /** The encoded length in bytes. */
     public static int sizeOf(GroupOffset offset) {
-        return new GroupWriter().offset(offset).out.position();
+        int numbers = 4 * Integer.BYTES + 2 * Long.BYTES;
+        return numbers + utf8(offset.topic()).length + utf8(offset.topicId()).length + utf8(offset.metadata()).length;
     }
 
     private GroupWriter group(GroupView group) {
@@ -94,7 +95,13 @@ public final class GroupWriter {
     }
 
     private GroupWriter string(String text) {
-        return bytes(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+        byte[] bytes = utf8(text);
+        room(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
+        return this;
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     private GroupWriter bytes(ByteBuffer bytes) {

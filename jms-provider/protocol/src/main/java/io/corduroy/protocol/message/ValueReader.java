@@ -114,17 +114,25 @@ public final class ValueReader {
     /** Skips to the value with a name, which {@link #nextValue} then reads. */
     boolean findNamed(String name) {
         while (at < end) {
-            long head = readVarint();
-            int length = checkLength(head >>> ValueType.BITS, "name");
-            int nameAt = at;
-            at += length;
-            int type = (int) head & ValueType.MASK;
-            if (isText(name, nameAt, length)) {
-                namedType = type;
+            if (stopsAt(name)) {
                 return true;
             }
-            skip(ValueType.of(type));
         }
+        return false;
+    }
+
+    /** Reads the next name, and skips its value unless it is the wanted one. */
+    private boolean stopsAt(String name) {
+        long head = readVarint();
+        int length = checkLength(head >>> ValueType.BITS, "name");
+        int nameAt = at;
+        at += length;
+        int type = (int) head & ValueType.MASK;
+        if (isText(name, nameAt, length)) {
+            namedType = type;
+            return true;
+        }
+        skip(ValueType.of(type));
         return false;
     }
 
