@@ -31,7 +31,7 @@ final class StreamFrameInputs {
                 input("GroupCall", "the longest lists, and a flood", StreamFrameInputs::groupCalls));
     }
 
-    private static Frame append(int stream, int count) {
+    static Frame append(int stream, int count) {
         ByteBuffer message = FramePeer.message(0);
         ByteBuffer batch = ByteBuffer.allocate(count * (MessageBatch.ENTRY_HEAD_BYTES + message.remaining()));
         IntStream.range(0, count).forEach(i -> MessageBatch.put(batch, i + 1, message));

@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 /** A server process on loopback with a 128 MiB heap, one partition, and the HTTP and Kafka listeners. */
 final class Target implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
+    private static final List<String> JVM_OPTIONS = List.of(
+            "-Xms128m", "-Xmx128m", "-XX:+AlwaysPreTouch", "-XX:+UseG1GC", "-Dio.netty.leakDetection.level=disabled");
 
     private final Path directory;
     private final List<String> settings;
@@ -31,7 +33,7 @@ final class Target implements AutoCloseable {
         options.addAll(List.of("--set", "http.address=" + HOST + ":" + httpPort));
         options.addAll(List.of("--set", "kafka.address=" + HOST + ":" + kafkaPort));
         settings.forEach(setting -> options.addAll(List.of("--set", setting)));
-        this.process = new BrokerProcess(directory.resolve("data"), List.of("-Xmx128m", "-XX:+UseG1GC"), options);
+        this.process = new BrokerProcess(directory.resolve("data"), JVM_OPTIONS, options);
         process.start();
     }
 

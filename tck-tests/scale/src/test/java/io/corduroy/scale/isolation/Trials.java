@@ -7,11 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs costly inputs one after another beside a bystander, and reuses the server where an input allows that. */
 final class Trials implements AutoCloseable {
+    private static final int WARM_UP_ROUND_TRIPS = 200;
     private static final List<String> FATAL = List.of("OutOfMemoryError", "StackOverflowError", " ERROR ");
 
     /** What an input reported, and what it did to the bystander. */
@@ -19,11 +22,14 @@ final class Trials implements AutoCloseable {
 
     private record Running(Target target, BystanderProcess bystander) {}
 
-    private final int warmUpRoundTrips;
+    private final boolean warmsUp;
+    private final Executor launcher;
     private @Nullable Running running;
 
-    Trials(int warmUpRoundTrips) {
-        this.warmUpRoundTrips = warmUpRoundTrips;
+    /** The launcher's thread starts the server and the bystander, which inherit its priority. */
+    Trials(boolean warmsUp, Executor launcher) {
+        this.launcher = launcher;
+        this.warmsUp = warmsUp;
     }
 
     /** Fails if the input does, the server exits or logs an error, or the bystander is refused or loses a message. */
@@ -51,15 +57,22 @@ final class Trials implements AutoCloseable {
         return result;
     }
 
-    private Running serverFor(CostlyInput input) throws IOException {
+    private Running serverFor(CostlyInput input) throws Exception {
         if (running != null && running.target().settings().equals(input.settings())) {
             return running;
         }
         close();
         Path parent = Path.of(System.getProperty("scale.dir", "target"));
-        Target target = new Target(Files.createTempDirectory(parent, "isolation-"), input.settings());
-        running = new Running(target, new BystanderProcess(target));
-        running.bystander().await(warmUpRoundTrips);
+        FutureTask<Running> start = new FutureTask<>(() -> {
+            Target target = new Target(Files.createTempDirectory(parent, "isolation-"), input.settings());
+            return new Running(target, new BystanderProcess(target));
+        });
+        launcher.execute(start);
+        running = start.get();
+        if (warmsUp) {
+            OrdinaryTraffic.send(running.target());
+        }
+        running.bystander().await(warmsUp ? WARM_UP_ROUND_TRIPS : 1);
         return running;
     }
 
